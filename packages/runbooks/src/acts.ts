@@ -10,7 +10,7 @@ import { fill, isSecret, refsIn, shellText, toPlannedText, type Output, type Ref
 export type UnconnectedPve = { address: string; port: number; fingerprint: string; user: string; password: Secret }
 
 /**
- * The destination of a call: another connected cluster (with the person's own sign-in there), one particular node, or a
+ * The destination of a call: another connected cluster (with the user's own sign-in there), one particular node, or a
  * node that has not joined yet.
  */
 export type Target = { cluster: string } | { node: string } | { stranger: UnconnectedPve }
@@ -24,30 +24,30 @@ export type ActValue = Text | number | boolean
 export type PveAct = {
   kind: 'pve'
   method: 'POST' | 'PUT' | 'DELETE'
-  /** Relative to /api2/json, each part encoded. */
+  /** The API path relative to /api2/json, with each segment encoded. */
   path: Text
   parameters: Readonly<Record<string, ActValue>>
-  /** The parameters that PVE takes as arrays. Their value has one item a line. */
+  /** The names of the parameters that PVE takes as arrays. Their values have one item per line. */
   lists?: readonly string[]
   /** The node in the path; null for calls to the whole cluster. */
   node: string | null
   /** The same command for a shell of the node; null if there is none. */
   shell: readonly Text[] | null
-  /** Only a ticket of root@pam may send it (docs/pve-behaviour.md §3.5). */
+  /** Whether only a ticket of root@pam may send the call (docs/pve-behaviour.md §3.5). */
   asRoot: boolean
   /**
    * The task that PVE starts: one of these types, with this id. `logs` is a text from the task's log that tells it
    * apart from others of the same type and id. null: PVE answers at once.
    */
   task: { types: readonly string[]; id: Text; logs?: string } | null
-  /** Absent: any node of the run's own cluster. */
+  /** Where to send the call; by default, to any node of the run's own cluster. */
   at?: Target
 }
 
-/** A command from the closed list, run by the node channel or by a person in a shell of that node. */
+/** A command from the allowlist, run over SSH or by the user in a shell of that node. */
 export type ShellAct = { kind: 'shell'; node: string; command: ShellCommand }
 
-/** An action that only a person can take, mostly inside the guest's own system; Steward waits for its effect. */
+/** An action that only a user can take, mostly inside the guest's own system; Steward waits for its effect. */
 export type ManualAct = {
   kind: 'person'
   says: Said
@@ -76,7 +76,7 @@ export const pveAct = (method: PveAct['method'], to: Text, options: PveActOption
 const wireText = (value: ActValue): Text =>
   typeof value === 'boolean' ? (value ? '1' : '0') : typeof value === 'number' ? String(value) : value
 
-/** All texts of a call that may contain references. */
+/** All strings of a call that may contain references to secrets or to outputs of earlier steps. */
 const textsOf = ({ path, parameters, shell, task }: PveAct): Text[] => [
   path,
   ...Object.values(parameters).map(wireText),
@@ -115,7 +115,7 @@ export function fillAct<Some extends Act>(act: Some, valueOf: (ref: Ref) => stri
   }
 }
 
-/** A call as it is sent. Only the sender opens the secrets, and does not keep them. */
+/** Converts a call to the request that is sent. Only the sender decrypts the secrets, and it does not keep them. */
 export function toWire(
   act: PveAct,
   open: (secret: Secret) => string,
@@ -134,7 +134,7 @@ export function complete(text: Text): string {
   return text
 }
 
-/** Decides for each node whether Steward runs shell commands over its channel, or a person does. */
+/** Decides for each node whether Steward runs shell commands over SSH, or the user runs them by hand. */
 export type WayOf = (node: string) => ShellWay
 export const byHand: WayOf = () => 'hand'
 
@@ -165,11 +165,11 @@ export function toPlanned(act: Act | null, { wayOf = byHand, numberOf = () => 0 
   }
 }
 
-/** Leaves out the sign-in. */
+/** The target of a call as the plan shows it, without the credentials. */
 const placeOf = (target: Target): PlannedTarget =>
   'stranger' in target ? { address: `${target.stranger.address}:${target.stranger.port}` } : target
 
 export const targetOf = (act: Act | null): Target | null => (act?.kind === 'pve' ? (act.at ?? null) : null)
 
-/** Whether it can cost data or the cluster. */
+/** Whether an act is a shell command that can destroy data or break the cluster. */
 export const isRisky = (act: Act | null) => act?.kind === 'shell' && riskOf(act.command) === 'risky'

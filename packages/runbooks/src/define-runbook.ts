@@ -134,7 +134,7 @@ export type AutomaticRollback = {
   withinSec: number
 }
 
-/** A value in which any part may be the `output(step, name)` of a step or child run that has yet to finish. */
+/** A value in which any nested value may be the `output(step, name)` of a step or child run that has yet to finish. */
 type WithOutputs<Value> = Output | (Value extends object ? { [Key in keyof Value]: WithOutputs<Value[Key]> } : Value)
 
 /** A runbook with its input, to be planned once the outputs in it are known. */

@@ -3,7 +3,7 @@ import { typedInGib } from '@steward/pve-format'
 import { fieldsOf, formOf, type FormField, type RunForm } from './form/form.ts'
 import { findRunbook } from './registry.ts'
 
-/** The part of the package for browsers: forms, checked by the same schemas as on the server. */
+/** The package's entry point for browsers: forms, validated by the same schemas as on the server. */
 export type { About, Choice, Inside, Typed, UploadPlace } from './form/fields.ts'
 export { isPublicKey } from './form/fields.ts'
 export { portTrouble } from './network/readings.ts'

@@ -3,24 +3,24 @@ import * as z from 'zod'
 import { defineRunbook } from './define-runbook.ts'
 import { say } from './say.ts'
 
-/** A run of many parts: each is a run of its own, with a limit for each node. */
+/** The input of a batch: each entry becomes a child run, with a limit for each node. */
 const ManyInput = z.object({
   runs: z
     .array(z.object({ runbook: z.string().max(60), input: z.unknown() }))
     .min(1)
     .max(1000),
-  /** How many may run at a time on one node; the others wait. */
+  /** How many child runs may run at a time on one node; the others wait. */
   perNode: z.number().int().min(1).max(16).default(4),
 })
 type ManyInput = z.infer<typeof ManyInput>
 
 export const manyId = 'many'
 
-/** Actions that were selected in a list: the same one for each object, or any combination. */
+/** A batch of actions that were selected in a list: the same one for each object, or any combination. */
 export const many = defineRunbook<ManyInput, null>({
   id: manyId,
   input: ManyInput,
-  // The planner builds its name from the possible parts.
+  // The planner builds the subject's id from the child runs that are possible.
   subject: () => ({ kind: 'bulk', id: manyId }),
   read: async () => null,
   title: manyTitle,
@@ -46,7 +46,7 @@ const actionTitles = {
   'guest-clear-lock': (count: number) => say('many.title-unlock', { count }),
 } as const
 
-/** Names the action if all parts have the same one. */
+/** Names the action if all child runs have the same one. */
 function manyTitle({ runs }: ManyInput): Said {
   const actions = new Set(runs.map(({ runbook, input }) => (runbook === 'guest-power' ? actionOf(input) : runbook)))
   const [only] = actions

@@ -6,7 +6,10 @@ import { fill, isSecret } from './text.ts'
 /** A guest that a run has removed for a restore that did not succeed. */
 export type NotRestored = { vmid: number; name: string; node: string; kind: GuestKind; archive: string }
 
-/** None while the run is active, because the restore is still to come. */
+/**
+ * The guests that a run has removed and not restored. Empty while the run is active, because the restore is still to
+ * come.
+ */
 export function notRestoredOf(run: RunRecord, book: Runbook): NotRestored[] {
   if (isActive(run)) return []
   const recordOf = (id: string) => run.steps.find((step) => step.id === id)

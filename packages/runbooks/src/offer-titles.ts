@@ -3,7 +3,7 @@ import { fixes } from './guest/config/fixes.ts'
 import { powerActions, type PowerAction } from './guest/power/power.ts'
 import { say } from './say.ts'
 
-/** `textOf` returns a text of the offer's input. */
+/** Builds the title of an offer. `textOf` returns a value of the offer's input as a string. */
 type Title = (guest: { name: string }, textOf: (key: string) => string) => Said
 
 /** A runbook can only be offered if it has a title here. */

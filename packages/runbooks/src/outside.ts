@@ -22,7 +22,10 @@ export const sayOutside = ({ trouble, host, message }: OutsideError): Said =>
 const inOwnNetwork =
   /^https?:\/\/(?:[^/@]*@)?(localhost|127\.[\d.]+|10\.[\d.]+|192\.168\.[\d.]+|172\.(?:1[6-9]|2\d|3[01])\.[\d.]+|\[f[cd][\da-f:]+\])(?=[:/]|$)/i
 
-/** Reported at the field, because only the plan, some steps later, can tell whether the address is allowed. */
+/**
+ * Reports a private address at its form field. Otherwise only the plan, several pages later, would tell whether it is
+ * allowed.
+ */
 export function privateHost(url: string, { privateHosts = [] }: Pick<About, 'privateHosts'>): Said | null {
   const host = inOwnNetwork.exec(url)?.[1]
   return host === undefined || privateHosts.includes(host) ? null : say('outside.typed-private', { host })
@@ -30,11 +33,11 @@ export function privateHost(url: string, { privateHosts = [] }: Pick<About, 'pri
 
 /** The result of following an address. */
 export type UrlProbe = {
-  /** The final one, after all redirects. */
+  /** The final URL, after all redirects. */
   url: string
   /** Hosts of the redirects before, in order. */
   via: readonly string[]
-  /** null: not known. */
+  /** The size of the file; null if it is not known. */
   bytes: number | null
 }
 
@@ -47,7 +50,7 @@ export type Outside = {
   text(url: string): Promise<string>
   /** Checks a file without downloading it. */
   find(url: string): Promise<UrlProbe>
-  /** Its first bytes, up to this number. */
+  /** Reads the first bytes of a file, up to this number. */
   start(url: string, bytes: number): Promise<Uint8Array>
   /** The first line of an SSH server; null if none answers in time. */
   greeting(address: string, withinMs?: number): Promise<string | null>

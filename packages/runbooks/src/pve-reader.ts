@@ -16,9 +16,9 @@ export type * from './reader/storage.ts'
 export type * from './reader/task.ts'
 
 /**
- * Reads PVE with the permissions of the person whose run it is. Each function asks PVE at that moment, unless its
- * comment says otherwise; `cluster.nodes` comes from the last poll. Connection errors are thrown: the engine waits and
- * tries again.
+ * Reads PVE with the permissions of the user whose run it is. Each function asks PVE at that moment, unless its comment
+ * says otherwise; `cluster.nodes` comes from the last poll. Connection errors are thrown: the engine waits and tries
+ * again.
  */
 export type PveReader = {
   cluster: ClusterReader
@@ -27,10 +27,10 @@ export type PveReader = {
   storage: StorageReader
   task: TaskReader
   safety: SafetyReader
-  /** Reads another PVE, with the permissions that the person has there. */
+  /** Reads another PVE, with the permissions that the user has there. */
   at(target: Target): Promise<PveReader>
   may(path: string, privilege: string): boolean
-  /** `user@realm` of the person whose run it is. */
+  /** `user@realm` of the user whose run it is. */
   user: string
   /** Where Steward itself reaches this PVE, and the certificate that it expects there; null when unknown. */
   entry: Pick<UnconnectedPve, 'address' | 'port' | 'fingerprint'> | null
@@ -40,9 +40,9 @@ export type PveReader = {
   trustFor(url: string): string | null
   /** The guest and the node that Steward itself runs on, as far as known. */
   self: { vmid: number | null; node: string | null }
-  /** Unix seconds. */
+  /** The current time in Unix seconds. */
   now(): number
 }
 
-/** Why a read or a write failed, in Steward's words and PVE's. */
+/** Why a read or a write failed: Steward's message and PVE's. */
 export type Trouble = { says: Said; words: string | null }

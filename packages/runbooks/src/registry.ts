@@ -89,7 +89,7 @@ import { clusterUpdate } from './updates/cluster.ts'
 import { nodeUpdate } from './updates/node.ts'
 import { packagesRefresh } from './updates/refresh.ts'
 
-/** All runbooks except the one for combined actions. */
+/** All runbooks except the one for ad-hoc batches. */
 export const runbooks: readonly Runbook[] = [
   guestPower,
   guestForceStop,
@@ -193,7 +193,7 @@ export const runbooks: readonly Runbook[] = [
 const byId = new Map<string, Runbook>([...runbooks, many].map((book) => [book.id, book]))
 export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
 
-/** Votes and members are rarely polled, so they are read again after these runs. */
+/** Whether a run changes votes or members. These are rarely polled, so they are read again after such a run. */
 export function changesMembership({ runbook, input }: { runbook: string; input: Json }): boolean {
   const { kind, id } = findRunbook(runbook)?.subject(input) ?? {}
   return kind === membershipLock.kind && id === membershipLock.id

@@ -3,10 +3,10 @@ import * as z from 'zod'
 import type { Secret } from './form/fields.ts'
 import { shellWord } from './shell-words.ts'
 
-/** Texts from PVE that are used in later calls. */
+/** A value from PVE that is used in later calls. */
 const Line = z.string().regex(/^[^\p{Cc}]{1,500}$/u)
 
-/** The outputs that a step can save for later steps. Each has a line here and a name in the texts (`output.…`). */
+/** The outputs that a step can save for later steps. Each has a line here and a name in the messages (`output.…`). */
 export const Outputs = z.object({
   vmid: z.number().int().positive(),
   volume: Line,
@@ -21,7 +21,7 @@ export type OutputName = keyof Outputs
 /** The outputs of a step so far. */
 export type StepOutputs = { [Name in OutputName]?: Outputs[Name] | undefined }
 
-/** Replaces an output of the step `of` in an act until it is known. */
+/** A placeholder in an act for an output of the step `of`, until that output is known. */
 export type Output<Name extends OutputName = OutputName> = {
   readonly output: Name
   readonly of: string
@@ -37,7 +37,7 @@ export const output = <Name extends OutputName>(of: string, name: Name, usual?: 
 const isOutput = (value: object): value is Output =>
   'output' in value && 'of' in value && typeof value.output === 'string' && typeof value.of === 'string'
 
-/** An input that may come from an earlier part of the same run. */
+/** The schema of an input that may be the output of an earlier child run in the same batch. */
 export const later = <Name extends OutputName, Schema extends z.ZodType>(name: Name, schema: Schema) =>
   z.union([schema, z.strictObject({ output: z.literal(name), of: z.string() })])
 
@@ -49,10 +49,10 @@ export function fillInput(input: unknown, found: (of: string) => StepOutputs): u
   return Object.fromEntries(Object.entries(input).map(([name, value]) => [name, fillInput(value, found)]))
 }
 
-/** Returns an output for the functions of a step that run later, such as guards and proofs. */
+/** Returns an output for the functions of a step that run later, such as guards and `verify`. */
 export type Known = <Name extends OutputName>(output: Output<Name>) => Outputs[Name]
 
-/** Whether the step that supplies it has been done. */
+/** Whether the step that supplies an output has been done. */
 export function isKnown(known: Known, wanted: Output): boolean {
   try {
     known(wanted)
@@ -63,7 +63,10 @@ export function isKnown(known: Known, wanted: Output): boolean {
 }
 
 export type Ref = Output | Secret
-/** A text of an act. References are not strings, so that typed text cannot be mistaken for one. */
+/**
+ * A string in an act, which may contain references. References are not strings, so that typed text cannot be mistaken
+ * for one.
+ */
 export type Text = string | readonly (string | Ref)[]
 
 export const isSecret = (ref: Ref): ref is Secret => 'secret' in ref

@@ -133,8 +133,8 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
 })
 
 /**
- * Named after its storage, with a number if that name is taken: a plan that is made again must name the same job, so
- * the name cannot depend on the clock or on chance. PVE allows letters, digits, `-` and `_` (pve-common:
+ * An id for the job: the name of its storage, plus a number if that is taken. A repeated plan must name the same job,
+ * so the id cannot depend on the clock or on chance. PVE allows letters, digits, `-` and `_` (pve-common:
  * PVE/JSONSchema.pm).
  */
 function freeId(storageName: string, taken: ReadonlySet<string>): string {
@@ -181,7 +181,7 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
-/** More would bury the rest of the plan. */
+/** How many guests get their own warning. More would bury the rest of the plan. */
 const mostNamed = 30
 
 function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {

@@ -1,10 +1,10 @@
-/** Parsers for the output of the listed commands. All names in it are untrusted. */
+/** A package that an upgrade would change. This file parses the output of shell commands, which is untrusted. */
 
 export type PackageChange = {
   name: string
-  /** null: not installed yet. */
+  /** The installed version; null for a new package. */
   from: string | null
-  /** null: to be removed. */
+  /** The new version; null if the package is to be removed. */
   to: string | null
 }
 
@@ -19,15 +19,15 @@ export function packagesIn(output: string): { changes: PackageChange[]; digest: 
 }
 
 export type UpgradeState = {
-  /** `cut-off`: it neither finished nor is it running, because of a power failure or because it was killed. */
+  /** `cut-off`: the upgrade neither finished nor is running, because of a power failure or because it was killed. */
   state: 'none' | 'running' | 'ended' | 'cut-off'
   /** Exit status after the end; 0 is success. */
   status: number | null
-  /** The digest of the preview that it carries out. */
+  /** The digest of the package list that the upgrade installs. */
   digest: string | null
-  /** null: the kernel of the next start is not known. */
+  /** Whether the node needs a reboot; null if the kernel of the next boot is not known. */
   rebootWanted: boolean | null
-  /** The last lines of its output. */
+  /** The last lines of the upgrade's output. */
   log: string[]
 }
 
@@ -71,17 +71,17 @@ export function temperaturesIn(output: string): Temperature[] {
     }))
 }
 
-/** A change of the network that takes itself back. */
+/** The state of the timer on a node that rolls back a network change unless the user confirms it. */
 export type HeldNetwork = {
-  /** `waiting`: the timer runs. `returned`: it has put the former files back. `kept`: a person came first. */
+  /** `waiting`: the timer runs. `returned`: it has restored the former files. `kept`: the user confirmed in time. */
   state: 'none' | 'waiting' | 'returning' | 'returned' | 'kept'
   /** SHA-256 of the former file; null if there is none. */
   digest: string | null
   /** Seconds until the timer ends; 0 in any other state. */
   leftSec: number
-  /** The network was reloaded without an error after the former files were put back. */
+  /** The network was reloaded without an error after the former files were restored. */
   reloaded: boolean
-  /** SHA-256 of the present file. */
+  /** SHA-256 of the current file. */
   file: string
 }
 

@@ -13,12 +13,12 @@ const Service = z.enum(pveServices)
 const NodeName = z.string().regex(/^[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/)
 /** PVE accepts no host name for a QDevice (pve-cluster: src/PVE/CLI/pvecm.pm). */
 const Address = z.union([z.ipv4(), z.ipv6()])
-/** SHA-256 of a file, or of a listing, as it was read. */
+/** The SHA-256 digest of a file or a listing at the time it was read. */
 const Digest = z.string().regex(/^[0-9a-f]{64}$/)
-/** `none`: the file does not exist yet. */
+/** A file's digest, or `none` if the file does not exist yet. */
 const DigestOrNone = z.union([Digest, z.literal('none')])
 const CorosyncText = z.string().refine(corosyncText, 'holds a line that has no place in corosync.conf here')
-/** As PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */
+/** A storage id as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */
 const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
 /** Only Steward's own snippets are ever written, replaced or removed. */
 const SnippetName = z.string().regex(/^steward-[A-Za-z0-9._-]{1,87}\.yaml$/)
@@ -27,7 +27,7 @@ const Dataset = z
   .string()
   .max(255)
   .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
-/** Absolute paths, one a line. */
+/** Absolute paths, one per line. */
 const PathList = z
   .string()
   .max(16_000)
@@ -38,8 +38,8 @@ const AptFile = z
   .regex(/^\/etc\/apt\/sources\.list(\.d\/[A-Za-z0-9][A-Za-z0-9._-]*\.(list|sources))?$/)
 
 /**
- * The closed list of commands for a node's shell, with typed arguments. The dispatcher on the node has the same list
- * and checks every argument again.
+ * The allowlist of commands for a node's shell, with typed arguments. The dispatcher on the node has the same list and
+ * checks every argument again.
  */
 const Command = z.discriminatedUnion('name', [
   /**
@@ -55,9 +55,11 @@ const Command = z.discriminatedUnion('name', [
    * storage stay behind. Refused while the former node is online.
    */
   z.object({ name: z.literal('guest-config-move'), kind: Kind, vmid: Vmid, from: NodeName, to: NodeName }),
-  /** The type of each path in `content`, one a line, for `pathTypesIn`. PVE's API cannot tell whether a path exists. */
+  /**
+   * The type of each path in `content`, one per line, for `pathTypesIn`. PVE's API cannot tell whether a path exists.
+   */
   z.object({ name: z.literal('path-types'), content: PathList }),
-  /** One `dataset@snapshot` a line, the oldest first. PVE's API lists only its own snapshots. */
+  /** Lists one `dataset@snapshot` per line, the oldest first. PVE's API lists only its own snapshots. */
   z.object({ name: z.literal('zfs-snapshots'), dataset: Dataset }),
   z.object({ name: z.literal('service-state'), service: Service }),
   /** The last 50 lines of the service's journal. */
@@ -67,14 +69,23 @@ const Command = z.discriminatedUnion('name', [
   z.object({ name: z.literal('pvecm-nodes') }),
   /** The state of each link to each member, as corosync on this node sees it. */
   z.object({ name: z.literal('corosync-links') }),
-  /** Lasts until corosync restarts (corosync: man/votequorum.5). Only if the unreachable nodes are proven to be off. */
+  /**
+   * Lowers the expected votes until corosync restarts (corosync: man/votequorum.5). Only safe if the unreachable nodes
+   * are known to be off.
+   */
   z.object({ name: z.literal('pvecm-expected'), votes: z.number().int().min(1).max(99) }),
-  /** PVE does not check whether that node is off (pve-cluster: src/PVE/API2/ClusterConfig.pm). */
+  /**
+   * Removes a node from the cluster. PVE does not check whether that node is off (pve-cluster:
+   * src/PVE/API2/ClusterConfig.pm).
+   */
   z.object({ name: z.literal('pvecm-delnode'), node: NodeName }),
   /** Moves HA resources off a node and keeps them away, or lets them return; PVE's API has no call for it. */
   z.object({ name: z.literal('ha-maintenance'), node: NodeName, on: z.boolean() }),
   z.object({ name: z.literal('pvecm-updatecerts'), unmergeKnownHosts: z.boolean().optional() }),
-  /** Needs all nodes online and root's key on the outside host, because it cannot ask for a password here. */
+  /**
+   * Sets up a QDevice. Needs all nodes online and root's key on the external host, because it cannot prompt for a
+   * password.
+   */
   z.object({ name: z.literal('qdevice-setup'), address: Address }),
   z.object({ name: z.literal('qdevice-remove') }),
   /** Lists the files that a removed node left in /etc/pve/nodes; the last line is the digest of the list. */
@@ -84,9 +95,15 @@ const Command = z.discriminatedUnion('name', [
   /** SSH keys with which a removed node can still sign in to all others. */
   z.object({ name: z.literal('ghost-keys'), node: NodeName }),
   z.object({ name: z.literal('ghost-keys-remove'), node: NodeName }),
-  /** `local`: the file that corosync itself reads, which the cluster file system updates only with quorum. */
+  /**
+   * Prints corosync.conf. `local`: the file that corosync itself reads, which the cluster file system updates only with
+   * quorum.
+   */
   z.object({ name: z.literal('corosync-read'), local: z.boolean().optional() }),
-  /** `digest` belongs to the file as it was read; the new file has a higher config_version. Needs quorum. */
+  /**
+   * Replaces the cluster's corosync.conf with one that has a higher config_version. `digest` is that of the file as it
+   * was read. Needs quorum.
+   */
   z.object({ name: z.literal('corosync-replace'), digest: Digest, content: CorosyncText }),
   /**
    * Writes corosync's own file on a node without quorum; corosync has to be restarted afterwards. The new text may be
@@ -94,22 +111,25 @@ const Command = z.discriminatedUnion('name', [
    */
   z.object({ name: z.literal('corosync-replace-local'), digest: DigestOrNone, content: CorosyncText }),
   z.object({ name: z.literal('interfaces-read') }),
-  /** Takes effect at the next reload of the network. Lines that run programs are refused. */
+  /**
+   * Changes to /etc/network/interfaces take effect when the network is reloaded. Lines that run programs are refused.
+   */
   z.object({
     name: z.literal('interfaces-append'),
     digest: Digest,
     content: z.string().refine(interfacesText, 'holds a line that has no place in /etc/network/interfaces here'),
   }),
   /**
-   * Saves the files of the network and starts a timer on the node that puts them back, unless `interfaces-keep` comes
-   * first. It needs neither a connection nor Steward, and begins again after a reboot. `digest`: of the present file.
+   * Saves the network's configuration files and starts a timer on the node that restores them, unless `interfaces-keep`
+   * comes first. The timer needs neither a connection nor Steward, and starts again after a reboot. `digest` is that of
+   * the current file.
    */
   z.object({ name: z.literal('interfaces-hold'), digest: Digest, seconds: z.number().int().min(30).max(600) }),
-  /** Ends that timer and removes the copy. `digest`: of the former file. */
+  /** Stops the rollback timer and removes the saved files. `digest` is that of the former file. */
   z.object({ name: z.literal('interfaces-keep'), digest: Digest }),
-  /** Puts the former files back at once, as the timer would. */
+  /** Restores the former network files at once, as the rollback timer would. */
   z.object({ name: z.literal('interfaces-return'), digest: Digest }),
-  /** The state of that timer and the digest of the present file, for `heldNetworkIn`. */
+  /** The state of the network's rollback timer and the digest of the current file, for `heldNetworkIn`. */
   z.object({ name: z.literal('interfaces-held') }),
   /** Fingerprint of the node's own SSH key. */
   z.object({ name: z.literal('host-key'), type: z.enum(['ed25519', 'rsa', 'ecdsa']) }),
@@ -164,8 +184,8 @@ const lockFileOf = (kind: 'qemu' | 'lxc', vmid: number): string =>
   kind === 'qemu' ? `/var/lock/qemu-server/lock-${vmid}.conf` : `/run/lock/lxc/pve-config-${vmid}.lock`
 
 /**
- * The words that the dispatcher reads. By default they are also the command for a root shell of the node. Throws on an
- * invalid argument, which would be a bug: all arguments come from the checked facts of a run.
+ * The arguments that the dispatcher script on the node reads. By default they are also the command for a root shell.
+ * Throws on an invalid argument, which would be a bug: all arguments come from a run's validated readings.
  */
 export function commandWords(given: ShellCommand): readonly string[] {
   const command = Command.parse(given)
@@ -297,7 +317,7 @@ export function commandText(command: ShellCommand): string {
       return rewrite({ file: localCorosync, ...command })
     case 'interfaces-append':
       return append({ file: '/etc/network/interfaces', ...command })
-    // The script does it in several steps; a person starts it with the same words.
+    // These commands consist of several steps, so a user also runs them through the dispatcher script.
     case 'interfaces-hold':
     case 'interfaces-keep':
     case 'interfaces-return':
@@ -328,7 +348,7 @@ export function commandText(command: ShellCommand): string {
   }
 }
 
-/** Standard input of the command when the channel runs it; null: none. */
+/** The command's standard input when it is run over SSH, or null. */
 export const commandInput = (command: ShellCommand): string | null => ('content' in command ? command.content : null)
 
 const slow: Partial<Record<ShellCommand['name'], number>> = {
@@ -342,11 +362,11 @@ const slow: Partial<Record<ShellCommand['name'], number>> = {
   'packages-preview': 300,
   'packages-upgrade': 150,
 }
-/** Timeout of the answer in seconds: longer than the dispatcher allows the command to run. */
+/** How long to wait for the command's response, in seconds: longer than the dispatcher lets the command run. */
 export const timeoutSecOf = (command: ShellCommand): number => slow[command.name] ?? 90
 
 const whole = new Set<ShellCommand['name']>(['guest-unlock', 'container-unmount', 'pvecm-expected'])
-/** Whether an error means that nothing was changed. */
+/** Whether the command is atomic, so that an error means that nothing was changed. */
 export const failsWhole = (command: ShellCommand): boolean => whole.has(command.name)
 
 const risky = new Set<ShellCommand['name']>([

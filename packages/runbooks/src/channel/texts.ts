@@ -1,7 +1,8 @@
 /**
- * The lines that may be written into files of a node. Programs of root read these files, and some lines name programs
- * to run or files to write: only these kinds of lines are accepted, here and in the dispatcher. Comments are restricted
- * too, because ifupdown2 first renders the whole file as a template (ifupdown2: ifupdown/networkinterfaces.py).
+ * The lines that Steward may write into a node's configuration files. Programs running as root read these files, and
+ * some lines name programs to run or files to write, so only known kinds of lines are accepted, here and in the
+ * dispatcher. Comments are restricted too, because ifupdown2 first renders the whole file as a template (ifupdown2:
+ * ifupdown/networkinterfaces.py).
  */
 const corosyncKeys = [
   'allow_downscale|auto_tie_breaker|expected_votes|last_man_standing|last_man_standing_window|provider|two_node|wait_for_all',
@@ -37,11 +38,11 @@ const linesFit = (text: string, line: RegExp): boolean =>
     .split('\n')
     .every((one) => line.test(one))
 
-/** A complete corosync.conf as PVE writes it, optionally with votequorum's options. */
+/** Whether the text is a complete corosync.conf as PVE writes it, optionally with votequorum's options. */
 export const corosyncText = (text: string): boolean =>
   linesFit(text, corosyncLine) && /^[ \t]*config_version: *[1-9][0-9]*[ \t]*$/m.test(text)
 
-/** Stanzas for /etc/network/interfaces that run no programs. */
+/** Whether the text only has stanzas for /etc/network/interfaces that run no programs. */
 export const interfacesText = (text: string): boolean => linesFit(text, interfacesLine)
 
 const keyring = '/usr/share/keyrings/[A-Za-z0-9._-]+'
@@ -54,10 +55,15 @@ const sourcesLine = new RegExp(
 )
 const listLine = new RegExp(`^(?:#[^\\p{Cc}]*|deb(?:-src)? (?:\\[signed-by=${keyring}\\] )?${uri}${names})?$`, 'u')
 
-/** A list of package sources in the format that belongs to the file's name (apt: sources.list.5). */
+/**
+ * Whether the text is a list of package sources in the format that belongs to the file's name (apt: sources.list.5).
+ */
 export const aptText = (file: string, text: string): boolean =>
   linesFit(text, file.endsWith('.list') ? listLine : sourcesLine)
 
-/** Data for cloud-init, not a script. The command that a person copies ends the text with a line `STEWARD`. */
+/**
+ * Whether the text is cloud-init data and not a script. The command that a user copies ends the text with the line
+ * `STEWARD`.
+ */
 export const snippetText = (text: string): boolean =>
   linesFit(text, /^(?!STEWARD$)(?:\P{Cc}|\t)*$/u) && !text.startsWith('#!') && text.isWellFormed()

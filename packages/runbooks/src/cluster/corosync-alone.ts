@@ -9,17 +9,21 @@ import type { Before } from '../stored-readings.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 
 /**
- * Without quorum the cluster file system is read-only, but corosync reads a local file on each node: all reachable
- * nodes get the same text there, and their corosync restarts with it (docs/pve-behaviour.md §6.8).
+ * The readings for editing corosync.conf without quorum. The cluster file system is then read-only, but corosync reads
+ * a local copy on each node: all reachable nodes get the same text there, and their corosync is restarted
+ * (docs/pve-behaviour.md §6.8).
  */
 export type Alone = {
   /** Members that Steward can reach. */
   reached: readonly string[]
-  /** Higher than in every file and every running corosync: an older corosync exits when it meets a newer one. */
+  /**
+   * The new config_version, higher than in every file and every running corosync: an older corosync exits when it meets
+   * a newer one.
+   */
   version: number
   /** The address of each member on each link, from the file. */
   addresses: readonly { name: string; links: Readonly<Record<string, string>> }[]
-  /** With SSH access: the present files, and their new text. null: by hand. */
+  /** The current files and their new text; null without SSH access, when the user edits them by hand. */
   files: { own: readonly { node: string; digest: string }[]; shared: string; text: string } | null
 }
 
@@ -62,7 +66,7 @@ export function aloneChecks(
   const needed = Math.floor(total / 2) + 1
   const present = members.reduce((sum, { name, votes }) => sum + (alone.reached.includes(name) ? votes : 0), 0)
   const before = (name: string) => members.find((one) => one.name === name)
-  // With other votes, one part of the cluster could gain quorum while the rest still runs.
+  // With changed votes, one partition of the cluster could gain quorum while the rest is still running.
   const changedVotes = wanted.find(({ name, votes }) => before(name)?.votes !== votes)
   const relinked = wanted.find((member) => numbersOf(member) !== numbersOf(before(member.name)))
   return [
@@ -92,7 +96,7 @@ export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change
     })),
     ...own.map(({ node }, at): Step => ({
       ...restartStep(node, alone),
-      // Only for the first restart: each one may bring quorum back.
+      // The lack of quorum is only checked before the first restart, because each restart may bring quorum back.
       guard: async (pve) =>
         (at === 0 ? await stillAlone(pve, own) : null) ??
         ((await hasCorosyncText(pve, node, text)) ? null : say('corosync.changed')),
@@ -132,7 +136,10 @@ export const restartStep = (node: string, wanted: Pick<Alone, 'version'>): Step 
   undo: 'nothing-to-undo',
 })
 
-/** With quorum, a node that starts with a newer file ends corosync on the others. */
+/**
+ * Checks that there is still no quorum. With quorum, a node that starts with a newer file makes corosync exit on the
+ * others.
+ */
 async function stillAlone(pve: PveReader, written: readonly { node: string }[]) {
   if (!(await pve.cluster.membership())?.quorate) return null
   const nodes = written.map(({ node }) => node).join(', ')
@@ -156,7 +163,10 @@ export const quorateStep = ({ reached }: Pick<Alone, 'reached'>): Step => ({
   undo: 'nothing-to-undo',
 })
 
-/** Otherwise the next change would start from the old text, with a version that corosync has already passed. */
+/**
+ * Writes the cluster's file too. Otherwise the next change would start from the old text, with a version that corosync
+ * has already passed.
+ */
 const shareStep = (act: Step['act'], { version }: Alone): Step => {
   const isShared = async (pve: PveReader) => ((await pve.cluster.sharedVersion()) ?? 0) >= version
   return {
@@ -180,8 +190,8 @@ const shareByHand: ManualAct = {
 }
 
 /**
- * Made from the cluster's text, which is still readable: so all nodes get the same, even if a node's own file is
- * broken.
+ * The manual edit starts from the cluster's file, which is still readable, so all nodes get the same text even if a
+ * local copy is broken.
  */
 const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
   id: 'write',
@@ -208,7 +218,10 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
   undo: { notPossible: say('corosync-alone.undo') },
 })
 
-/** Finds a node by its address: in a file that was written by hand, the address may come before the name. */
+/**
+ * The shell edits that give corosync.conf the requested values. They find a node by its address, because in a
+ * handwritten file the address may come before the name.
+ */
 export const editsFor = (wanted: readonly LinkedMember[], { version, addresses }: Alone): string =>
   [
     `s/^\\([[:space:]]*config_version:\\).*/\\1 ${version}/`,

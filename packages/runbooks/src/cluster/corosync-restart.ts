@@ -20,7 +20,7 @@ import { linksOf, type LinkedMember } from './corosync-text.ts'
  * (docs/pve-behaviour.md §6.14).
  */
 export type Restart = Alone & {
-  /** Nodes that are on but without quorum: the cluster file system does not bring the new file to them. */
+  /** Nodes that are on but without quorum: the cluster file system does not replicate the new file to them. */
   cutOff: readonly string[]
   /** Nodes that HA resets after a minute without quorum; null if that could not be read. */
   watched: readonly string[] | null

@@ -47,8 +47,8 @@ const linkOf = (section: Section): string => valueOf(section, 'linknumber') ?? v
 export const versionOf = (text: string): number => Number(/^\s*config_version:\s*(\d+)\s*$/m.exec(text)?.[1])
 
 /**
- * The file with these addresses and votes and the next version; everything else is kept. null if it cannot be parsed,
- * or lacks a member.
+ * Returns corosync.conf with these addresses and votes and the next version; everything else is kept. null if it cannot
+ * be parsed, or lacks a member.
  */
 export function editCorosync(
   text: string,
@@ -79,7 +79,10 @@ export function editCorosync(
   return print(root)
 }
 
-/** The file has a line that may not be written over SSH, such as the path of a log file. A person has to edit it. */
+/**
+ * Whether the file has a line that may not be written over SSH, such as the path of a log file. The user then has to
+ * edit it.
+ */
 export function needsEditByHand(text: string): boolean {
   const root = parse(text)
   return root !== null && versionOf(text) > 0 && !corosyncText(print(root))

@@ -27,19 +27,19 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-/** As printed by a node with SSH access. */
+/** corosync.conf as read over SSH from the node `at`. */
 type File = { at: string; digest: string; text: string }
 type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
-  /** `config_version` */
+  /** The `config_version` of corosync.conf. */
   version: number | null
   file: File | null
   /** Requested addresses that the node itself does not report as its own. */
   foreign: readonly { node: string; address: string }[]
   /** Without quorum: the nodes that can be written to one by one. */
   alone: Alone | null
-  /** With quorum, if a link gets another address. */
+  /** Only set if the cluster has quorum and a link gets another address. */
   restart?: Restart
   /** The file has lines that SSH access may not write. */
   hasOtherLines: boolean | null
@@ -89,7 +89,7 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
           ...(readings.restart ? restartSteps(input.members, readings.restart) : [onlineStep(readings)]),
         ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
-  // No node can return by itself: all need the former text with a higher version, even without quorum.
+  // No node can revert by itself: all need the former text with a higher version, even without quorum.
   revertRun: (_, { members }) =>
     members && {
       runbook: 'corosync-edit',
@@ -100,7 +100,10 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
-/** An address of another host takes that node out of the cluster. The nodes themselves resolve names. */
+/**
+ * Finds requested addresses that a node does not have, which would take it out of the cluster. Host names are left for
+ * the nodes to resolve.
+ */
 async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: PveReader) {
   const found = members
     .filter(({ name }) => now.some((one) => one.name === name))
@@ -214,7 +217,7 @@ function actFor(wanted: readonly LinkedMember[], file: File | null, version: num
   }
 }
 
-/** A wrong address splits the cluster. The file can be written on the side that has quorum. */
+/** Finds the side that has quorum, where the file can still be written after a wrong address has split the cluster. */
 async function sideWithQuorum(pve: PveReader): Promise<{ quorate: boolean | null; node?: string }> {
   const quorate = await pve.cluster.quorate()
   if (quorate !== null) return { quorate }
@@ -231,7 +234,7 @@ async function unchanged(pve: PveReader, file: File | null): Promise<Said | null
   return now?.digest === file.digest ? null : say('corosync.changed')
 }
 
-/** A wrong address shows within seconds: that node is no longer online. */
+/** Checks that the members stay online. A wrong address takes its node offline within seconds. */
 function onlineStep({ members }: Readings): Step {
   const before = (members ?? []).filter(({ online }) => online).map(({ name }) => name)
   return {

@@ -31,7 +31,7 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 type Readings = {
   node: string | null
-  /** Name of the cluster that it already belongs to. */
+  /** The name of the cluster that the node already belongs to. */
   member: string | null
   addresses: AddressNow[]
 }

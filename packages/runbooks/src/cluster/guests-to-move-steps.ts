@@ -12,7 +12,7 @@ import type { Step, Undo } from '../step.ts'
 import { type Known, output, text } from '../text.ts'
 import { backupMode, type GuestsToMove, type MovingGuest, refusedBy, usableOn } from './guests-to-move.ts'
 
-/** `hasJoined`: as recorded by the run. */
+/** `hasJoined`: whether the run has recorded that the node joined. */
 type MoveOut = { node: string; at: Target; known: Known; hasJoined: boolean }
 
 /** Shuts all guests down, backs them up, and removes them only when every one has a backup. */
@@ -46,7 +46,10 @@ export function moveOutSteps({ passengers, storage }: GuestsToMove, moveOut: Mov
 
 const shutdownStep = (guest: GuestNow): Step => ({ ...powerStep('shutdown', guest), id: idOf('off', guest) })
 
-/** Done on the node itself, which has its own list of guests until it joins. Has nothing to do afterwards. */
+/**
+ * Runs a step on the joining node, which has its own list of guests until it joins. After the join the step has nothing
+ * to do.
+ */
 function beforeJoining(step: Step, { node, at }: MoveOut): Step {
   const there = elsewhere(step, at)
   const { leavesGuest: leaves } = there
@@ -54,14 +57,14 @@ function beforeJoining(step: Step, { node, at }: MoveOut): Step {
     (await pve.cluster.membership())?.members.some(({ name }) => name === node) ?? false
   return {
     ...there,
-    // A missing backup cannot be made any later.
+    // A backup is never skipped, because it cannot be made after the join.
     ...(step.outputs === undefined && {
       isAlreadyDone: async (pve: PveReader) => (await isMember(pve)) || ((await there.isAlreadyDone?.(pve)) ?? false),
     }),
     guard: async (pve) =>
       (await isMember(pve)) ? say('bring.joined', { node }) : ((await there.guard?.(pve)) ?? null),
     verify: async (pve, before) => ((await isMember(pve)) ? null : there.verify(pve, before)),
-    // By then it has left that node, or is back.
+    // After the join, the guest has either left the standalone node or been restored.
     ...(leaves && { leavesGuest: { ...leaves, is: async (pve) => !(await isMember(pve)) && leaves.is(pve) } }),
   }
 }
@@ -121,7 +124,7 @@ const idOf = (what: string, { node, vmid }: GuestNow) => `${what}-${node}-${vmid
 
 function backupStep(guest: GuestNow, storage: string): Step {
   const { vmid, node, name } = guest
-  // The backup that brings a guest back must not replace older ones or fail because of a limit.
+  // This backup must neither prune older ones nor fail because of a retention limit.
   const keep = { remove: '0', 'prune-backups': 'keep-all=1', 'notes-template': '{{guestname}}' }
   return {
     id: idOf('backup', guest),
@@ -153,17 +156,20 @@ function removeStep({ guest }: MovingGuest, storage: string, { known }: MoveOut)
   }
 }
 
-/** A run that waited for a person may find that the guest was used since its backup. */
+/** Whether the guest was used after its backup, which can happen while the run waits for its user. */
 async function isNewer(pve: PveReader, { vmid, node }: GuestNow, volid: string): Promise<boolean> {
   const [storage = ''] = volid.split(':')
   const backup = (await pve.storage.files({ node, storage, content: 'backup' })).find((one) => one.volid === volid)
   const task = await pve.guest.lastTask({ node, vmid })
-  // A failed attempt to remove it changed nothing in it.
+  // A failed attempt to remove the guest does not count as use.
   const isUse = task !== null && !task.type.endsWith('destroy')
   return isUse && task.startedAt > (backup?.takenAt ?? 0)
 }
 
-/** If the node has already joined, its guest is restored as one of the cluster, with its VMID there. */
+/**
+ * Undoes the removal of a guest. If the node has already joined, the guest is restored in the cluster, with its VMID
+ * there.
+ */
 function bringBack(moving: MovingGuest, storage: string, { at, hasJoined }: MoveOut): Extract<Undo, { act: unknown }> {
   const { guest } = moving
   const { vmid, name } = guest
@@ -225,7 +231,7 @@ function elsewhere(step: Step, at: Target): Step {
     ...(leaves && { leavesGuest: { ...leaves, is: async (pve) => leaves.is(await pve.at(at)) } }),
     ...(stake && { targetState: { ...stake, now: async (pve) => stake.now(await pve.at(at)) } }),
     retry: async (end, pve, before) => (await step.retry?.(end, await pve.at(at), before)) ?? null,
-    // Otherwise the check of its undo decides.
+    // Without `isUnchanged`, the undo's `verify` decides whether anything has changed.
     ...('isUnchanged' in step && { isUnchanged: async (pve) => (await step.isUnchanged?.(await pve.at(at))) ?? false }),
     verify: async (pve, before) => step.verify(await pve.at(at), before),
     ...(outputs?.volume && {

@@ -10,19 +10,19 @@ import type { Before } from '../stored-readings.ts'
 /** A guest of a node that joins: PVE accepts only a node without guests, so each is backed up, removed and restored. */
 export type MovingGuest = {
   guest: GuestNow
-  /** Its own VMID, unless the cluster already uses it. */
+  /** The guest's VMID in the cluster: the same as before, unless the cluster already uses it. */
   vmid: number
-  /** Storages that hold its disks. */
+  /** The storages that hold the guest's disks. */
   storages: string[]
-  /** Its storages that no longer accept such disks after the node has joined. */
+  /** The guest's storages that no longer accept such disks after the node has joined. */
   refused: string[]
-  /** The storages for its disks when it is restored. */
+  /** The storages for the guest's disks when it is restored. */
   places: Readonly<Record<string, string>>
-  /** It uses directories of the node, so only root may restore it. */
+  /** The guest uses directories of the node, so only root may restore it. */
   hasFolders: boolean | null
   /** `isKept`: the cluster has a pool of that name. PVE removes a deleted guest from its pool. */
   pool: { name: string; isKept: boolean } | null
-  /** Directories of the node that it uses, which stay on the node. */
+  /** Directories of the node that the guest uses, which stay on the node. */
   folders: string[]
   /** Identifies the guest even if it was restored with another VMID. */
   identity: ConfigValues
@@ -31,7 +31,7 @@ export type MovingGuest = {
   snapshots: number
   /** The protection flag, with which PVE refuses to remove it. */
   isProtected: boolean
-  /** Missing parts that keep PVE from starting it for its backup. */
+  /** Missing disks and devices that keep PVE from starting the guest for its backup. */
   hinders: string[]
 }
 
@@ -42,7 +42,7 @@ export type GuestsToMove = {
    * common.
    */
   storage: string | null
-  /** Storages that are the same in the cluster. */
+  /** The node's storages that the cluster has too, with the same name and location. */
   kept: string[]
   /** Upper limit of the backups' size and the free space, in bytes. */
   room: { needed: number; free: number } | null
@@ -68,7 +68,7 @@ export const upgradeGuestsToMove = (old: Before<GuestsToMove, 'room'>): GuestsTo
   })),
 })
 
-/** The guests are already off. */
+/** The backup mode for guests that move with their node. They are already off by then. */
 export const backupMode = 'stop'
 
 /** `taken`: VMIDs that are already assigned. */
@@ -110,7 +110,8 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
   const room = new Map((await joining.storage.on(node)).map((row) => [row.storage, row.active ? (row.free ?? 0) : -1]))
   const kept = there.filter((own) => usable.some((other) => isSame(own, other)))
   const freeOn = ({ storage }: StorageSettings) => room.get(storage) ?? -1
-  // Not the one with the most free space: two storages on one disk may change places between plan and start.
+  // Does not choose the storage with the most free space: two storages on one disk may swap places between plan and
+  // start.
   const [best] = kept
     .filter((one) => one.content.includes('backup') && takesBackups.has(one.storage) && freeOn(one) >= 0)
     .toSorted((a, b) => Number(freeOn(b) >= needed) - Number(freeOn(a) >= needed) || (a.storage < b.storage ? -1 : 1))
@@ -133,7 +134,7 @@ export const refusedBy = (
 ): string[] =>
   storages.filter((id) => !usable.some(({ storage, content }) => storage === id && content.includes(diskContent(kind))))
 
-/** Whether files written to one can be read from the other. */
+/** Whether two storage definitions have the same name and location, so that both see the same files. */
 export const isSame = (own: StorageSettings, other: StorageSettings): boolean =>
   own.storage === other.storage && own.place === other.place
 

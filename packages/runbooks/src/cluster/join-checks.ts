@@ -33,7 +33,7 @@ export function arrivalChecks({ address }: JoinInput, readings: JoinReadings): R
   const { joining, away } = readings
   if (!joining) return [block('node', say('join.away', { address, words: away ?? '' }))]
   const { name: node, member, former } = joining
-  // Its name and addresses do not matter in that case.
+  // For a former member, the name and addresses need no check.
   if (former) return [block('member', say('join.former', { node }))]
   if (member !== null) return [block('member', say('cluster.member', { node, cluster: member }))]
   return [...nameChecks(joining, readings), ...nodeChecks(joining, readings), ...linkChecks(joining, readings)]
@@ -81,7 +81,7 @@ function nodeChecks(joining: Joining, { peer, versions }: JoinReadings): RunChec
   ]
 }
 
-/** The cluster does not know their names. */
+/** Lists guests by VMID, because the cluster does not know their names. */
 const listOf = (vmids: readonly number[]): string =>
   vmids
     .toSorted((a, b) => a - b)

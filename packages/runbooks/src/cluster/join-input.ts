@@ -30,7 +30,7 @@ export const unconnectedOf = ({ address, port, fingerprint, password }: JoinInpu
   password,
 })
 
-/** Parses a line of the form: address, port and fingerprint. */
+/** Parses a line of the form's list of further nodes: address, port and fingerprint. */
 export function readOther(line: string): Pick<JoinInput, 'address' | 'port' | 'fingerprint'> {
   const [address = '', port = '', fingerprint = ''] = line.split(' ')
   return { address, port: Number(port), fingerprint }

@@ -9,22 +9,22 @@ import { qdeviceHost } from './qdevice.ts'
 export type Joining = {
   name: string
   version: string | null
-  /** How many seconds its clock is ahead of the member's. */
+  /** How many seconds the joining node's clock is ahead of the member's. */
   ahead: number
-  /** Name of the cluster that it already belongs to. */
+  /** The name of the cluster that the node already belongs to. */
   member: string | null
-  /** It was removed from this cluster but still has the old configuration. */
+  /** The node was removed from this cluster but still has the old configuration. */
   former: boolean | null
   corosync: 'running' | 'stopped' | 'unknown'
   addresses: AddressNow[]
   guests: { vmid: number; name: string }[]
-  /** Guests of former members whose files remain on it: PVE counts them as guests. */
+  /** Guests of former members whose files remain on the node: PVE counts them as guests. */
   filed: number[]
-  /** Only read if its guests are to move too. */
+  /** The node's guests; only read if they are to move into the cluster too. */
   luggage: GuestsToMove | null
-  /** Storages that only it has: the cluster's list replaces its own. */
+  /** Storages that only the joining node has. They are lost, because the cluster's list replaces the node's. */
   storages: string[]
-  /** Those that the cluster has for other nodes only. */
+  /** Storages of the joining node that the cluster restricts to other nodes. */
   restricted: string[]
   /** Other settings that the cluster does not have. */
   settings: Partial<Record<OwnSettingsKind, string[]>>
@@ -37,13 +37,13 @@ export type JoinReadings = {
   cluster: string | null
   quorate: boolean
   members: (Omit<MemberNow, 'links'> & { links: Record<string, string> })[]
-  /** The member through which it joins. */
+  /** The member through which the node joins. */
   peer: string | null
   versions: Record<string, string | null>
   qdevice: string | null
-  /** Whether that member accepts root's password; otherwise PVE's words. null: it could not be tried. */
+  /** Whether that member accepts root's password; otherwise PVE's message. null: it could not be tried. */
   password: 'fits' | { words: string } | null
-  /** Nodes that join after it, in this order. */
+  /** Further nodes that join after the first, in this order. */
   others: Arrival[]
 } & Arrival
 
@@ -147,7 +147,10 @@ const remembers = (known: readonly MemberNow[], members: readonly MemberNow[]): 
     members.some((one) => one.name === name && links['0'] !== undefined && one.links['0'] === links['0']),
   )
 
-/** The cluster may already have that storage: this compares the place, not whether a member uses it. */
+/**
+ * The storages that a node loses by joining. The cluster may already have such a storage, so this compares locations,
+ * not whether a member uses it.
+ */
 export function lostStorages(
   node: string,
   own: readonly StorageSettings[],
@@ -162,7 +165,10 @@ export function lostStorages(
 
 export const settingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const
 
-/** The cluster's files replace all of the node's in `/etc/pve` (pve-cluster: src/PVE/Cluster/Setup.pm, finish_join). */
+/**
+ * The users, roles and other settings that a node loses by joining. The cluster's files replace all of the node's in
+ * `/etc/pve` (pve-cluster: src/PVE/Cluster/Setup.pm, finish_join).
+ */
 export const lostSettings = (own: OwnSettings, cluster: OwnSettings): Joining['settings'] =>
   Object.fromEntries(
     settingsKinds.flatMap((kind) => {
@@ -171,7 +177,10 @@ export const lostSettings = (own: OwnSettings, cluster: OwnSettings): Joining['s
     }),
   )
 
-/** Tried before anything changes: PVE itself checks the password only after it has begun to change the joining node. */
+/**
+ * Tries root's password before anything changes: PVE itself checks the password only after it has begun to change the
+ * joining node.
+ */
 async function tryPassword(
   { clusterPassword }: JoinInput,
   pve: PveReader,
@@ -191,7 +200,10 @@ const chooseAddress = (addresses: readonly AddressNow[], wanted: readonly string
 
 type Link = { number: string; own: AddressNow | null; member: string }
 
-/** PVE requires exactly one address for each link of the cluster (pve-cluster: src/PVE/API2/ClusterConfig.pm). */
+/**
+ * Chooses the joining node's address for each corosync link. PVE requires exactly one address for each link of the
+ * cluster (pve-cluster: src/PVE/API2/ClusterConfig.pm).
+ */
 export function linksFor({ addresses }: Pick<Joining, 'addresses'>, { members, peer }: JoinReadings): Link[] {
   const { links = {}, address: known } = members.find(({ name }) => name === peer) ?? {}
   const taken = new Set<string>()

@@ -13,7 +13,7 @@ import { arrivalChecks, clusterChecks } from './join-checks.ts'
 import { Input, readOther, unconnectedOf, type JoinInput } from './join-input.ts'
 import { linksFor, readJoin, upgradeJoin, type Joining, type JoinReadings } from './join-readings.ts'
 
-/** Each joining node with the facts for its turn: those before it are members by then. */
+/** Each joining node with the readings for its turn, in which the nodes before it are already members. */
 function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; facts: JoinReadings }[] {
   const members = [...readings.members]
   const inputs = [input, ...input.others.map((other) => ({ ...input, ...readOther(other) }))]
@@ -25,7 +25,10 @@ function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInpu
   })
 }
 
-/** Marked as offline: it is not contacted until the run knows that it has joined. */
+/**
+ * A joining node as a member. It is marked as offline, so that it is not contacted until the run knows that it has
+ * joined.
+ */
 const memberOf = (joining: Joining, readings: JoinReadings): JoinReadings['members'][number] => ({
   name: joining.name,
   votes: 1,
@@ -40,7 +43,7 @@ const memberOf = (joining: Joining, readings: JoinReadings): JoinReadings['membe
 const namesIn = ({ joining, others }: JoinReadings): string =>
   [joining, ...others.map((other) => other.joining)].flatMap((one) => one?.name ?? []).join(', ')
 
-/** Backups are found by their VMID, so a guest with a new one has none. */
+/** Suggests new backups. Backups are found by VMID, so a guest with a new VMID has none. */
 const backupsAfter = (joining: Joining | null): NextRun[] =>
   (joining?.luggage?.passengers ?? [])
     .filter(({ guest, vmid }) => guest.vmid !== vmid)
@@ -63,7 +66,7 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
     ],
   },
   subject: () => membershipLock,
-  // The VMIDs that its guests will have in the cluster.
+  // Locks the VMIDs that the node's guests will have in the cluster.
   locks: (_, readings) =>
     [readings, ...readings.others].flatMap(({ joining }) =>
       (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
@@ -161,14 +164,14 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step
         task: { types: ['clusterjoin'], id: '' },
       }),
       isAlreadyDone: async (pve) => (await isMember(pve, node)) === null,
-      // Once it is listed, it has the cluster's certificate and cannot be asked to join again.
+      // Once the node is listed as a member, it has the cluster's certificate and cannot be asked to join again.
       guard: async (pve) =>
         (await pve.cluster.membership())?.members.some(({ name }) => name === node) ? isMember(pve, node) : null,
       verify: (pve) => isMember(pve, node),
       outputs: { name: () => Promise.resolve(node) },
       explainFailure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),
       isUnchanged: async (pve) => !(await pve.cluster.membership())?.members.some(({ name }) => name === node),
-      // Its services restart, and the members count its vote before they see it online.
+      // The node's services restart, and the members count its vote before they see it online.
       waitSec: 240,
       undo: { notPossible: say('join.undo', { node }) },
     },
@@ -189,7 +192,7 @@ async function isMember(pve: PveReader, node: string): Promise<Said | null> {
   const member = now?.members.find(({ name }) => name === node)
   if (!member) return say('join.not-member', { node })
   if (!member.online) return say('join.not-online', { node })
-  // Its certificate is read last; before that, only the node itself can be reached.
+  // The node's certificate is read last; before that, only the node itself can be reached.
   if (member.fingerprint === null) return say('join.no-certificate', { node })
   return now?.quorate ? null : say('join.no-quorum-yet')
 }

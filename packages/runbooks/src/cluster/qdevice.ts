@@ -20,7 +20,7 @@ type Readings = {
   /** config_version of corosync.conf, which increases with each change of the cluster. */
   version: number
   members: Member[]
-  /** The host of the cluster's present QDevice. */
+  /** The host of the cluster's current QDevice. */
   host: string | null
 }
 
@@ -39,7 +39,10 @@ async function readFacts(pve: PveReader): Promise<Readings> {
   }
 }
 
-/** A node whose own service has stopped reports no QDevice (docs/pve-behaviour.md §6.6), so all are asked. */
+/**
+ * The host of the cluster's QDevice. All nodes are queried, because a node whose own service has stopped reports none
+ * (docs/pve-behaviour.md §6.6).
+ */
 export async function qdeviceHost(
   pve: PveReader,
   members: readonly Pick<Member, 'name' | 'online'>[],
@@ -51,7 +54,7 @@ export async function qdeviceHost(
   return null
 }
 
-/** Adds an outside vote, so that one half of a divided cluster keeps quorum. */
+/** Adds a QDevice: an external vote with which one half of a split cluster keeps quorum. */
 export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   id: 'qdevice-setup',
   input: Input,
@@ -75,7 +78,7 @@ export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   declaration: (_, { members }) => say('qdevice.declares', { names: namesOf(members) }),
 })
 
-/** Removes the outside vote: before the number of nodes changes, or when it does more harm than good. */
+/** Removes the QDevice, before the number of nodes changes or when it does more harm than good. */
 export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
   id: 'qdevice-remove',
   input: z.strictObject({}),
@@ -136,7 +139,7 @@ function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
           // Without the key, the set-up asks for a password that cannot be given over SSH (pve-cluster:
           // src/PVE/CLI/pvecm.pm).
           { on: runner, lines: [`ssh-copy-id -i /root/.ssh/id_rsa root@${address}`] },
-          // Last, because the run continues as soon as this service is running.
+          // This command comes last, because the run continues as soon as the service is running.
           { on: address, lines: ['apt install corosync-qnetd'] },
         ],
       },

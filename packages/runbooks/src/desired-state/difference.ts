@@ -16,14 +16,14 @@ import { say } from '../say.ts'
 import type { DesiredGuest, WantedDisk, WantedNetwork } from './schema.ts'
 import { diskOptions, networkOptions, stateOf } from './state.ts'
 
-/** `at`: the path in the document, with dots. */
+/** A setting of the document that cannot be applied. `at` is its path, with dots. */
 export type Refusal = { at: string; says: Said }
 export type NewDisk = { slot: string; storage: string; gib: number; line: string }
 export type Difference = {
   change: Change
   grow: readonly { disk: string; gib: number }[]
   add: readonly NewDisk[]
-  /** In PVE's format; null: unchanged. */
+  /** The new boot order in PVE's format; null if it does not change. */
   order: string | null
   /** Settings that are not in a configuration, or that this run cannot change. */
   refused: readonly Refusal[]
@@ -96,7 +96,7 @@ const isFileOfNode = (volume: string): boolean => volume.startsWith('/') && !/^\
 
 const optionNames = ['name', 'cores', 'sockets', 'memory', 'swap', 'tags', 'onboot', 'protection', 'agent'] as const
 
-/** Only options that differ: PVE leaves out defaults in its file. */
+/** Keeps only the options that differ, because PVE leaves defaults out of its file. */
 const changedOptions = (now: DesiredGuest, wanted: DesiredGuest): Pick<DesiredGuest, (typeof optionNames)[number]> =>
   Object.fromEntries(
     optionNames.flatMap((name) =>
@@ -251,7 +251,10 @@ const atOnce: Readonly<Record<GuestKind, RegExp>> = {
   lxc: /^(hostname|description|tags|onboot|protection|memory|swap|cores|cpulimit|cpuunits|net\d+|nameserver|searchdomain)$/,
 }
 
-/** Lines that a guest only applies when it starts (qemu-server: src/PVE/QemuServer.pm, vmconfig_hotplug_pending). */
+/**
+ * The changed lines that a guest only applies when it starts (qemu-server: src/PVE/QemuServer.pm,
+ * vmconfig_hotplug_pending).
+ */
 export const needsRestart = (
   kind: GuestKind,
   { before, wanted }: Pick<ChangeReadings, 'before' | 'wanted'>,

@@ -51,7 +51,7 @@ export const upgradeDesiredState = (
 
 const book = configBook<Wanted>()
 
-/** Changes a guest to match a document, with the same steps as the forms for each part. */
+/** Changes a guest to match a document, with the same steps as the forms for each setting. */
 export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   ...book,
   id: 'guest-wanted',

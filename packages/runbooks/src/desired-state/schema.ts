@@ -11,9 +11,9 @@ const textOf = (given: unknown): string | null =>
   typeof given === 'string' || typeof given === 'number' || typeof given === 'boolean' ? String(given) : null
 
 /**
- * The schema of a guest's document. Every value may be a text, because YAML reads `no` as false and `010` as eight: its
- * type is decided here. Parsing a parsed value again does not change it. It accepts all that PVE does, so that an
- * unedited document always passes; stricter rules for new values belong to the comparison with the guest.
+ * The schema of a guest's document. Every value may be a string, because YAML reads `no` as false and `010` as eight,
+ * so its type is decided here. Parsing is idempotent. The schema accepts everything that PVE does, so that an unedited
+ * document always passes; stricter rules for new values are applied in the comparison with the guest.
  */
 const leaf = <Value>(read: (text: string) => Value | undefined, says: Said) =>
   z.unknown().transform((given, context): Value => {
@@ -50,7 +50,7 @@ const option = <Schema extends z.ZodType>(schema: Schema) =>
     return z.NEVER
   })
 
-/** A comma would begin another option of the same line. */
+/** The value of one option in a line. A comma would begin another option. */
 const part = () => matching(/^[^\s,\p{Cc}]{1,2000}$/u, say('rule.wrong'))
 const size = () =>
   leaf((text) => {
@@ -83,7 +83,7 @@ export type WantedNetwork = z.output<typeof Network>
 
 const Disk = z
   .strictObject({
-    /** An existing volume; a new disk has none. */
+    /** The id of an existing volume; a new disk has none. */
     volume: matching(/^[^,\p{Cc}]{1,300}$/u, say('rule.wrong')),
     storage: matching(/^[A-Za-z][A-Za-z0-9._-]*$/, say('rule.wrong')),
     size: size(),
@@ -144,7 +144,7 @@ export type DesiredGuest = z.output<typeof DesiredGuest>
 
 export const WantedGuest = DesiredGuest.extend({ vmid: Vmid })
 export const mostGuests = 50
-/** Several guests by their VMIDs. */
+/** A document with the desired state of several guests, by VMID. */
 export const WantedGuests = z.strictObject({
   guests: z
     .record(z.string().regex(/^[1-9]\d{2,8}$/), DesiredGuest)
@@ -154,7 +154,7 @@ export const WantedGuests = z.strictObject({
 
 export type Problem = { path: readonly string[]; says: Said }
 
-/** All problems, each with its place. */
+/** Converts the validation errors of a document to messages, each with its path. */
 export const problemsOf = ({ issues }: z.ZodError): Problem[] =>
   issues.flatMap((issue): Problem[] => {
     const path = issue.path.map(String)

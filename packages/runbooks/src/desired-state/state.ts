@@ -50,7 +50,7 @@ const networkOf = (kind: GuestKind, { model, mac, options }: Network): WantedNet
 
 const diskOf = ({ role, volume, size, options }: Disk): WantedDisk => ({
   volume,
-  // A directory without a size limit has none.
+  // A directory without a size limit gets no `size`.
   ...(size !== null && size > 0 && { size: printSize(size) }),
   ...(role === 'mount' && { path: options['mp'] ?? '' }),
   ...readable(diskOptions, options),

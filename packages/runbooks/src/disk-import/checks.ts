@@ -37,7 +37,7 @@ const guestChecks = (readings: ImportReadings): RunCheck[] => [
   ...(readings.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: readings.guest.name }))] : []),
 ]
 
-/** The disks, and their size. */
+/** Checks the disks to import, and their size. */
 function diskChecks(input: Input, readings: ImportReadings): RunCheck[] {
   const { disks, trouble, fetched } = readings
   if (trouble) return [block('disk', trouble)]
@@ -70,7 +70,7 @@ function fetchedChecks(
   ]
 }
 
-/** The source: an old release, a guest that is running or busy, a storage that is not set up. */
+/** Checks the source for an old PVE release, a running or busy guest, and a storage that is not set up. */
 function sourceChecks(input: Input, readings: ImportReadings): RunCheck[] {
   const { version, owner, from, content } = readings
   if (input.from === 'guest') {

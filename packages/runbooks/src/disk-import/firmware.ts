@@ -5,7 +5,10 @@ import { say } from '../say.ts'
 import type { Input } from './input.ts'
 import { systemOf, type ImportReadings } from './read.ts'
 
-/** The firmware of the VM, and the reason. A disk that was made for one usually does not boot with the other. */
+/**
+ * The firmware for the new VM, and why it was chosen. A disk that was made for BIOS usually does not boot with UEFI,
+ * and vice versa.
+ */
 export function firmwareFor(input: Input, readings: ImportReadings): { firmware: Firmware; check: RunCheck } {
   const { firmware } = input
   if (firmware !== 'auto') return { firmware, check: ok('firmware', say(`import.with-${firmware}`)) }

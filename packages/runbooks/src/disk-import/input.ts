@@ -17,11 +17,11 @@ import { fileOf, nameAfter } from '../template/image-source.ts'
 const isNew = (about: About) => chosen(about, 'to') !== 'existing'
 const comesFrom = (way: string) => (about: About) => chosen(about, 'from') === way
 const systemIn = (about: About) => (comesFrom('system')(about) ? findSystem(chosen(about, 'appliance')) : null)
-/** PVE cannot download it directly. */
+/** Whether the system's image is an archive, which PVE cannot download directly. */
 const isPacked = (system: System | null) => system !== null && !isReady(system.from)
 const wantsFile = (about: About) => comesFrom('file')(about) || isPacked(systemIn(about))
 
-/** The node that will have the disk: the one of its guest. */
+/** The node that will have the disk: the chosen one for a new VM, otherwise that of the existing guest. */
 const nodeOf = (about: About): string => (isNew(about) ? chosen(about, 'node') : (about.guest?.node ?? ''))
 const ownerOf = (about: About): GuestRow | null => about.guests.find(({ id }) => id === chosen(about, 'of')) ?? null
 const versionOf = (about: About) => about.nodes.find(({ name }) => name === nodeOf(about))?.version ?? null
@@ -29,7 +29,7 @@ const versionOf = (about: About) => about.nodes.find(({ name }) => name === node
 const bootOf = ({ inside }: About) => (inside?.boots ? (inside.boots === 'uefi' ? 'uefi' : 'bios') : 'auto')
 const bootWords = { bios: 'import.boots-bios', uefi: 'import.boots-uefi', both: 'import.boots-both' } as const
 
-/** Optional only while the field is hidden. */
+/** A field with this check is only optional while it is hidden. */
 const needed = (value: string) => (value === '' ? say('rule.choose') : null)
 
 export const Input = z

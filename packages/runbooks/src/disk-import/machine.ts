@@ -79,7 +79,7 @@ function ostypeFor({ system }: Input, { appliance }: ImportReadings): string {
   return system === 'linux' ? 'l26' : 'other'
 }
 
-/** The displayed name: the file, the address, or the guest that has the disk. */
+/** The displayed name of the import's source: the file, the address, or the guest that has the disk. */
 export function sourceName({ from, file = '', disk = '' }: Input, { fetched, owner }: ImportReadings): string {
   if (from === 'guest') return `${owner?.name ?? '?'} ${disk}`
   return fetched?.file ?? file.slice(file.indexOf('/') + 1)

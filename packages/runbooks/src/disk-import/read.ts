@@ -45,7 +45,7 @@ export type ImportReadings = GuestReadings & {
   unpackOn: string | null
   /** The user may download from the network on this node. */
   mayFetch: boolean
-  /** YYYY-MM-DD */
+  /** Today's date, as YYYY-MM-DD. */
   today: string
 }
 
@@ -86,7 +86,7 @@ export async function readImport(input: Input, pve: PveReader): Promise<ImportRe
   }
 }
 
-/** The disks are inside an .ova file. */
+/** Whether the disks are inside an .ova file. */
 export const isPackedIn = (disks: readonly Copied[] = []): boolean =>
   disks.some(({ volume }) => volume.includes('.ova/'))
 
@@ -123,7 +123,7 @@ async function findDisks(
   }
 }
 
-/** The system that was chosen by name. */
+/** The catalogue entry of the system that the user chose by name, or null. */
 export const systemOf = ({ from, appliance }: Input): System | null =>
   from === 'system' ? findSystem(appliance) : null
 

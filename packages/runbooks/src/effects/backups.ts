@@ -7,12 +7,12 @@ import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from './effect.ts'
 import { overridable, type Context, type EffectResult } from './result.ts'
 
-/** A weekly job has run by then. */
+/** A backup counts as recent for this many days, which allows for a weekly job. */
 const recentDays = 8
 const daySec = 86_400
 const rules = ['backup-verification-failed']
 
-/** The backup that remains if the data of these disks is lost, and the disks that it lacks. */
+/** Checks which backup remains if the data of these disks is lost, and which disks it lacks. */
 export async function lastBackupChecks(
   { vmid, node, kind }: Pick<EffectGuest, 'vmid' | 'node' | 'kind'>,
   disks: readonly Disk[],

@@ -37,13 +37,13 @@ export function checkEffect(effect: Effect, context: Context): EffectResult | Pr
   }
 }
 
-/** `effects` includes those that follow from the declared ones. */
+/** The result of the safety checks. `effects` includes those implied by the declared ones. */
 export type Safety = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
 
 type Options = {
-  /** Problems that the plan repairs do not count against it. */
+  /** Whether the plan repairs a problem. Such a problem does not block the plan. */
   repairs?: (problem: ProblemNow) => boolean
-  /** For sharing readings between several calls. */
+  /** A cache of readings to share between several calls. */
   context?: Context
   /** Keys of the blocks that the user overrides. */
   overrides?: readonly string[]
@@ -60,7 +60,7 @@ export async function checkEffects(
   const { repairs = () => false, context = createContext(pve), overrides = [] } = options
   const results: Checked[] = []
   const check = async (effect: Effect) => void results.push({ ...(await checkEffect(effect, context)), effect })
-  // One at a time: a node's update has effects for each of its guests.
+  // The effects are checked one at a time, because a node's update has some for each of its guests.
   for (const effect of declared) if (!isSpace(effect)) await check(effect)
   const implied = results.flatMap(({ implies = [] }) => implies)
   for (const effect of addUpSpace([...declared, ...implied].filter(isSpace))) await check(effect)
@@ -77,7 +77,10 @@ export async function checkEffects(
 const isSpace = (effect: Effect): effect is TakesSpace => effect.kind === 'takes-space'
 const vmidOf = (effect: Effect): number | null => ('guest' in effect ? (effect.guest?.vmid ?? null) : null)
 
-/** A plan names the guest of each check whose id begins with a VMID. Checks that pass would only make it longer. */
+/**
+ * Prefixes the ids of checks with the VMID, from which the plan names the guest. Passing checks are dropped to keep the
+ * plan short.
+ */
 function perGuest(effect: Effect, checks: readonly SafetyCheck[]): readonly SafetyCheck[] {
   const vmid = vmidOf(effect)
   if (vmid === null) return checks
@@ -126,7 +129,7 @@ const linkTo = ({ id, rule, params, isListed }: ProblemNow): NonNullable<RunChec
 
 function problemCheck(problem: ProblemNow): RunCheck {
   const { rule, blocks, isVisible } = problem
-  // Its id would name an object that the user may not see.
+  // The problem's id would name an object that the user may not see.
   if (!isVisible)
     return { id: `problem-${rule}`, level: blocks ? 'block' : 'warning', says: say('safety.problem-hidden') }
   const says = say('safety.problem', { rule })

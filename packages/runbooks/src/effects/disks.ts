@@ -19,7 +19,8 @@ export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Pro
       ...(isElsewhere ? [] : [await quorumCheck(guest.node, pve)]),
       ...(await sharedDiskChecks(own, { ...effect, guest }, pve)),
       ...(by === 'removal' ? await lastBackupChecks(guest, own, pve) : []),
-      // A restore stops the guest first, and is refused for that with its commands.
+      // A restore stops the guest first, so the check for stopping Steward's own guest already refuses it and lists the
+      // commands.
       ...(keys === undefined && by !== 'restore' && pve.self.vmid === guest.vmid
         ? [block('self', say('check.self-refused', { name: guest.name }))]
         : []),
@@ -53,7 +54,7 @@ async function sharedDiskChecks(
   return (await Promise.all(checks)).flat()
 }
 
-/** A guest that the user may not see is named by its VMID. */
+/** The names of these guests. One that the user may not see is named by its VMID. */
 export async function namesOf(vmids: readonly number[], pve: PveReader): Promise<string> {
   const names = vmids.map(async (vmid) => (await pve.guest.ownerOf(vmid))?.name ?? String(vmid))
   return (await Promise.all(names)).join(', ')

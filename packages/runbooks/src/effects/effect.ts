@@ -10,11 +10,11 @@ export type StopsNode = { kind: 'stops-node'; node: string; ownGuestMoves?: bool
 export type StopsGuest = {
   kind: 'stops-guest'
   node: string
-  /** null for a guest that the run itself creates. */
+  /** The guest to stop; null if the run itself creates it. */
   guest: EffectGuest | null
   /**
-   * By default it stays off. `restarts`: PVE starts it again within the same call. `more-steps`: for an effect of a
-   * whole run that goes on while the guest is off.
+   * By default the guest stays off. `restarts`: PVE starts it again within the same call. `more-steps`: for an effect
+   * of a whole run that goes on while the guest is off.
    */
   after?: 'restarts' | 'paused' | 'more-steps'
 }
@@ -22,9 +22,12 @@ export type StopsGuest = {
 export type StartsGuest = {
   kind: 'starts-guest'
   node: string
-  /** null for a guest that the run itself creates. */
+  /** The guest to start; null if the run itself creates it. */
   guest: EffectGuest | null
-  /** The configuration that it starts with: its present one, that of a snapshot, or the given one. Absent: not known. */
+  /**
+   * The configuration that the guest starts with: its current one, that of a snapshot, or the given one. Left out if it
+   * is not known.
+   */
   config?: 'present' | { snapshot: string } | { values: ConfigValues }
   /** The rest of the run is useful even if the start fails, so obstacles only warn. */
   optional?: true
@@ -33,7 +36,7 @@ export type StartsGuest = {
 export type TakesSnapshot = {
   kind: 'takes-snapshot'
   guest: EffectGuest
-  /** It is kept for days without supervision, so more free space is required. */
+  /** The snapshot is kept for days without supervision, so more free space is required. */
   unattended?: true
 }
 export type DeletesSnapshot = { kind: 'deletes-snapshot'; guest: EffectGuest }
@@ -53,7 +56,7 @@ export type DeletesDisks = {
    * detached volume, which no backup contains.
    */
   by: 'removal' | 'restore' | 'undo' | 'unused'
-  /** Only these keys of the configuration; by default all. */
+  /** The configuration keys of the disks to delete; by default all. */
   keys?: readonly string[]
   /** The guest's configuration is not on its node yet, so its disks cannot be read. */
   isElsewhere?: true
@@ -62,13 +65,13 @@ export type DeletesDisks = {
 export type ReliesOnBackup = {
   kind: 'relies-on-backup'
   node: string
-  /** null for a backup that the run itself makes. */
+  /** The backup's volume id; null if the run itself makes the backup. */
   volid: string | null
   /** The guest whose disks are deleted before the backup is read. */
   replaces?: number
 }
 
-/** The purpose of the space decides whether too little of it blocks, and how that is said. */
+/** What the space is for. This decides whether a shortage blocks the plan, and which message is shown. */
 export type SpaceUse =
   | 'disk'
   | 'template'
@@ -78,12 +81,12 @@ export type SpaceUse =
   | 'file'
   | 'backup'
   | 'memory'
-  /** It grows with what the guest overwrites. */
+  /** The snapshot grows with what the guest overwrites. */
   | 'snapshot'
   | 'unattended-snapshot'
-  /** The storage takes all of it when the snapshot is made. */
+  /** The storage reserves all the space when the snapshot is taken. */
   | 'reserved-snapshot'
-/** `bytes`: null if the size is not known. */
+/** The effect of using space on a storage. `bytes` is null if the size is not known. */
 export type TakesSpace = {
   kind: 'takes-space'
   node: string
@@ -97,7 +100,7 @@ export type TakesSpace = {
 export type InstallsPackages = { kind: 'installs-packages'; node: string }
 
 /**
- * An effect of a step or a run on the cluster. Each kind has its safety checks in this folder, and every plan that
+ * An effect of a step or a run on the cluster. Each kind has its safety checks in this directory, and every plan that
  * declares the effect gets them.
  */
 export type Effect =

@@ -6,7 +6,10 @@ import { checkEffect, withOverrides } from './check.ts'
 import type { Effect } from './effect.ts'
 import { createContext } from './result.ts'
 
-/** These come long after the plan, or depend on earlier steps: a refresh may bring a new release. */
+/**
+ * Effects that are checked again before their step. They happen long after the plan, or depend on earlier steps: a
+ * refresh may bring a new release.
+ */
 const checkedAgain: ReadonlySet<EffectKind> = new Set(['stops-node', 'installs-packages', 'relies-on-backup'])
 
 type Guard = (pve: PveReader) => Promise<Said | null>

@@ -48,14 +48,17 @@ const asWarning = (check: RunCheck): RunCheck => (check.level === 'warning' ? ch
 
 const readAgain = ['bridge-missing-on-node', 'storage-gone-in-use', 'storage-unavailable', 'storage-disabled-in-use']
 
-/** null in a run of hundreds, whose parts send no requests for this. */
+/** The configuration that the guest starts with; null in a very large batch, whose child runs do not request it. */
 async function configOf({ guest, config }: StartsGuest, pve: PveReader): Promise<ConfigValues | null> {
   if (typeof config === 'object' && 'values' in config) return config.values
   if (!guest || config === undefined) return null
   return config === 'present' ? pve.guest.atNextStart(guest) : pve.guest.snapshotConfig(guest, config.snapshot)
 }
 
-/** PVE refuses both (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
+/**
+ * PVE refuses to start a VM that has more CPUs than its node, or uses KVM on a node without it (qemu-server:
+ * src/PVE/QemuServer.pm, config_to_command).
+ */
 async function cpuChecks(values: ConfigValues, node: string, pve: PveReader): Promise<RunCheck[]> {
   const { cpus = null, hvm = null } = (await pve.cluster.nodes()).find(({ name }) => name === node) ?? {}
   return [

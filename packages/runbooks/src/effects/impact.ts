@@ -14,7 +14,10 @@ const losses: readonly RunImpact['data'][] = [
 const byLoss = (a: RunImpact, b: RunImpact): number => losses.indexOf(b.data) - losses.indexOf(a.data)
 const byDowntime = (a: RunImpact, b: RunImpact): number => downtimes.indexOf(b.downtime) - downtimes.indexOf(a.downtime)
 
-/** The longest downtime and the greatest loss. The explanation is that of the worst one; the first wins a tie. */
+/**
+ * Combines impacts into the longest downtime and the greatest data loss. The explanation is that of the worst impact;
+ * the first wins a tie.
+ */
 export function worstImpact(first: RunImpact, ...others: readonly RunImpact[]): RunImpact {
   const all = [first, ...others]
   const [worst = first] = all.toSorted((a, b) => byLoss(a, b) || byDowntime(a, b))

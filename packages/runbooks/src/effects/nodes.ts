@@ -61,8 +61,8 @@ async function checkQuorum(node: string, pve: PveReader): Promise<EffectResult> 
 const votesOf = (node: string, { ofNode }: VotesNow): number => ownValue(ofNode, node) ?? 1
 
 /**
- * A node is watched while it has HA resources, and for a while after that (docs/pve-behaviour.md §14.3). Those of
- * the stopping node may go to any other one first.
+ * The nodes that HA would reset. A node's watchdog is armed while it has HA resources, and for a while afterwards
+ * (docs/pve-behaviour.md §14.3). The resources of the stopping node may first move to any other node.
  */
 async function resetNodes(node: string, { resources, watched }: HaNow, pve: PveReader): Promise<string[]> {
   const others = (await pve.cluster.nodes()).flatMap(({ name, online }) => (online && name !== node ? [name] : []))
@@ -78,7 +78,7 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
     return { checks: [], replaces: cephRules }
   const answer = await pve.safety.cephMayStop(node, ceph)
-  // Ceph's own answer only counts copies, and allows a stop beside damaged data or a full pool.
+  // Ceph's own check only counts replicas, and allows a stop despite damaged data or a full pool.
   if (ceph.errors && !answer?.reason) {
     const says = say('safety.ceph-errors', { node, words: ceph.errors })
     return { checks: [overridable('ceph', node, says, cephRules)], replaces: cephRules }
@@ -97,7 +97,10 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   }
 }
 
-/** A new release needs its checklist first, and asks questions that an unattended update would answer blindly. */
+/**
+ * Checks a package upgrade. A new release needs its checklist first, and asks questions that an unattended update would
+ * answer blindly.
+ */
 export async function checkPackages({ node }: InstallsPackages, { pve }: Context): Promise<EffectResult> {
   const checks = (await pve.node.updates(node)).flatMap(({ name, from, to }): RunCheck[] => {
     if (name !== 'pve-manager' && name !== 'proxmox-ve') return []

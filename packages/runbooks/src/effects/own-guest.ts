@@ -12,7 +12,7 @@ type Planned = {
   steps: readonly Part[]
   /** Effects of the whole run. */
   effects: readonly Effect[]
-  /** It is one of several parts of a larger run. */
+  /** Whether the run is one of several child runs of a batch. */
   hasSiblings: boolean
 }
 type Stop = (StopsGuest | RollsBackSnapshot) & { guest: EffectGuest }
@@ -22,7 +22,7 @@ const isStop = (effect: Effect): effect is Stop =>
 
 /**
  * Checks a plan that stops the guest in which Steward runs. No step is sent after that, unless PVE starts the guest
- * again as a part of the same call.
+ * again within the same call.
  */
 export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, pve: PveReader): Promise<RunCheck[]> {
   const parts = [...steps, { act: null, effects }]
@@ -72,7 +72,7 @@ function refusal(steps: readonly Part[], params: { name: string; node: string })
 
 const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 
-/** null if it needs a person, a secret or the result of an earlier step. */
+/** The shell command for an act; null if it needs the user, a secret or the output of an earlier step. */
 function commandOf(given: Act): string | null {
   const act = toPlanned(given)
   if (act.kind === 'shell') return act.command

@@ -3,7 +3,10 @@ import { block } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Effect } from './effect.ts'
 
-/** `rules`: those that report the same fault. The check links to the first of them that is open. */
+/**
+ * A check of an effect. `rules` are the diagnostic rules that report the same fault; the check links to the first with
+ * an open problem.
+ */
 export type SafetyCheck = RunCheck & { rules?: readonly string[] }
 
 export type EffectResult = {
@@ -12,13 +15,13 @@ export type EffectResult = {
   replaces?: readonly string[]
   /** Storages that the effect touches, for matching problems. */
   storages?: readonly string[]
-  /** Further effects that follow from it. */
+  /** Further effects that this one implies. */
   implies?: readonly Effect[]
-  /** A cost that the runbook cannot know. */
+  /** Downtime or data loss that the runbook itself cannot know about. */
   impact?: RunImpact
 }
 
-/** `once` shares a reading between all effects of a plan. */
+/** The reader for safety checks. `once` caches a reading for all effects of a plan. */
 export type Context = {
   pve: PveReader
   once<Key extends keyof Shared>(what: Key, of: string, read: () => Promise<Shared[Key]>): Promise<Shared[Key]>
@@ -47,7 +50,10 @@ export function createContext(pve: PveReader): Context {
   }
 }
 
-/** A block for a fault of the cluster that PVE itself would accept. `subject` distinguishes it from others with this id. */
+/**
+ * A blocking check that the user may override, for a fault that PVE itself would accept. `subject` distinguishes it
+ * from other checks with this id.
+ */
 export const overridable = (id: string, subject: string, says: Said, rules: readonly string[]): SafetyCheck => ({
   ...block(id, says),
   overrideKey: `${id}:${subject}`,

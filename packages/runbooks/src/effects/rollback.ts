@@ -11,7 +11,10 @@ import type { EffectGuest, RollsBackSnapshot } from './effect.ts'
 import type { Context, EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
 
-/** pve-storage: volume_rollback_is_possible of ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains. */
+/**
+ * The storages that can only roll back to their newest snapshot (pve-storage: volume_rollback_is_possible of
+ * ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains).
+ */
 const newestOnly = (disks: readonly StoredDisk[]): string[] =>
   storagesOf(disks.filter((disk) => isZfs(disk) || disk.traits?.chained))
 
@@ -19,7 +22,7 @@ const newestOnly = (disks: readonly StoredDisk[]): string[] =>
 export const rollsBackToNewestOnly = async (guest: EffectGuest, name: string, context: Context): Promise<boolean> =>
   newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context, isInSnapshot)).length > 0
 
-/** PVE rolls back the volumes of the snapshot, not the present ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
+/** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export async function checkRollback(effect: RollsBackSnapshot, context: Context): Promise<EffectResult> {
   const { guest, name, deletedFirst = [] } = effect
   const { pve } = context
@@ -44,7 +47,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
   }
 }
 
-/** Volumes of Kubernetes, for example, move from one VM to another. */
+/** Checks for volumes that another guest uses by now. Those of Kubernetes, for example, move from one VM to another. */
 async function otherGuestChecks(
   { vmid }: EffectGuest,
   disks: readonly StoredDisk[],
@@ -58,7 +61,7 @@ async function otherGuestChecks(
   return (await Promise.all(checks)).flat()
 }
 
-/** PVE keeps these at a rollback, or sets them itself. */
+/** Configuration keys that PVE keeps at a rollback, or sets itself. */
 const notRestored =
   /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running.+|unused\d+)$/
 
@@ -108,7 +111,7 @@ async function otherToolsChecks(
   return [warn('other-tools', say(key, { storages: storagesOf(unlisted).join(', ') }))]
 }
 
-/** The oldest first; null without SSH access, and for a pool on another host. */
+/** The ZFS snapshots of a volume, oldest first; null without SSH access, and for a pool on another host. */
 async function listOnZfs({ traits, volume }: StoredDisk, node: string, pve: PveReader): Promise<string[] | null> {
   // The name of a linked clone begins with its base.
   const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`

@@ -10,14 +10,14 @@ import { newDiskChecks } from './stored-disks.ts'
 const gibibyte = 1024 ** 3
 /** Every disk has at least a header. */
 const leastBytes = 1024 ** 2
-/** A busy guest can overwrite this part of a storage within days, and guests on a full thin pool stop. */
+/** A busy guest can overwrite this share of a storage within days, and guests on a full thin pool stop. */
 const lowPart = 0.15
 const criticalPart = 0.05
 
 const dataRules = ['thin-pool-data-filling', 'storage-filling', 'zfs-pool-filling']
 const metadataRules = ['thin-pool-metadata-filling']
 
-/** One effect for each storage and use, so that disks which fit one by one are also checked together. */
+/** Merges the effects for each storage and use, so that disks which fit one by one are also checked together. */
 export const addUpSpace = (effects: readonly TakesSpace[]): TakesSpace[] =>
   [...Map.groupBy(effects, ({ node, storage, use }) => `${node}/${storage}/${use}`).values()].flatMap(
     ([first, ...others]) =>
@@ -31,7 +31,10 @@ export const addUpSpace = (effects: readonly TakesSpace[]): TakesSpace[] =>
         : [],
   )
 
-/** The cluster's figures can be a minute old. A user who has just made room must not be refused by them. */
+/**
+ * Checks the free space on a storage. The cluster's metrics can be a minute old, and must not block a user who has just
+ * freed space.
+ */
 export async function checkSpace(effect: TakesSpace, context: Context): Promise<EffectResult> {
   const { node, storage } = effect
   const { pve } = context
@@ -106,7 +109,7 @@ function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWit
   return use === 'reserved-snapshot' ? [warn(`room-${storage}`, say('savepoint.room-unknown', { storage }))] : []
 }
 
-/** `name` includes the node, for plans that span several. */
+/** The free space on a storage. `name` includes the node, for plans that span several nodes. */
 type Room = { storage: string; name: string; free: number }
 type AmountCheck = (room: Room, bytes: number | null) => RunCheck[]
 

@@ -22,7 +22,7 @@ export async function storedDisks(
   )
 }
 
-/** Snapshots also include the small volumes for EFI and TPM. */
+/** Whether a snapshot includes this disk. Besides data disks, it includes the small volumes for EFI and TPM. */
 export const isInSnapshot = (disk: Disk): boolean => isDataDisk(disk) || /^(?:efidisk|tpmstate)\d/.test(disk.key)
 
 export const isZfs = ({ traits }: StoredDisk): boolean => traits?.kind === 'zfspool' || traits?.kind === 'zfs'

@@ -78,7 +78,7 @@ async function runSteps(running: Running): Promise<void> {
 
 type Failure = Extract<StepResult, { kind: 'failed' }>
 
-/** After a restart of the process, a failed branch stays failed until a person decides. */
+/** After a restart of the process, a failed branch stays failed until a user decides. */
 const failureIn = ({ branch }: Step, { state, problem }: StepRecord): Failure | null =>
   branch !== undefined && state === 'failed' && problem ? { kind: 'failed', says: problem, doubtful: false } : null
 

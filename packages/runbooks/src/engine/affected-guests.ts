@@ -5,7 +5,10 @@ import { PveAway, ReadRefused, TicketGone, type Ports } from './ports.ts'
 import { isOver, mayHaveChanged, type RunRecord } from './record.ts'
 import { recordOf } from './states.ts'
 
-/** A run that stopped early first reports the guests that it removed or left off, and then why it stopped. */
+/**
+ * Records which guests a run that stopped early has left removed or off. They are reported before the reason for the
+ * stop.
+ */
 export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
   const { state } = run
   if (state === 'succeeded' || (!isOver(run) && state !== 'needs-attention')) return
@@ -14,7 +17,7 @@ export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Po
   const left =
     (await readLeft(run, steps, ports)) ??
     (volumes.length > 0 ? say('engine.left-volumes', { volumes: volumes.join(', '), count: volumes.length }) : null)
-  // A person may have decided meanwhile.
+  // A user may have decided meanwhile.
   if (run.state !== state || JSON.stringify(left) === JSON.stringify(run.left ?? null)) return
   run.left = left
   if (litter.length > 0) run.litter = litter
@@ -33,7 +36,10 @@ async function readLeft(run: RunRecord, steps: readonly Step[], { proof }: Ports
   return count === 0 ? null : say(`engine.left-${how}`, { names: [...names[how]].join(', '), count })
 }
 
-/** Nothing was changed only if that was checked: a guest that PVE could not create may have left disks behind. */
+/**
+ * Finds disks that a failed step has left behind, as PVE may when it cannot create a guest. Without this check, the run
+ * cannot claim that nothing was changed.
+ */
 async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Ports) {
   const found: { node: string; volid: string }[] = []
   for (const step of steps) {

@@ -39,7 +39,10 @@ function isInEffect(run: RunRecord, id: string): boolean {
   return mayHaveChanged(record) && record.state !== 'undone'
 }
 
-/** A retry has to create the removed object again, and repeat the steps that worked on it and have no undo. */
+/**
+ * Prepares a retry, which has to create the removed object again and repeat the steps that worked on it and have no
+ * undo.
+ */
 function markReverted(run: RunRecord, { id, reverts }: Step, steps: readonly Step[]): void {
   if (reverts === undefined || !isFinished(recordOf(run, id))) return
   const later = steps.slice(steps.findIndex((step) => step.id === reverts))

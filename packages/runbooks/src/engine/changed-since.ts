@@ -8,9 +8,9 @@ type Back = Extract<Undo, { act: unknown }>
 type Left = { step: Step; record: StepRecord; undo: Back }
 
 /**
- * Later changes, by others or by a later run: values that differ both from this run's result and from the former state.
- * The steps are compared in the order of undoing, last one first, so that a setting that the run itself changed twice
- * does not count. Changes that the person has confirmed are left out.
+ * Finds later edits, by others or by a later run: values that differ both from this run's result and from the former
+ * state. The steps are compared in undo order, last one first, so that a setting that the run itself changed twice does
+ * not count. Edits that the user has agreed to overwrite are left out.
  */
 export async function changedSince(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<ChangedSince[]> {
   const found: ChangedSince[] = []
@@ -28,10 +28,10 @@ export async function changedSince(run: RunRecord, steps: readonly Step[], ports
   return found.filter((one) => !agreed.has(nameOf(one)))
 }
 
-/** The same setting with the same value: permission to overwrite one value does not extend to the next. */
+/** Identifies an edit by its setting and value, because agreeing to overwrite one value does not extend to the next. */
 const nameOf = ({ step, what, now, says }: ChangedSince): string => JSON.stringify([step, what, now, says])
 
-/** The result is only known for steps that were verified. */
+/** The steps to compare before an undo. Their result is only known if they were verified. */
 const toTakeBack = (run: RunRecord, steps: readonly Step[]): Left[] =>
   steps.toReversed().flatMap((step) => {
     const record = recordOf(run, step.id)

@@ -3,19 +3,19 @@ import { PveAway } from './ports.ts'
 import { isCancelled, type RunRecord } from './record.ts'
 import { type Doing, fail, type StepResult } from './step-end.ts'
 
-/** Allows for what happens at the end of that time. */
+/** A grace period after the time to confirm, for the rollback that starts when it runs out. */
 const lateSec = 60
-/** By then, a node that was only cut off by the change is back. */
+/** This many seconds after the time to confirm, a node that was only cut off by the change is reachable again. */
 const unreachableSec = 150
 
-/** When the time for the answer ends (Unix seconds). */
+/** The deadline for a step's confirmation, in Unix seconds. */
 export const askedUntil = ({ since, withinSec }: Confirmation, { steps, startedAt }: RunRecord): number =>
   (steps.find(({ id }) => id === since)?.intent?.at ?? startedAt) + withinSec
 
-/** A scheduled run may begin at night: the proofs of the steps before have to be enough. */
+/** A scheduled run may start at night, so the verification of its earlier steps replaces the user's confirmation. */
 const isUnattended = ({ planned }: RunRecord): boolean => planned !== undefined && planned.until !== null
 
-/** Null once a person has confirmed it, or if that is not needed. */
+/** Waits for a step's confirmation. Returns null once the user has confirmed, or if no confirmation is needed. */
 export async function askFirst(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (!step.confirmation || record.confirmed || isUnattended(run)) return null

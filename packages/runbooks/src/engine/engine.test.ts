@@ -384,7 +384,7 @@ describe('a task', () => {
     }
     const nothing = () => undefined
     expect((await failing({ verify: async () => null }, nothing)).state).toBe('needs-attention')
-    // Others were faster: the state exists now, and did not before.
+    // Someone else was faster: the requested state exists now, and did not before.
     expect((await failing({}, () => (toy.value = 1))).state).toBe('succeeded')
     // The check sees less than what was requested.
     expect((await failing({ provenByTask: true }, () => (toy.value = 1))).state).toBe('needs-attention')

@@ -19,7 +19,7 @@ export async function stopIfOffline(
   { node, ports }: { node: string; ports: Ports },
 ): Promise<boolean> {
   const step = steps.find(({ id }) => !['done', 'skipped'].includes(recordOf(run, id).state))
-  // These steps expect an outage, and have their own time limits.
+  // These steps expect an outage, and have their own timeouts.
   if (step?.mayDisconnect || step?.confirmation || (run.undoing && steps.some(({ mayDisconnect: cutsOff }) => cutsOff)))
     return false
   if (!(await isOffline(node, step, ports))) return false
@@ -44,10 +44,13 @@ async function isOffline(node: string, step: Step | undefined, { proof }: Ports)
   }
 }
 
-/** Shorter waits end by themselves soon enough. */
+/** Waits shorter than this time out by themselves soon enough. */
 const longWaitSec = 300
 
-/** A shell command has no task that could fail: its effect would be awaited for hours on a node that is off. */
+/**
+ * Checks that the node of a long shell command is still up. Such a command has no task that could fail, so the run
+ * would otherwise wait for hours on a node that is off.
+ */
 export async function needShellNode({ step: { act, waitSec = 0 }, record, ports: { proof } }: Doing): Promise<void> {
   if (act?.kind !== 'shell' || (waitSec < longWaitSec && !record.byHand)) return
   // These commands bring a lost node back.

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import { say } from '../say.ts'
 
-/** Messages of PVE and QEMU about errors that any task can meet, explained with the way to fix them. */
+/** Error messages of PVE and QEMU that any task can produce, each with an explanation of how to fix it. */
 const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Said])[] = [
   [/can't lock file/, () => say('engine.lock-file')],
   [/KVM virtualisation configured, but not available|failed to initialize kvm/i, () => say('engine.no-kvm')],
@@ -22,8 +22,8 @@ const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Said])[] = 
 ]
 
 /**
- * Why PVE failed: in plain words if the message is known, otherwise in its own words, or the general sentence if there
- * are none.
+ * Why PVE failed: a plain explanation if its message is known, otherwise the message itself, or a general sentence if
+ * there is none.
  */
 export function plainReason(words: string, otherwise: 'engine.task-failed' | 'engine.refused'): Said {
   for (const [pattern, sentence] of known) {

@@ -8,7 +8,7 @@ import { comparableSteps, identityOf } from './plan.ts'
 type Planning = { input: unknown; facts: Json }
 
 /**
- * How a new plan differs from a confirmed one; null if it does the same. Both are built by the present code, because a
+ * How a new plan differs from a confirmed one; null if it does the same. Both are built by the current code, because a
  * stored hash also depends on the release that computed it.
  */
 export function planDifference(book: Runbook, confirmed: Planning, now: Planning): Said | null {

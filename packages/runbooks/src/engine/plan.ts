@@ -16,7 +16,7 @@ import { knownTo } from './record.ts'
 
 export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
   facts: Json
-  /** All objects that it reserves, its subject first. */
+  /** All objects that the run locks, its subject first. */
   holds: readonly RunLock[]
   needs: readonly Permission[]
   /** The input with the choices that were made for it. */
@@ -29,7 +29,7 @@ type Options = {
   readWays?: () => Promise<WayOf>
   /** Keys of the blocks that the user overrides. */
   overrides?: readonly string[]
-  /** It is one of several parts of a larger run. */
+  /** Whether the run is one of several child runs of a batch. */
   hasSiblings?: boolean
 }
 
@@ -41,7 +41,7 @@ export async function makePlan(
   { readWays, overrides = [], hasSiblings = false }: Options = {},
 ): Promise<BuiltPlan> {
   const readings = await book.read(input, pve, overrides)
-  // Only now: a reading over SSH may have found that the node shows another host key.
+  // SSH access is checked after the readings, one of which may have found that the node presents another host key.
   const wayOf = (await readWays?.()) ?? byHand
   const own = planOf(book, input, readings, { wayOf })
   if (own.blocked) return own
@@ -85,13 +85,16 @@ const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: Safety): Buil
 
 type Making = {
   wayOf?: WayOf
-  /** Parts of the same run whose outputs it may use. */
+  /** The ids of the other child runs in the same batch, whose outputs this run may use. */
   parts?: readonly string[]
-  /** A safety check of its effects blocks it. */
+  /** Whether a safety check of the run's effects blocks the plan. */
   isBlocked?: boolean
 }
 
-/** Makes the plan from the facts. A blank of another part has that part's position as a negative number, from -1. */
+/**
+ * Builds the plan from the readings. A placeholder for another child run's output has that run's position as a negative
+ * number, counted from -1.
+ */
 export function planOf(
   book: Runbook,
   input: unknown,
@@ -143,13 +146,16 @@ const deletedBy = (steps: readonly Step[]): string[] => steps.flatMap(({ deletes
 type Dated = { readonly today: string; readonly [key: string]: Json }
 const isDated = (readings: Json): readings is Dated =>
   typeof readings === 'object' && readings !== null && 'today' in readings
-/** The date is in the notes of new objects. A plan that is confirmed after midnight still counts as the same. */
+/**
+ * Removes today's date, which goes into the notes of new objects, so that a plan confirmed after midnight still counts
+ * as the same.
+ */
 const undated = (readings: Dated): Json => ({ ...readings, today: '' })
 
 export const comparableSteps = (book: Runbook, input: unknown, readings: Json): Step[] =>
   book.steps(input, isDated(readings) ? undated(readings) : readings, knownTo({ steps: [] }))
 
-/** The subject is reserved exclusively, unless the runbook defines something else. */
+/** The subject is locked exclusively, unless the runbook defines another lock for it. */
 const withSubject = (subject: RunSubject, holds: readonly RunLock[]): readonly RunLock[] =>
   holds.some(({ kind, id, cluster }) => kind === subject.kind && id === subject.id && cluster === undefined)
     ? holds
@@ -183,13 +189,16 @@ export function planWithout(
   }
 }
 
-/** A secret that is typed again has another id; the plan is the same. */
+/**
+ * Serializes the values that identify a plan. The ids of secrets are left out, because a secret gets a new one when it
+ * is typed again.
+ */
 export const identityOf = (parts: readonly unknown[]): string =>
   JSON.stringify(parts, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
 
 /**
- * A risky shell command needs a typed confirmation, and a check right before it, whether Steward or a person runs it. A step without that
- * check is a bug in its runbook, and is refused.
+ * A risky shell command needs a typed confirmation, and a check right before it, whether Steward or a user runs it. A
+ * step without that check is a bug in its runbook, and is refused.
  */
 function riskyConfirm(steps: readonly Step[]): string | null {
   const risky = steps.filter((step) => isRisky(step.act))

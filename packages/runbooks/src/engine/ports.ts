@@ -6,16 +6,16 @@ import type { Intent, RunRecord } from './record.ts'
 /** The result of a write. */
 export type Sent =
   | { kind: 'task'; upid: string }
-  /** `words`: the output of a shell command. */
+  /** The write is done. `words` is the output of a shell command. */
   | { kind: 'done'; words?: string }
   /** PVE (or the shell) refused: certainly not done. */
   | { kind: 'refused'; words: string }
-  /** No answer arrived: it may or may not have been done (docs/pve-behaviour.md §1.6). */
+  /** No response arrived, so the write may or may not have been done (docs/pve-behaviour.md §1.6). */
   | { kind: 'doubt'; words: string }
-  /** Only a person can do it, with the command that the plan shows. */
+  /** Only the user can do the write, with the command that the plan shows. */
   | { kind: 'by-hand' }
 
-/** Thrown by `look`, `send` and `waitTask` while PVE cannot be reached; the run waits and tries again. */
+/** Thrown by a reader, `send` and `waitTask` while PVE cannot be reached; the run waits and tries again. */
 export class PveAway extends Error {
   override readonly name = 'PveAway'
   /** The node that could not be reached, if the call was about one. */
@@ -25,11 +25,11 @@ export class PveAway extends Error {
     this.node = node
   }
 }
-/** Thrown when the person's ticket has expired: the run waits for the next sign-in. */
+/** Thrown when the user's ticket has expired: the run waits for the next sign-in. */
 export class TicketGone extends Error {
   override readonly name = 'TicketGone'
 }
-/** Thrown by `look` when PVE refuses a read for good; the message is PVE's. */
+/** Thrown by a reader when PVE refuses a read permanently; the message is PVE's. */
 export class ReadRefused extends Error {
   override readonly name = 'LookRefused'
 }
@@ -39,7 +39,7 @@ export class Overtaken extends Error {
   override readonly name = 'Overtaken'
 }
 
-/** The request was never sent. */
+/** Whether the error means that the request was never sent. */
 export const wasNeverSent = (error: unknown): boolean =>
   error instanceof PveAway || error instanceof TicketGone || error instanceof ReadRefused || error instanceof Overtaken
 
@@ -50,21 +50,24 @@ export type LogLine = { step: string | null; kind: 'state' | 'call' | 'answer' |
 
 /** Everything that one run can read, send and save. */
 export type Ports = {
-  /** For plans and checks; in a run of many parts it may be a few seconds old. */
+  /** The reader for plans and checks. In a batch, its data may be a few seconds old. */
   pve: PveReader
-  /** For proofs: always the present state. */
+  /** The reader for verification, which always returns the current state. */
   proof: PveReader
-  /** Unix seconds. */
+  /** The current time in Unix seconds. */
   now(): number
-  /** Seconds on a clock that never jumps, for time-outs. */
+  /** Seconds on a clock that never jumps, for timeouts. */
   monotonic(): number
   sleep(ms: number): Promise<void>
-  /** Resolves after it was written: a crash right after loses nothing. */
+  /** Resolves once the run is on disk, so that a crash right afterwards loses nothing. */
   save(run: RunRecord): Promise<void>
   note(run: RunRecord, line: LogLine): Promise<void>
-  /** Called right before each write: why it may not be sent now. */
+  /** Called right before each write. Returns what the run has to wait for, or null if the write may be sent. */
   gate(run: RunRecord, act: Act): PausedFor | null
-  /** The three errors above mean that nothing was sent; a request without an answer is a `doubt`. */
+  /**
+   * Sends a write. `PveAway`, `TicketGone` and `ReadRefused` mean that nothing was sent; a request without a response
+   * is a `doubt`.
+   */
   send(run: RunRecord, act: Act): Promise<Sent>
   /** Finds the task that the intent would have started, running or ended; null if there is none. */
   findTask(intent: Intent): Promise<string | null>

@@ -1,7 +1,7 @@
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
 import { ReadRefused } from './ports.ts'
 
-/** Final messages of PVE's tasks without a reason: it is in the log before them. */
+/** Final messages of PVE tasks that give no reason. The reason is then in the log lines before them. */
 const saysNothing =
   /^(migration (aborted|problems)|start failed: QEMU exited with code \d+|job errors|command '.*' failed: exit code \d+|.*can't migrate VM - check log)$/
 
@@ -27,7 +27,9 @@ export function reasonIn(log: readonly string[], words: string): string {
   return found === undefined ? words : plain(found)
 }
 
-/** Reads the log from PVE; without permission, the task's final message remains. */
+/**
+ * Reads the reason for a task's failure from its log. Without permission for the log, returns the task's final message.
+ */
 export async function whyItFailed(pve: PveReader, upid: string | null, { words }: TaskEndNow): Promise<string> {
   if (upid === null || !saysNothing.test(words)) return words
   try {

@@ -28,7 +28,10 @@ export async function pause(run: RunRecord, reason: PausedFor, ports: Journal): 
   if (run.state !== 'paused' || run.pausedFor !== reason) await commit(run, { kind: 'pause', reason }, ports)
 }
 
-/** Ends the run, or makes it wait for a decision. If `always` steps are due, it only records the state for later. */
+/**
+ * Ends the run, or makes it wait for a decision. If `always` steps are due, it only records the state to take
+ * afterwards.
+ */
 export async function stop(run: RunRecord, state: StopState, ports: Journal): Promise<void> {
   const hasAlwaysSteps = run.steps.some((step) => step.always && (step.state === 'waiting' || step.state === 'doing'))
   if (run.outcome || !hasAlwaysSteps || !run.steps.some(wasSent)) return stopNow(run, state, ports)

@@ -11,7 +11,7 @@ export type StepResult =
   | { kind: 'go-on' }
   | { kind: 'paused'; pausedFor: PausedFor }
   | { kind: 'cancelled' }
-  /** `doubtful`: it is not known whether it was done. */
+  /** `doubtful`: it is not known whether the write took effect. */
   | { kind: 'failed'; says: Said; doubtful: boolean }
 
 export type Doing = { run: RunRecord; step: Step; record: StepRecord; ports: Ports }
@@ -22,7 +22,7 @@ export async function close({ run, step, record, ports }: Doing, state: 'done' |
   if (over) record.left = await over.now(ports.proof)
   if (record.end?.outcome === 'warnings') tellWarnings(record, record.end)
   record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
-  // Last of all: a failed check is repeated, and a step that is done is never checked again.
+  // The step is marked as done last: a failed check is repeated, but a finished step is never checked again.
   updateStep(record, { state, proven: true, endedAt: ports.now() })
   await ports.save(run)
   await resume(run, ports)

@@ -9,7 +9,7 @@ import { noteStake, otherStake } from './target-state.ts'
 
 const firstWriteWithinSec = 12 * 3600
 
-/** All checks before a write. Returns why it is not sent, or null. */
+/** Runs all checks before a write. Returns the step's result if the write is not to be sent, otherwise null. */
 export async function prepare(doing: Doing, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelled(run)) return { kind: 'cancelled' }
@@ -22,7 +22,7 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
   }
   const shut = ports.gate(run, act)
   if (shut) return { kind: 'paused', pausedFor: shut }
-  // For a guest that it creates, its guard checks whether the VMID is free.
+  // If the step creates a guest, its guard checks instead whether the VMID is free.
   const other = step.createsGuest ? null : await otherStake(doing)
   const against = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
   if (against) return fail(doing, { says: against, words: null, doubtful: false })
@@ -44,24 +44,27 @@ async function standsAlready({ step, record, ports }: Doing): Promise<boolean> {
   }
 }
 
-/** A run that waited long before its first write needs a new confirmation: the person may no longer want it. */
+/** A run that waited long before its first write needs a new confirmation: the user may no longer want it. */
 const tooOld = (run: RunRecord, now: number): Said | null =>
   now - run.startedAt > firstWriteWithinSec && !run.steps.some(wasSent) ? say('engine.too-old') : null
 
-/** Checked once more after all reads, which may have taken a while. */
+/** The last check before a write is sent, repeated because the reads before it may have taken a while. */
 export function checkBeforeSending({ run, ports }: Doing, act: Act): StepResult | null {
   if (isCancelled(run)) return { kind: 'cancelled' }
   const shut = ports.gate(run, act)
   return shut ? { kind: 'paused', pausedFor: shut } : null
 }
 
-/** An outdated list may still show the former state; to skip the step because of it would leave the work undone. */
+/**
+ * Whether the step is already done. A cached list may still show the former state, and skipping the step because of it
+ * would leave the work undone.
+ */
 async function isAlready(step: Step, { pve, proof }: Ports): Promise<boolean> {
   if (!(await step.isAlreadyDone?.(pve))) return false
   return pve === proof || ((await step.isAlreadyDone?.(proof)) ?? false)
 }
 
-/** An outdated list may also lack what an earlier step has just done, which must not fail this one. */
+/** Runs the step's guard. A cached list may lack what an earlier step has just done, which must not fail this step. */
 async function guardOf(step: Step, { pve, proof }: Ports): Promise<Said | null> {
   const against = (await step.guard?.(pve)) ?? null
   return against === null || pve === proof ? against : ((await step.guard?.(proof)) ?? null)

@@ -37,7 +37,9 @@ export async function doStep(doing: Doing): Promise<StepResult> {
   return unlessCutOff(doing, followTask(doing))
 }
 
-/** A node that has cut itself off stays unreachable: a person who can go to it has to know. */
+/**
+ * Fails the step if its node has cut itself off. The node will stay unreachable, and the user has to go to its console.
+ */
 async function unlessCutOff<Result>(doing: Doing, work: Promise<Result>): Promise<Result | StepResult> {
   const { step, record, ports } = doing
   try {
@@ -50,7 +52,7 @@ async function unlessCutOff<Result>(doing: Doing, work: Promise<Result>): Promis
   }
 }
 
-/** A step without a write: it waits until its proof succeeds. */
+/** Runs a step without a write: waits until its verification succeeds. */
 async function prove(doing: Doing): Promise<StepResult> {
   const { run, record, ports } = doing
   if (record.state !== 'doing') {
@@ -106,9 +108,9 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
 }
 
 /**
- * After a refusal, a failed task or a lost answer: whether the requested state exists anyway, because of others or
- * because the failure came late. A state that existed before the write proves nothing, nor does a check that sees less
- * than what was requested.
+ * Whether the requested state exists despite a refusal, a failed task or a lost response, because someone else made it
+ * or the failure came late. A state that existed before the write proves nothing, nor does a check that sees less than
+ * what was requested.
  */
 const isAsRequested = async ({ step, record, ports }: Doing) =>
   !step.provenByTask && record.stood !== true && (await step.verify(ports.proof, record.before)) === null
@@ -130,7 +132,7 @@ async function trySend({ run, record, ports }: Doing, act: Act, before: StepReco
 async function refused(doing: Doing, words: string): Promise<StepResult> {
   const { step, record, ports } = doing
   record.words = words
-  // The digest did not match at the first try: the present state was made by others, and must neither count as done nor
+  // The digest did not match at the first try: the current state was made by others, and must neither count as done nor
   // be undone.
   if (record.tries === 1 && /file changed? by other user/.test(words)) {
     record.untouched = true
@@ -173,19 +175,20 @@ async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (record.accepted) return null
   if (record.byHand) return waitForPerson(doing)
-  // A run that waits for PVE comes here at each check; that is not worth a line.
+  // A run that waits for PVE comes here on every poll, which is not worth a log line.
   if (run.state === 'running') await ports.note(run, { step: record.id, kind: 'state', text: 'picked-up' })
   return settleDoubt(doing, { act, once: step.neverRepeat })
 }
 
-/** A person runs the command; the step continues when its effect shows. */
+/** A user runs the command; the step continues when its effect shows. */
 async function waitForPerson(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return { kind: 'cancelled' }
   const isDone = async () => (await step.verify(ports.proof, record.before)) === null
   if (!(await isDone())) {
     await needShellNode(doing)
-    // It may be on the page for hours: a command that can cost the cluster disappears with its precondition.
+    // The command may be on the page for hours. One that can break the cluster is withdrawn when its precondition no
+    // longer holds.
     const against = isRisky(step.act) ? await step.guard?.(ports.pve) : null
     if (!against) return { kind: 'paused', pausedFor: 'person' }
     // The check takes a while, during which the command may have been run: then its precondition is no longer true.
@@ -197,8 +200,8 @@ async function waitForPerson(doing: Doing): Promise<StepResult | null> {
 }
 
 /**
- * Was it done? First PVE's tasks are searched, then the requested state is checked. Only if neither shows it, and a
- * second write does no harm, is it sent again, once.
+ * Finds out whether a write without a response took effect: first from PVE's tasks, then from the requested state. Only
+ * if neither shows it, and a second write does no harm, is it sent again, once.
  */
 async function settleDoubt(
   doing: Doing,
@@ -236,7 +239,7 @@ async function settleDoubt(
 
 async function followTask(doing: Doing): Promise<StepResult> {
   const { run, step, record, ports } = doing
-  // The run stays paused while PVE cannot be reached, without a line for each check.
+  // The run stays paused while PVE cannot be reached, without a log line for each poll.
   if (run.state === 'paused') await step.verify(ports.proof, record.before)
   await resume(run, ports)
   if (record.upid !== null && record.end === null) {
@@ -254,7 +257,7 @@ async function followTask(doing: Doing): Promise<StepResult> {
   return end !== null && (end.outcome === 'failed' || end.outcome === 'lost') ? afterFailure(doing, end) : settle(doing)
 }
 
-/** Without the right to read the log, PVE's own end of the task counts. */
+/** Looks for a failure in the task's log. Without permission to read the log, the task's own status counts. */
 async function endByLog({ step, record, ports }: Doing, end: TaskEndNow): Promise<TaskEndNow> {
   if (!step.failedInLog || record.upid === null || end.outcome === 'failed' || end.outcome === 'lost') return end
   const log = await ports.proof.task.log(record.upid).catch(nothingIfRefused)
@@ -289,7 +292,10 @@ async function askThere<Answer>(doing: Doing, ask: () => Promise<Answer>) {
 /** A join passes from one stage to the next within seconds, unless its node has failed. */
 const withoutProgressSec = 50
 
-/** Why the step's effect has not shown, once that reason has stayed the same for too long; null when it shows. */
+/**
+ * Waits for the step's effect. Returns null when it shows, or the reason why it does not, once that reason has stayed
+ * the same for too long.
+ */
 async function awaitEffect({ step, record, ports }: Doing): Promise<Said | null> {
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
   let last = { key: '', since: ports.monotonic() }
@@ -339,14 +345,14 @@ async function afterFailure(doing: Doing, end: TaskEndNow): Promise<StepResult> 
   return fail(doing, { says, words, doubtful: lost })
 }
 
-/** Reads whether a failure has changed anything: if all is as before, a person need not decide. */
+/** Whether a failure has left everything as it was. The user then has nothing to decide. */
 async function isAsBefore({ step, record, ports }: Doing): Promise<boolean> {
   if (step.isUnchanged) return step.isUnchanged(ports.proof)
   const back = undoOf(step)
   return back !== null && (await back.verify(ports.proof, record.before)) === null
 }
 
-/** Reads the result until it is as requested, or the time is over. */
+/** Polls the result until it is as requested, or the timeout is reached. */
 async function settle(doing: Doing): Promise<StepResult> {
   const { run, step, record, ports } = doing
   const until = ports.monotonic() + (step.waitSec ?? verifySec)

@@ -8,12 +8,14 @@ type Now = Awaited<ReturnType<TargetState['now']>>
 
 const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.trim()
 
-/** Saved with the intent: a difference after a restart was not made by this run. */
+/**
+ * Records the state of the step's target with the intent. A difference after a restart was then not made by this run.
+ */
 export async function noteStake({ step, record, ports }: Of): Promise<void> {
   if (step.targetState) record.stake = textOf(await step.targetState.now(ports.proof))
 }
 
-/** After a failure the object may be incomplete, and stays so. */
+/** Records the state in which a failed step has left its target, which may be incomplete. */
 export async function noteFailed({ step, record, ports }: Of): Promise<void> {
   if (!step.targetState) return
   delete record.stake
@@ -24,7 +26,7 @@ export async function noteFailed({ step, record, ports }: Of): Promise<void> {
   if (!isOthers) record.stake = textOf(now)
 }
 
-/** Why it is neither repeated nor undone: the object is no longer the one that this run has left. */
+/** Why a step must be neither repeated nor undone: its target is no longer as this run left it. null if it still is. */
 export async function otherStake({ step, record, ports }: Of): Promise<Said | null> {
   if (!step.targetState || record.intent === null) return null
   const now = textOf(await step.targetState.now(ports.proof))

@@ -5,12 +5,12 @@ import { recordOf } from './states.ts'
 import { undoOf } from './step-end.ts'
 import { undoStep } from './undo.ts'
 
-/** Steps that only hold while the run is active, and those that revert them, leave nothing to decide. */
+/** Whether a step's result outlasts the run. Temporary steps, and those that revert them, leave nothing to decide. */
 export const isLasting = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
 
 /**
- * Undoes the temporary steps of a run that stops early, before it ends or asks. False if that has not succeeded: the
- * run then waits, or reports the failed undo.
+ * Undoes the temporary steps of a run that stops early, before it ends or waits for a decision. Returns false if that
+ * did not succeed: the run then waits, or reports the failed undo.
  */
 export async function releaseTemporary(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<boolean> {
   for (const step of steps.toReversed()) {
@@ -24,7 +24,7 @@ export async function releaseTemporary(run: RunRecord, steps: readonly Step[], p
   return true
 }
 
-/** The run had failed, and was interrupted while its temporary steps were undone. */
+/** Whether the run had failed, and was interrupted while its temporary steps were being undone. */
 export const wasStopping = (run: RunRecord, steps: readonly Step[]): boolean =>
   run.problem !== null &&
   !run.undoing &&

@@ -53,12 +53,12 @@ type TakeBack = {
   ports: Ports
 }
 
-/** False if undoing stops here. */
+/** Undoes one step. Returns false if undoing has to stop here. */
 export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
   const { run, steps, step, record, undo, ports } = taking
   const isBack = async () => (await undo.verify(ports.proof, record.before)) === null
   if (undo.act(record.before) !== null && !(await isBack())) {
-    // Read first: PVE then refuses the undo after any later change.
+    // The digest is read first, so that PVE refuses the undo after any later change.
     const digest = record.back ? null : ((await undo.overwrites?.digest?.(ports.proof)) ?? null)
     const since = record.back ? [] : await changedSince(run, steps, ports)
     if (since.length > 0) {
@@ -102,7 +102,7 @@ async function failUndo({ run, record, ports }: TakeBack, problem: Said): Promis
   return false
 }
 
-/** The intent is saved before it is sent, so that a restart follows it instead of sending it again. */
+/** Sends an undo. Its intent is saved first, so that a restart follows its task instead of sending it again. */
 async function sendBack(taking: TakeBack, act: Act): Promise<Said | null> {
   const { run, record, ports } = taking
   const back: SentUndo = { intent: newIntent(run, act, ports.now()), upid: null, byHand: false }
@@ -142,7 +142,10 @@ async function trySendBack({ run, record, ports }: TakeBack, act: Act): Promise<
   }
 }
 
-/** It was sent, and the result is not known yet: the task shows it, or else the present state. */
+/**
+ * Resumes an undo that was sent and whose result is not known yet. Its task shows the result, or else the current state
+ * does.
+ */
 async function pickUpBack(taking: TakeBack, back: SentUndo): Promise<Said | null> {
   const { run, ports } = taking
   if (back.byHand) return null
@@ -161,7 +164,7 @@ async function followBack({ record, ports }: TakeBack, upid: string): Promise<Sa
   return plainReason(ended.words, 'engine.task-failed')
 }
 
-/** Whatever the answer was, the present state decides. */
+/** Why an undo did not succeed, or null. The current state decides, whatever the response was. */
 async function problemOf({ record, undo, ports }: TakeBack, against: Said | null): Promise<Said | null> {
   const until = ports.monotonic() + (against === null ? seenSec : 0)
   for (;;) {

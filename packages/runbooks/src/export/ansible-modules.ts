@@ -32,7 +32,7 @@ const call = (path: string, more: object = {}) => ({
   },
 })
 
-/** Idempotent tasks: a second run changes nothing. */
+/** Idempotent Ansible tasks: running them again changes nothing. */
 export const moduleTasks = ({ contents, images, vms }: Lasting): object[] => [
   ...contents.flatMap(contentTasks),
   ...images.map(imageTask),
@@ -159,7 +159,7 @@ function vmTasks(vm: KeptVm, made: string): object[] {
   ]
 }
 
-/** PVE may escape a value with other letters, and only reports that a password is set. */
+/** What PVE shows for a password. It only reports that one is set, and may also escape other values differently. */
 const shownPassword = '**********'
 /** PVE sorts tags and converts them to lower case. */
 const comparable = (value: string) =>

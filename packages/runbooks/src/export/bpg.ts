@@ -13,8 +13,8 @@ import { isCloudInitDrive } from '../guest/config/drive-line.ts'
 import { identifierOf, keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './desired-state.ts'
 
 /**
- * The names and blocks that Terraform's provider `bpg/proxmox` shares with Pulumi's, which is made from it. Names are
- * Pulumi's; a list of objects is a block that Terraform repeats.
+ * A value of a resource for Terraform's provider `bpg/proxmox` or for Pulumi's, which is generated from it. The names
+ * are Pulumi's; a list of objects is a block that Terraform repeats.
  */
 export type Value = string | number | boolean | Reference | readonly Value[] | Arguments
 export type Reference = { readonly secret: string } | { readonly image: string }
@@ -24,7 +24,10 @@ export type Resources = { images: readonly Resource[]; vms: readonly Resource[];
 
 export const isReference = (value: object): value is Reference => 'secret' in value || 'image' in value
 
-/** Null if the provider has no name for an option: it would be lost silently. */
+/**
+ * The provider's resources for a plan; null if the provider does not support one of the options, which would be lost
+ * silently.
+ */
 export function resourcesOf(
   { images, vms }: Lasting,
   configs: Readonly<Record<string, ConfigValues>>,
@@ -109,8 +112,8 @@ function some(given: Arguments): Arguments | undefined {
 }
 
 /**
- * The provider sets everything that a block leaves out to its own defaults, and its default CPU type is too old for
- * many images. `config` supplies the rest: null if it is not known, empty for a new VM.
+ * The `cpu` block. The provider sets everything that a block leaves out to its own defaults, and its default CPU type
+ * is too old for many images. `config` supplies the rest: null if it is not known, empty for a new VM.
  */
 export function cpuOf({ cores, sockets, cpu }: ConfigValues, config: ConfigValues | null): Arguments | undefined {
   if (cores === undefined && sockets === undefined && cpu === undefined) return undefined
@@ -125,7 +128,10 @@ export function cpuOf({ cores, sockets, cpu }: ConfigValues, config: ConfigValue
   }
 }
 
-/** The provider removes the balloon device unless a size is given; PVE's default is all of the memory. */
+/**
+ * The `memory` block. The provider removes the balloon device unless a size is given; PVE's default is all of the
+ * memory.
+ */
 export function memoryOf({ memory }: ConfigValues, config: ConfigValues | null): Arguments | undefined {
   const dedicated = figure(memory)
   if (dedicated === undefined || config === null) return dedicated === undefined ? undefined : { dedicated }

@@ -4,9 +4,10 @@ import { identifyingLines } from '../guest/shared/identity.ts'
 import { shellWord } from '../shell-words.ts'
 import { isPve, write, type Exported, type Before, type ExportedStep } from './forms.ts'
 /**
- * Steward sends PVE's current digest along, so that it does not overwrite newer changes. An export runs later and more
- * than once, when the digest may differ for any reason. A value such as `cores=2` may be written again; a line that
- * names a volume or a device, and a lock, may belong to something else by then, and is compared.
+ * The lines that an export compares before it writes. Steward itself sends PVE's digest, so that it does not overwrite
+ * newer changes, but an export runs later and more than once, when the digest may differ for any reason. A value such
+ * as `cores=2` may be written again; a lock, or a line that names a volume or a device, may belong to something else by
+ * then.
  */
 const compared = /^((scsi|virtio|sata|ide|mp|unused|efidisk|tpmstate|net|usb|hostpci)\d+|rootfs|lock|vmstate)$/
 
@@ -78,7 +79,10 @@ function beforeOf(
 /** The message of an exported script if the configuration differs. */
 export const notAsBefore = 'is not as it was when this was exported. It may be done already. Nothing is sent.'
 
-/** For a script whose `read_config PATH` prints the configuration as JSON without spaces. */
+/**
+ * A shell function that compares configuration lines. The script must define `read_config PATH`, which prints the
+ * configuration as JSON without spaces.
+ */
 export const shellAsBefore = `# Whether a line of a guest's configuration is still as it was, or still missing.
 as_before() {
   config=$(read_config "$1/config") || exit 1
@@ -91,7 +95,7 @@ as_before() {
   return 1
 }`
 
-/** The same call, made only if the configuration that it changes is as before. */
+/** Wraps a shell call so that it only runs if the configuration that it changes is still as it was exported. */
 export function onlyAsBefore({ before }: ExportedStep, call: string): string[] {
   if (!before) return [call]
   const asked = Object.entries(before.lines).map(([key, line]) => {

@@ -21,8 +21,8 @@ import {
 import { commonNotes } from './notes.ts'
 
 /**
- * Each call ends the script with PVE's own words if PVE refuses it; if PVE starts a task, the script waits for its end.
- * PVE signs its certificates with its own authority, which no other system trusts.
+ * Each call ends the script with PVE's own message if PVE refuses it; if PVE starts a task, the script waits for its
+ * end. PVE signs its certificates with its own authority, which no other system trusts.
  */
 const helpers = `: "\${PVE_URL:?such as https://pve.example:8006}" "\${PVE_TOKEN:?such as root@pam!name=uuid}"
 # PVE's own authority: a copy of /etc/pve/pve-root-ca.pem of any node. Not needed with a publicly trusted certificate.
@@ -57,7 +57,7 @@ run() {
 /** Percent-encodes every byte of its argument. */
 const encode = `encode() { printf %s "$1" | od -An -v -tx1 | tr -d '\\n' | tr ' ' %; }`
 
-/** API calls with a token; those that need a ticket of root are marked. */
+/** Exports a plan as API calls with curl and a token. Calls that need a ticket of root are marked. */
 export function toCurl({ title, steps, words }: Exported): Written {
   const lines = [
     '#!/bin/sh',

@@ -14,10 +14,10 @@ export type KeptImage = {
 export type KeptVm = {
   name: string
   node: string
-  /** Null: the next free one. */
+  /** The VMID; null for the next free one. */
   vmid: string | null
   source: { vmid: string; node: string; full: boolean; storage: string | null; pool: string | null } | null
-  /** Options of its configuration, in PVE's format. */
+  /** The VM's options, in PVE's format. */
   options: Readonly<Record<string, PlannedText>>
   grown: { disk: string; size: string } | null
   template: boolean
@@ -113,7 +113,10 @@ function change({ vms }: Draft, vmid: string, to: (vm: KeptVm) => Partial<KeptVm
   return vm !== undefined
 }
 
-/** Null for a plan that does more than create VMs: a part of it would be another plan. */
+/**
+ * The state that a plan creates; null for a plan that does more than create VMs, because exporting only some of it
+ * would be a different plan.
+ */
 export function lastingOf(steps: readonly PlannedStep[]): Lasting | null {
   const draft: Draft = { contents: [], images: [], vms: new Map() }
   for (const { act } of steps) {

@@ -18,13 +18,16 @@ const forms: Readonly<Record<ExportForm, (plan: Exported) => Written>> = {
 }
 
 /**
- * The timer that undoes a change without a confirmation belongs to this moment: it needs a person, and the present state
- * of a file.
+ * Steps of the network's rollback timer cannot be exported: they need a user's confirmation and the current state of a
+ * file.
  */
 const isOfThisMoment = ({ act }: Plan['steps'][number]): boolean =>
   act.kind === 'shell' && act.command.endsWith(' /usr/local/sbin/steward-dispatch')
 
-/** A plan in another language. The notes list what the format cannot express; it is null if it can express nothing. */
+/**
+ * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
+ * can express nothing.
+ */
 export const exportPlan = (form: ExportForm, plan: Plan): Written =>
   forms[form]({
     ...plan,

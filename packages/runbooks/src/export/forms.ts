@@ -1,7 +1,7 @@
 import type { Blank, PlannedAct, PlannedStep, PlannedText, Said } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { shellWord } from '../shell-words.ts'
-/** The input of an export. `words` returns a text in the language of its comments. */
+/** The input of an export. `words` translates a message into the language of the export's comments. */
 export type Exported = Omit<Plan, 'steps'> & { steps: readonly ExportedStep[] }
 export type Plan = {
   title: Said
@@ -9,17 +9,17 @@ export type Plan = {
   input: unknown
   steps: readonly PlannedStep[]
   words: (said: Said) => string
-  /** The present configurations of the guests that the plan copies or changes, by VMID. */
+  /** The current configurations of the guests that the plan copies or changes, by VMID. */
   configs: Readonly<Record<string, ConfigValues>>
 }
 export type Written = { text: string | null; notes: Said[] }
 
 export const isPve = (act: PlannedAct): act is Extract<PlannedAct, { kind: 'pve' }> => act.kind === 'pve'
 
-/** One line of a comment: a line feed in a name must not start a command. */
+/** Formats one comment line. A line feed in a name must not start a command. */
 export const comment = (text: string): string => `# ${text.replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ')}`
 
-/** Steps for a person become comments: they happen on another system than the one that runs the script. */
+/** Manual steps become comments, because they happen on another system than the one that runs the script. */
 export const manualStepLines = (act: Extract<PlannedAct, { kind: 'person' }>, words: Exported['words']): string[] => [
   comment(words(act.says)),
   ...act.commands.flatMap(({ on, lines }) => lines.map((line) => comment(`${on}: ${line}`))),
@@ -31,7 +31,7 @@ export const variableOf = (blank: Blank): string =>
 
 export const isBlank = (part: string | Blank): part is Blank => typeof part !== 'string'
 
-/** A text as one string, with blanks written by `say` and other parts by `quote`. */
+/** Joins a planned text into one string, formatting its placeholders with `say` and everything else with `quote`. */
 export const write = (
   text: PlannedText,
   say: (blank: Blank) => string,
@@ -40,9 +40,9 @@ export const write = (
   typeof text === 'string' ? quote(text) : text.map((part) => (isBlank(part) ? say(part) : quote(part))).join('')
 
 const inShell = (blank: Blank) => `"$${variableOf(blank)}"`
-/** One argument in a shell. */
+/** Formats a planned text as one shell argument. */
 export const word = (text: PlannedText): string => write(text, inShell, shellWord)
-/** Text that is already shell code. */
+/** Formats a planned text that is already shell code, without quoting it. */
 export const shellSource = (text: PlannedText): string => write(text, inShell)
 
 const textsOf = ({ act }: PlannedStep): PlannedText[] =>
@@ -62,7 +62,7 @@ export const endsOfPlaces = (steps: readonly PlannedStep[]): string[] => [
   ...new Set(steps.map(endOfPlace).filter((end) => end !== '')),
 ]
 
-/** The values that the plan does not contain, without duplicates. */
+/** The placeholders of a plan (secrets and outputs of steps), without duplicates. */
 export function blanksOf(steps: readonly PlannedStep[]): Blank[] {
   const all = steps.flatMap(textsOf).flatMap((text) => (typeof text === 'string' ? [] : text.filter(isBlank)))
   return [...new Map(all.map((blank) => [variableOf(blank), blank])).values()]
@@ -76,7 +76,7 @@ export const secretsOf = (steps: readonly PlannedStep[]): string[] =>
 export const foundAt = (steps: readonly PlannedStep[], step: number): Blank[] =>
   blanksOf(steps).filter((blank) => 'output' in blank && blank.step === step)
 
-/** A script ends at once if a secret is missing, and prompts for the outputs of steps. */
+/** Shell lines that end the script at once if a secret is missing. */
 export const needSecrets = (steps: readonly PlannedStep[]): string[] =>
   secretsOf(steps).map((name) => `: "\${${name}:?}"`)
 export const askFound = (steps: readonly PlannedStep[], step: number): string[] =>

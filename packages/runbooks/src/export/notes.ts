@@ -24,7 +24,7 @@ export const nodeOf = (path: PlannedText): string | null => {
   return node === undefined ? null : decodeURIComponent(node)
 }
 
-/** The parts that the provider for Terraform and Pulumi does not do by itself. */
+/** Notes on what the provider for Terraform and Pulumi does not do by itself. */
 export const providerNotes = ({ contents, vms }: Lasting): Said[] => [
   say('export.provider-environment'),
   ...contents.map(({ storage }) => say('export.import-by-hand', { storage })),

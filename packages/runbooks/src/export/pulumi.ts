@@ -4,7 +4,10 @@ import { lastingOf } from './desired-state.ts'
 import type { Exported, Written } from './forms.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
-/** A program for Pulumi's provider `@muhlba91/pulumi-proxmoxve`, which reads PVE's address from its own variables. */
+/**
+ * Exports a plan as a program for Pulumi's provider `@muhlba91/pulumi-proxmoxve`, which reads PVE's address from its
+ * own variables.
+ */
 export function toPulumi({ title, steps, words, configs }: Exported): Written {
   const lasting = lastingOf(steps)
   const resources = lasting && resourcesOf(lasting, configs)

@@ -67,7 +67,7 @@ def as_before(guest, lines):
     return not other
 `
 
-/** Idempotent: a second run changes nothing. */
+/** Python helpers that are idempotent: running them again changes nothing. */
 const ensure = `
 changed = False
 
@@ -154,8 +154,8 @@ for vm in vms:
 print("changed" if changed else "nothing to change")`
 
 /**
- * A program for the library `proxmoxer`: lasting objects are created if they are missing, other calls are made in
- * order.
+ * Exports a plan as a Python program for `proxmoxer`. Permanent objects are created if they are missing; other calls
+ * are made in order.
  */
 export function toPython(plan: Exported): Written {
   const { title, steps, words } = plan
@@ -210,7 +210,7 @@ const sum = (text: PlannedText, say: (name: string) => string = (name) => name):
     ? JSON.stringify(text)
     : text.map((part) => (typeof part === 'string' ? JSON.stringify(part) : say(variableOf(part)))).join(' + ')
 
-/** Data in Python's syntax; a text with blanks is a sum of strings and variables. */
+/** Data to print in Python's syntax. A text with placeholders becomes a concatenation of strings and variables. */
 type Data = PlannedText | number | boolean | null | Listed | { readonly [name: string]: Data | undefined }
 type Listed = { readonly list: readonly Data[] }
 const isText = (value: Data): value is PlannedText => typeof value === 'string' || Array.isArray(value)

@@ -38,8 +38,9 @@ const helper = `api() {
 }`
 
 /**
- * A script for a root shell. If one node can do everything, the script names it and uses `qm` and `pct`, which only
- * know the guests of their own node; a plan for several nodes runs on any of them, because `pvesh` forwards each call.
+ * Exports a plan as a script for a root shell. If one node can do everything, the script names it and uses `qm` and
+ * `pct`, which only know the guests of their own node; a plan for several nodes runs on any of them, because `pvesh`
+ * forwards each call.
  */
 export function toShell({ title, steps, words }: Exported): Written {
   const here = steps.filter((step) => endOfPlace(step) === '')

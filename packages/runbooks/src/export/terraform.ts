@@ -8,8 +8,8 @@ import { commonNotes, providerNotes } from './notes.ts'
 const Power = z.object({ vmid: z.number(), action: z.string() })
 
 /**
- * The attributes of an existing `proxmox_virtual_environment_vm` (bpg/proxmox) that a plan sets. Terraform describes a
- * state, not actions, so only plans that end in a lasting state can be exported.
+ * Exports the attributes of an existing `proxmox_virtual_environment_vm` (bpg/proxmox) that a plan sets. Terraform
+ * describes a state, not actions, so only plans that end in a permanent state can be exported.
  */
 export function toTerraform(plan: Exported): Written {
   return newResources(plan) ?? partOfResource(plan)

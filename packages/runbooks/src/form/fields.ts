@@ -35,7 +35,7 @@ export type About = {
 export type Inside = {
   name: string | null
   cores: number | null
-  /** MiB */
+  /** The memory in MiB. */
   memory: number | null
   /** PVE's value of `ostype`: l26, win10 … */
   system: string | null
@@ -58,7 +58,7 @@ export type UploadPlace = {
   node: string
   storage: string
   content: 'iso' | 'vztmpl' | 'import'
-  /** It must be a disk image, whatever the content type. */
+  /** The file must be a disk image, whatever the content type. */
   disk?: boolean
 }
 
@@ -108,7 +108,7 @@ type Asking = {
   none?: RunKey
   /** Initial value, if the schema has no default; `now` is in milliseconds. */
   first?: (now: number) => Typed
-  /** A suggestion from earlier fields, until the person enters something else; null: none. */
+  /** Suggests a value from earlier fields, until the user enters something else. Returns null for no suggestion. */
   suggest?: (about: About) => string | boolean | null
   /** The page that links to the form has already chosen the value. */
   given?: boolean
@@ -116,13 +116,13 @@ type Asking = {
   rare?: boolean | ((about: About) => boolean)
   /** The value from the guest's configuration: shown at first, and only sent if it was changed. */
   now?: (config: ConfigValues) => Typed
-  /** Left empty, it is sent as null, which removes the setting. */
+  /** An empty field is sent as null, which removes the setting. */
   clears?: true
-  /** Its choices or checks need the guest's configuration, which the form then reads first. */
+  /** The field's choices or checks need the guest's configuration, which the form then reads first. */
   byConfig?: true
   /** A check that needs data of the cluster: why this value is refused. */
   refused?: (value: string, about: About) => Said | null
-  /** The reason for the present value; shown in place of `help`. */
+  /** The reason for the current value; shown in place of `help`. */
   why?: (value: string, about: About) => Said | null
   /** A note on the value that does not prevent it. */
   remark?: (value: string, about: About) => Said | null
@@ -197,7 +197,7 @@ export const choice = <const Value extends string>(
 type Fits<Row> = { fits?: (row: Row, about: About) => boolean }
 
 export const guest = ({ fits, ...asking }: Fits<GuestRow> & Ask = {}) =>
-  // A copy, because `Vmid` is also used for values without a field.
+  // The schema is cloned, because `Vmid` is also used for values without a field.
   ask(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), asking)
 
 export const guests = ({ fits, max = 50, ...asking }: Fits<GuestRow> & { max?: number } & Ask = {}) =>

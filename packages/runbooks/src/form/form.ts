@@ -7,9 +7,9 @@ import { fieldOf, isPublicKey, type About, type Field, type Typed } from './fiel
 import { containsPrivateKey } from './private-key.ts'
 
 export type FormField = Field & {
-  /** Its key in the input. */
+  /** The field's key in the input. */
   name: string
-  /** It may be empty. */
+  /** Whether the field may be empty. */
   optional: boolean
   /** The schema's own default. */
   standard: Typed | null
@@ -80,7 +80,7 @@ function firstOf(field: FormField, { config }: Pick<About, 'config'>, now: numbe
 export type Suggested = { value: Typed; after: string }
 
 /**
- * Updates the suggestions in fields that the person has not edited. A suggested node or storage is kept while it exists
+ * Updates the suggestions in fields that the user has not edited. A suggested node or storage is kept while it exists
  * and no earlier field has changed: the one with the most free space may differ with every reading.
  */
 export function suggestIn(
@@ -139,7 +139,7 @@ export type Filled = {
 /** Parses the typed values, and checks them with the same schema as the server. */
 export function fillIn(form: RunForm, about: About): Filled {
   const shown = fieldsOf(form).filter((field) => isShown(field, about))
-  /** These stay in the browser, even if the rest is sent. */
+  /** Fields that contain a private key stay in the browser, even if the rest is sent. */
   const leaks: [string, Said][] = []
   const input = Object.fromEntries(
     shown.flatMap((field) => {
@@ -165,7 +165,7 @@ export function fillIn(form: RunForm, about: About): Filled {
   return { input, problems: Object.fromEntries([...refused, ...byField, ...sizes, ...empty, ...leaks]) }
 }
 
-/** `undefined`: left out. */
+/** Parses the typed value of one field. Returns `undefined` if the field is left out. */
 function read(field: FormField, { typed, config }: About): unknown {
   const value = typed[field.name]
   if (value === undefined) return undefined
@@ -223,8 +223,8 @@ export const isSaid = (value: unknown): value is Said =>
   typeof value === 'object' && value !== null && 'key' in value && typeof value.key === 'string'
 
 /**
- * The problems of an input by path, as translated texts. Values without a form field have no text of their own: they
- * come from scripts, for which zod's message is more useful.
+ * The validation errors of an input by path, as translatable messages. Values without a form field have no message of
+ * their own: they come from scripts, for which zod's message is more useful.
  */
 export function problemsIn(schema: z.ZodType, error: z.ZodError): Record<string, Said> {
   const shape: Readonly<Record<string, z.core.$ZodType>> = schema instanceof z.ZodObject ? schema.shape : {}

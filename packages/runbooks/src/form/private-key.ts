@@ -1,6 +1,6 @@
 /**
- * PEM (also from OpenSSH and SSH2), PuTTY's files, and the text with which every OpenSSH key begins, for keys without
- * their first line.
+ * Markers of private keys: PEM (also from OpenSSH and SSH2), PuTTY's files, and the text with which every OpenSSH key
+ * begins, for keys without their first line.
  */
 const marks =
   /(BEGIN|END)\s+([A-Z0-9]+\s+)*PRIVATE\s+KEY|PuTTY-User-Key-File-\d|Private-(Lines|MAC|Hash)\s*:|b3BlbnNzaC1rZXktdjE/i

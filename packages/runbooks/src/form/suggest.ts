@@ -1,20 +1,20 @@
 import { freeOf } from '@steward/pve-format'
 import type { About } from './fields.ts'
 
-/** The value of another field. */
+/** The value that was typed into another field of the form. */
 export const chosen = ({ typed }: About, name: string): string => String(typed[name] ?? '')
 
 const free = (room: Parameters<typeof freeOf>[0]) => freeOf(room) ?? 0
 
-/** Decides between equal candidates, because PVE's order changes from reading to reading. */
+/** Breaks ties between candidates by name, because PVE's order changes from one reading to the next. */
 export const byName = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
 
-/** In a cluster, a disk on shared storage can be cloned to each node. */
+/** Suggests a storage. In a cluster, shared storage is preferred, because a disk there can be cloned to each node. */
 export function bestStorage(
   about: About,
   node: string,
   content: 'images' | 'import' | 'rootdir' | 'iso' | 'vztmpl' | 'backup',
-  /** Storages with data that must not be lost together with it. */
+  /** Storages to avoid, because their data must not be lost together with the new data. */
   others: readonly string[] = [],
 ): string | null {
   const here = about.storages.filter((row) => row.node === node && row.state === 'available')

@@ -18,7 +18,7 @@ import { guestStake } from './shared/target-state.ts'
 
 const Input = z.object({
   vmid: Vmid,
-  /** Only if it is incomplete: by now, a complete guest may have that VMID. */
+  /** Only deletes the guest if it is incomplete, because a complete guest may have that VMID by now. */
   halfMade: z.literal(true).optional(),
 })
 type Readings = LockReadings & {
@@ -84,7 +84,10 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   ]
 }
 
-/** PVE would destroy all other disks before it fails at one that clones need, so this is checked first. */
+/**
+ * The linked clones of a template. They are checked first, because PVE would destroy all other disks before it fails at
+ * one that a clone needs.
+ */
 export async function clonesOn(
   { node, kind, vmid }: GuestLocation,
   storages: readonly string[],
@@ -133,7 +136,10 @@ async function isGone(pve: PveReader, guest: GuestNow): Promise<boolean> {
   }
 }
 
-/** `doomed`: the guest when its removal was decided; another guest, or one with other disks, is not touched. */
+/**
+ * The step that destroys a guest. `doomed` is the guest as it was when its removal was decided; another guest, or one
+ * with other disks, is not touched.
+ */
 export function destroyStep(guest: GuestNow, doomed: BeforeRemoval | null = null): Step {
   const { node, kind, vmid } = guest
   return {

@@ -48,7 +48,7 @@ type Wanted = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
-  /** null: no slot is free. */
+  /** The slot for the new disk; null if none is free. */
   slot: string | null
   isProtected: boolean
   controller: string

@@ -4,7 +4,7 @@ import { chosen } from '../form/suggest.ts'
 import { say } from '../say.ts'
 import { isContainer, type NewLines } from '../settings/lines.ts'
 
-/** The present settings of the card in the form; null for a new one. */
+/** The current settings of the card in the form; null for a new one. */
 export function cardIn(about: About) {
   const key = chosen(about, 'nic')
   const line = about.config?.[key]
@@ -64,7 +64,7 @@ export type Addresses = { [Name in keyof typeof addressShape]?: string | undefin
 export const hasItsAddresses = (asked: Addresses): boolean =>
   ([4, 6] as const).every((version) => asked[`ipv${version}`] !== 'static' || asked[`address${version}`] !== undefined)
 
-/** The options of the card's line. `now`: those that it has. */
+/** The address options of a network card's line. `now` are the options that it has. */
 export const addressParts = (asked: Addresses, now: Readonly<Record<string, string>>): NewLines => ({
   ...partsOf(4, asked, now),
   ...partsOf(6, asked, now),

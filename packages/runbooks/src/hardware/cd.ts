@@ -17,7 +17,7 @@ const inserts = (about: Parameters<typeof chosen>[0]) => chosen(about, 'media') 
 const Input = z
   .object({
     vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template }),
-    /** Without it, the drive that fits best is chosen. */
+    /** The CD drive to use; by default the one that fits best. */
     drive: text({
       form: /^(ide|sata|scsi)\d{1,2}$/,
       label: 'field.disk',

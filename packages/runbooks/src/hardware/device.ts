@@ -20,14 +20,14 @@ type Wanted = z.infer<typeof Input>
 type Readings = ConfigReadings & {
   key: string | null
   device: Device | null
-  /** Other devices of its IOMMU group, which can only be passed through together. */
+  /** Other devices of the same IOMMU group, which can only be passed through together. */
   group: readonly string[]
 }
 const book = configBook<Wanted>()
 
 /**
- * Passes a USB or PCI device of the node through to a VM, and reports the costs: no migration, and the node loses the
- * device.
+ * Passes a USB or PCI device of the node through to a VM, and reports the drawbacks: no migration, and the node loses
+ * the device.
  */
 export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   ...book,
@@ -129,7 +129,7 @@ export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
   input: RemoveInput,
   async read({ vmid, key }, pve) {
     const readings = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
-    // No permission allows it: a container's devices are for root@pam.
+    // No permission is enough: only root@pam may change a container's devices.
     return readings.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...readings, impossible: [] } : readings
   },
   stored: withDefaults(2, unreadConfig),

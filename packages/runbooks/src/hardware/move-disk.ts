@@ -31,11 +31,11 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
-  /** Its present storage; null if the disk does not exist. */
+  /** The disk's current storage; null if the disk does not exist. */
   from: string | null
   /** The path of a physical disk or a bind mount. */
   hostPath?: string
-  /** The format of its file; null if it is not a file. */
+  /** The format of the disk's file; null if it is not a file. */
   format: string | null
   size: number | null
   snapshots: readonly string[]

@@ -63,7 +63,7 @@ const Input = z
       suggest: (about) => !isOn(cardIn(about)?.options['link_down']),
     }).optional(),
     ...addressShape,
-    /** null: no limit. */
+    /** The rate limit; null for none. */
     rate: text({
       form: /^\d{1,6}(\.\d{1,3})?$/,
       rule: say('setting.rate-rule'),
@@ -81,7 +81,7 @@ const Input = z
       max: 65_520,
       label: 'setting.mtu',
       help: 'setting.mtu-why',
-      // PVE saves a smaller one, but does not start the VM (qemu-server: src/PVE/QemuServer.pm, print_netdevice_full).
+      // PVE saves a smaller MTU, but does not start the VM (qemu-server: src/PVE/QemuServer.pm, print_netdevice_full).
       refused: (mtu, { guest }) =>
         mtu !== '' && Number(mtu) < 576 && !(mtu === '1' && guest?.kind === 'qemu')
           ? say('rule.number', { min: 576, max: 65_520 })

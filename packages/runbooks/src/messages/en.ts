@@ -32,7 +32,7 @@ import { template } from './en/template.ts'
 import { update } from './en/update.ts'
 import { wanted } from './en/wanted.ts'
 
-/** `runs:<runbook>.<text>`, and `runs:engine.*` for texts of all runs. */
+/** The messages of runs, as `runs:<runbook>.<name>`. Those that all runs share are `runs:engine.*`. */
 export const en = {
   runs: {
     ...engine,

@@ -55,7 +55,8 @@ const nothingWaits = async (node: string, pve: PveReader) => (await pve.node.net
 const settingsOf = (name: string, network: NetworkNow) => JSON.stringify(findInterface(name, network)?.settings ?? {})
 
 /**
- * Nothing is pending, and the present settings are those of the plan: the change might have been reverted meanwhile.
+ * Whether nothing is pending and the current settings are those of the plan. The change might also have been reverted
+ * meanwhile.
  */
 async function isApplied(node: string, readings: NetworkReadings, pve: PveReader): Promise<boolean> {
   const now = await pve.node.network(node)
@@ -82,7 +83,7 @@ const autostartChecks = (readings: NetworkReadings): RunCheck[] =>
     )
     .map(({ name }) => warn(`autostart-${name}`, say('network.no-autostart', { name })))
 
-/** The parts of the connection to the node that change: its interfaces, and its address if that is removed. */
+/** The elements of the connection to the node that change: its interfaces, and its address if that is removed. */
 function cutAt(readings: NetworkReadings): string[] {
   const way = connectionInterfaces(readings)
   const names = changesOf(readings).flatMap(({ name, before }) => {
@@ -95,7 +96,10 @@ function cutAt(readings: NetworkReadings): string[] {
   return [...new Set(names)]
 }
 
-/** Of the file to which the node returns by itself, unless a person confirms the change; null if it cannot. */
+/**
+ * The digest of the file that the node restores by itself unless the user confirms the change; null if it has no
+ * rollback timer.
+ */
 const formerOf = ({ timer }: Readings): string | null =>
   typeof timer === 'object' && timer !== null ? timer.digest : null
 

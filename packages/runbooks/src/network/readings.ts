@@ -32,7 +32,10 @@ export function connectionInterfaces({ interfaces, address }: NetworkNow): strin
   return found ? withUnder(found.name, interfaces) : []
 }
 
-/** A wrong change of these interfaces can only be reverted at the node's console. */
+/**
+ * Warns about a change to the interfaces that Steward's connection uses. A wrong one can only be reverted at the node's
+ * console.
+ */
 export function connectionCheck(node: string, names: readonly string[], readings: NetworkNow): RunCheck[] {
   const touched = connectionInterfaces(readings).filter((name) => names.includes(name))
   if (touched.length === 0) return []
@@ -89,7 +92,7 @@ const sameText = (a: string | undefined, b: string | undefined) =>
 const standsAs = (now: Interface | null, { from, to }: Pick<Write, 'from' | 'to'>): boolean =>
   now !== null && [...Object.keys(to), ...Object.keys(from ?? {})].every((key) => sameText(now.settings[key], to[key]))
 
-/** Saves it as a pending change. */
+/** The step that saves an interface as a pending change. */
 export function saveStep(write: Write): Step {
   const { node, name, from, to } = write
   const now = async (pve: PveReader) => findInterface(name, await pve.node.network(node))

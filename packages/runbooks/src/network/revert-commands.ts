@@ -19,7 +19,9 @@ const settingOf: Readonly<Record<string, string>> = {
 /** Lines that PVE adds by itself. */
 const implied = /^(inet6? (manual|static)|bridge-(stp|fd|waitport|maxwait)\b|bond-miimon\b|#)/
 
-/** Parses a line into a setting; null: not a setting. Undefined: the API has no name for it. */
+/**
+ * Parses a line into a setting. Returns null if the line is no setting, and undefined if the API has no name for it.
+ */
 function readLine(line: string): [name: string, value: string] | null | undefined {
   if (implied.test(line.replaceAll('_', '-'))) return null
   if (line === 'auto') return ['autostart', '1']
@@ -82,7 +84,7 @@ const takenBack = ({ settings }: Lines): string[] =>
   )
 
 /**
- * Commands that restore the present network, for the node's console after the pending changes were applied. PVE keeps
+ * Commands that restore the current network, for the node's console after the pending changes were applied. PVE keeps
  * no copy of the old file, so they are made from PVE's own diff; if that is not enough, the file has to be edited.
  */
 export function revertCommands(node: string, network: NetworkNow): string[] {

@@ -6,15 +6,15 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 
-/** Reloading the network takes up to half a minute; a person then has a minute to confirm it. */
+/** Reloading the network takes up to half a minute; a user then has a minute to confirm it. */
 export const rollbackAfterSec = 90
-/** The rest of that time with which a change may still be applied. */
+/** How many seconds must be left on the rollback timer for the change to be applied. */
 const enoughSec = 60
-/** Until then the node has returned to its former settings, if it can. */
+/** After this many seconds, the node has restored its former settings if it can. */
 export const returnedSec = 240
 
 /**
- * Whether the node can take the change back by itself, with the digest of its present file. `old`: its SSH script is of
+ * Whether the node can roll the change back by itself, with the digest of its current file. `old`: its SSH script is of
  * an earlier release; null: Steward has no SSH access.
  */
 export type Timer = { digest: string; waits: boolean } | 'old' | null
@@ -62,7 +62,7 @@ export function armRollbackStep({ node, digest }: Held): Step {
   }
 }
 
-/** The functions with which the step that applies the change relies on the timer. */
+/** The members that the step which applies a network change needs to rely on the rollback timer. */
 export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { guard: NonNullable<Step['guard']> } {
   const { node, digest } = held
   return {
@@ -82,7 +82,7 @@ export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { 
   }
 }
 
-/** Read twice: PVE answers on the node again, and the file there is the former one. */
+/** Whether the node has rolled back: PVE responds on it again, and its file is the former one. */
 async function isBack({ node, digest, isApplied }: Held, pve: PveReader): Promise<boolean> {
   const applied = await isApplied(pve)
   const now = await heldOn(node, pve)
@@ -92,7 +92,7 @@ async function isBack({ node, digest, isApplied }: Held, pve: PveReader): Promis
 const hasReturned = (node: string, held: HeldNetwork | null): Said | null =>
   held?.state !== 'returned' ? null : say(held.reloaded ? 'network.returned' : 'network.returned-errors', { node })
 
-/** Ends the timer after a person has confirmed that the network works. */
+/** Ends the timer after a user has confirmed that the network works. */
 export function keepStep({ node, digest, isApplied }: Held): Step {
   const isKept = async (pve: PveReader) => {
     const held = await heldOn(node, pve)

@@ -121,7 +121,7 @@ const Input = z
 type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
   there: boolean
-  /** null: the container uses DHCP. */
+  /** Who already uses the container's address; null if it uses DHCP. */
   addresses: AddressReadings | null
 }
 

@@ -6,7 +6,7 @@ import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
-/** The present state of the node and storage for a new guest. */
+/** The current state of the node and storage for a new guest. */
 export type PlacementReadings = {
   online: boolean
   /** CPU threads of the node. */
@@ -15,7 +15,7 @@ export type PlacementReadings = {
   to: StorageNow | null
   hvm: boolean | null
   number: VmidReadings | null
-  /** YYYY-MM-DD */
+  /** Today's date, as YYYY-MM-DD. */
   today: string
 }
 

@@ -176,7 +176,7 @@ type Readings = PlacementReadings & {
   download: DownloadReadings | null
 }
 
-/** null: the image already exists, or none is used. */
+/** The download of the ISO image; null if the image already exists, or none is used. */
 const downloadOf = ({ from, url = '', checksum, node, source = '' }: Input): Download | null =>
   from === 'url' ? { url, checksum, node, storage: source, content: 'iso' } : null
 

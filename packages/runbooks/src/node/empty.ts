@@ -14,7 +14,7 @@ export type Emptying = {
   moves: readonly Move[]
   /** Guests that HA moves. */
   managed: readonly string[]
-  /** Steward itself runs on it. */
+  /** Whether Steward itself runs on the node. */
   self: boolean
 }
 

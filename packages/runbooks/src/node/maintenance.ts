@@ -125,7 +125,7 @@ function arrivalOf(
 
 const namesOf = (guests: readonly GuestNow[]): string => guests.map(({ name }) => name).join(', ')
 
-/** `guests`: those that HA moves. */
+/** Waits until HA has moved `guests` off the node. */
 export function emptiedStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
   const arrival = arrivalOf(guests, (there) => there !== node)
   return {
@@ -143,7 +143,7 @@ async function whenNoTargetIsLeft(pve: PveReader, node: string): Promise<Said | 
   return first && others.every(({ online }) => !online) ? whenNodeFails(pve, first.name) : null
 }
 
-/** Follows the end of maintenance mode. `guests`: those that HA has moved away. */
+/** Waits until HA has moved `guests` back to the node after maintenance mode has ended. */
 export function returnedStep(node: string, guests: readonly GuestNow[]): Step {
   const arrival = arrivalOf(guests, (there) => there === node)
   return {

@@ -6,7 +6,7 @@ import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 
-/** By VMID: the targets that an earlier plan has shown, which are kept while they are possible. */
+/** The migration targets that an earlier plan has shown, by VMID. They are kept while they are possible. */
 export const Targets = z.record(z.string(), nodeName)
 export type Targets = Readonly<z.infer<typeof Targets>>
 export const targetsOf = (moves: readonly Pick<Move, 'vmid' | 'target'>[]): Targets =>
@@ -49,7 +49,10 @@ export async function findHaMoves(
 
 const step = 4 * 1024 ** 3
 
-/** Nodes with nearly the same free memory keep their order, otherwise the plan would change with every reading. */
+/**
+ * Sorts nodes by free memory. Nodes with nearly the same amount keep their order, or the plan would change with every
+ * reading.
+ */
 export const byRoom = (free: ReadonlyMap<string, number>): string[] =>
   [...free]
     .toSorted(
@@ -60,7 +63,10 @@ export const byRoom = (free: ReadonlyMap<string, number>): string[] =>
 const beginningWith = (first: string | undefined, order: readonly string[]): readonly string[] =>
   first !== undefined && order.includes(first) ? [first, ...order.filter((name) => name !== first)] : order
 
-/** Each would be a call over SSH. The plan of the migration itself checks it, right before it starts. */
+/**
+ * Skips reading lock files, each of which would be a call over SSH. Each migration's own plan checks its lock file
+ * right before it starts.
+ */
 const withoutLockFiles = (pve: PveReader): PveReader => ({
   ...pve,
   guest: { ...pve.guest, lockFile: () => Promise.resolve(null) },
@@ -78,7 +84,7 @@ async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve:
   return { vmid, name, target: null, against: against ?? say('empty.no-node') }
 }
 
-/** `after`: parts that have to end first. */
+/** The child runs for these migrations. `after` lists the child runs that have to end first. */
 export const migrationRuns = (moves: readonly Move[], after: readonly string[] = []): ChildRun[] =>
   moves.flatMap(({ vmid, target }) =>
     target === null

@@ -26,7 +26,7 @@ type Readings = {
   /** The user may see every guest. */
   allSeen: boolean
   uptime: number | null
-  /** Only for a reboot. */
+  /** The state of Ceph; only read for a reboot. */
   ceph: CephBefore | null
 }
 

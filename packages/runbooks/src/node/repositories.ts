@@ -13,13 +13,13 @@ const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
 type Readings = {
   online: boolean
-  /** null: PVE could not list them. */
+  /** The repositories that need a subscription; null if PVE could not list them. */
   paid: readonly RepositoryNow[] | null
   free: boolean
   subscribed: boolean | null
 }
 
-/** Requires a subscription. */
+/** Whether a repository requires a subscription. */
 const isPaid = ({ components, uris }: RepositoryNow) =>
   components.includes('pve-enterprise') ||
   (components.includes('enterprise') && uris.some((uri) => uri.includes('enterprise.proxmox.com')))
@@ -121,7 +121,7 @@ function enableFree(node: string): Step {
   }
 }
 
-/** Proves that the node can fetch from them, and lists new packages. */
+/** Refreshes a node's package lists, which verifies that it can fetch from its repositories. */
 export const refresh = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),

@@ -7,7 +7,7 @@ import { targetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
 
 type Readings = Emptying & {
-  /** The expected facts of the shutdown after the guests have been moved. */
+  /** The expected readings of the shutdown after the guests have been moved. */
   shutdown: ReturnType<typeof JSON.parse>
 }
 

@@ -47,7 +47,7 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
       : [],
 })
 
-/** Without them, a node with HA resets itself after a minute. */
+/** Without these services, a node with HA resets itself after a minute. */
 const memberServices = new Set<PveService>(['corosync', 'pve-cluster'])
 
 function stateCheck({ node: name, service }: Wanted, { node, state }: Readings): RunCheck {

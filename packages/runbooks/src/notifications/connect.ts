@@ -18,7 +18,7 @@ const Input = z.object({
     form: /^https?:\/\/[^\s/{}]+\/[^\s{}]*$/,
     rule: say('notify.url-rule'),
   }),
-  /** In base64, as PVE requires. Steward supplies it to the plan. */
+  /** The webhook's key in base64, as PVE requires. Steward supplies it to the plan. */
   key: secret({ shown: () => false }).optional(),
 })
 type Input = z.infer<typeof Input>
@@ -137,12 +137,12 @@ function matcherStep({ matcher: before }: Readings): Step {
   }
 }
 
-/** PVE sends it before it answers, and reports the reason if it does not arrive. */
+/** PVE sends the test notification before it responds, and reports the reason if it does not arrive. */
 const testStep: Step = {
   id: 'test',
   title: say('notify.test'),
   act: call('POST', `/cluster/notifications/targets/${target}/test`, { node: null }),
-  // Only PVE's answer proves it; a second test does no harm.
+  // Only PVE's response verifies the test; a second test does no harm.
   provenByTask: true,
   verify: async () => null,
   undo: 'nothing-to-undo',

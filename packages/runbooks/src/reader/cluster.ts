@@ -10,7 +10,7 @@ export type BackupJobNow = {
   schedule: string | null
   all: boolean
   vmids: readonly number[]
-  /** All its settings, by PVE's own names. */
+  /** All settings of the job, under PVE's own names. */
   settings?: Readonly<Record<string, string>>
 }
 
@@ -25,7 +25,7 @@ export type ShutdownPolicy = 'conditional' | 'freeze' | 'failover' | 'migrate'
 /** The cluster's votes, from the answers of all nodes. `needed`: null on a node without a cluster. */
 export type VotesNow = { present: number; needed: number | null; ofNode: Readonly<Record<string, number>> }
 
-/** A member by corosync.conf. `links`: its addresses by link number. */
+/** A cluster member according to corosync.conf. `links` are its addresses by link number. */
 export type MemberNow = {
   name: string
   votes: number
@@ -33,18 +33,18 @@ export type MemberNow = {
   /** The address of its API for other nodes, and its certificate's fingerprint. */
   address: string | null
   fingerprint: string | null
-  /** As seen by the node that was asked. */
+  /** Whether the member is online, as seen by the node that was queried. */
   online: boolean
 }
-/** `version` is `config_version` of corosync.conf, which increases with each change. */
+/** The cluster's members. `version` is the `config_version` of corosync.conf, which increases with each change. */
 export type MembershipNow = { name: string; version: number; quorate: boolean; members: readonly MemberNow[] }
 
 /**
- * `address` is normalized by `plainAddress`. `node`: null for an address that Steward reaches the cluster at, but no node
- * reports as its own. `gateway`: the address is that node's gateway.
+ * An IP address in use. `address` is normalized by `plainAddress`. `node`: null for an address that Steward reaches the
+ * cluster at, but no node reports as its own. `gateway`: the address is that node's gateway.
  */
 export type UsedAddress = { address: string } & ({ vmid: number } | { node: string | null; gateway?: true })
-/** `unread`: nodes whose interfaces could not be read, so they may have more addresses. */
+/** The IP addresses in use. `unread`: nodes whose interfaces could not be read, so they may have more addresses. */
 export type UsedAddresses = { used: readonly UsedAddress[]; unread: readonly string[] }
 
 /** The QDevice as the asked node's own service reports it; `state` is its word, such as Connected. */
@@ -59,22 +59,24 @@ export type VmidRange = { lower: number; upper: number }
 export type OwnSettings = Readonly<Record<OwnSettingsKind, readonly string[]>>
 export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'pools' | 'jobs'
 
-/** `networks`: the settings of each node's network. `running`: VMIDs. */
+/**
+ * What a save point stores besides its snapshots. `networks`: the settings of each node's network. `running`: VMIDs.
+ */
 export type SavedWith = { networks: Readonly<Record<string, KeptSettings>>; running: readonly number[] }
 
 export type ClusterReader = {
   nodes(): Promise<readonly NodeWithKvm[]>
   /** Whether changes are possible, optionally as one node sees it; null when unknown. */
   quorate(node?: string): Promise<boolean | null>
-  /** null when unknown. */
+  /** The cluster's votes; null if they are not known. */
   votes(): Promise<VotesNow | null>
-  /** As the asked node sees it; null when the node is in no cluster. */
+  /** The cluster's members as the queried node sees them; null if the node is in no cluster. */
   membership(): Promise<MembershipNow | null>
   /** The name of the node that answers. A removed node still lists all its former members, in any order. */
   ownName(): Promise<string | null>
   /** `config_version` of /etc/pve/corosync.conf, which may be behind the one that corosync uses; null without a cluster. */
   sharedVersion(): Promise<number | null>
-  /** null when there is none, or its service has stopped on the asked node. */
+  /** The QDevice; null if there is none, or if its service has stopped on the queried node. */
   qdevice(): Promise<QdeviceNow | null>
 
   /** The lowest free VMID from 100 on. */
@@ -86,24 +88,24 @@ export type ClusterReader = {
   /** Tags as PVE stores them: in lower case, unless the datacenter's options distinguish case. */
   storedTags(tags: string): Promise<string>
   pools(): Promise<readonly string[]>
-  /** Addresses of guests, by their configuration, and of nodes; includes guests that the person may not see. */
+  /** Addresses of guests, by their configuration, and of nodes; includes guests that the user may not see. */
   usedAddresses(): Promise<UsedAddresses>
 
   backupJobs(): Promise<readonly BackupJobNow[]>
   notifications(): Promise<{ webhooks: readonly WebhookNow[]; matchers: readonly MatcherNow[] }>
-  /** null when the person may not read it. */
+  /** The datacenter's HA shutdown policy; null if the user may not read it. */
   shutdownPolicy(): Promise<ShutdownPolicy | null>
   ownSettings(): Promise<OwnSettings>
   /** The settings of one object, as its versions have them; null when it does not exist. `acl`: `id` is a path. */
   kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
   /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
   haRulesOf(sid: string): Promise<readonly string[]>
-  /** None once PVE has replaced them by rules. */
+  /** The HA groups; empty once PVE has replaced them by rules. */
   haGroups(): Promise<readonly string[]>
   /** All changes of an object's settings that Steward has recorded. */
   changesOf(kind: VersionKind, id: string): Promise<readonly SettingChange[]>
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
-  /** The notes of a save point beside its snapshots; empty if another installation made it. */
+  /** What a save point stores besides its snapshots; empty if another installation made it. */
   savedWith(name: string): Promise<SavedWith>
 }

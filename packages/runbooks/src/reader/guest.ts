@@ -2,7 +2,7 @@ import type { GuestKind } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { LiveTask } from './task.ts'
 
-/** A guest's state, asked of its node at this moment (`status/current`). */
+/** A guest's current state, read from its node (`status/current`). */
 export type GuestNow = {
   vmid: number
   kind: GuestKind
@@ -10,7 +10,7 @@ export type GuestNow = {
   name: string
   /** Another guest of the cluster has the same name, so the VMID has to be shown beside it. */
   namesake?: true
-  /** PVE's word: running, stopped. */
+  /** PVE's status: running or stopped. */
   status: string
   /** QEMU's run state (running, paused, io-error …); null for containers and when QEMU does not answer. */
   qmp: string | null
@@ -18,15 +18,15 @@ export type GuestNow = {
   qemuAnswers: boolean
   lock: string | null
   template: boolean
-  /** Seconds since it was started, 0 when off. */
+  /** Seconds since the guest was started, 0 when off. */
   uptime: number
   ha: { managed: boolean; state: string | null }
-  /** Bytes. */
+  /** The memory in bytes. */
   memory: number
   tags: string
 }
 
-/** Enough to address a guest's own calls. */
+/** The fields that make up the API path of a guest. */
 export type GuestLocation = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 export type ConfigNow = {
@@ -43,14 +43,14 @@ export type SnapshotNow = {
   takenAt: number | null
   memory: boolean
   state: string | null
-  /** Left out if it is empty. */
+  /** The snapshot's description; left out if it is empty. */
   description?: string
 }
 
-/** `damaged`: its verification has failed. */
+/** A backup of a guest. `damaged`: its verification has failed. */
 export type BackupNow = { storage: string; volid: string; takenAt: number; damaged?: true }
 
-/** `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */
+/** A file system inside a guest. `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */
 export type FileSystemNow = { mount: string; type: string; bytes: number; disk: string | null; device: string | null }
 
 export type StuckNow = {
@@ -67,7 +67,7 @@ export type LocalDisk = {
   cloudInit: boolean
   /** Memory that was saved with a snapshot. */
   memory: boolean
-  /** Snapshots that contain it. */
+  /** Snapshots that contain the volume. */
   snapshots: readonly string[]
 }
 
@@ -77,7 +77,7 @@ export type NotAllowed = { storages: readonly string[]; devices: readonly string
 export type MigrationNow = {
   refused: Readonly<Record<string, NotAllowed>>
   localDisks: readonly LocalDisk[]
-  /** Devices that tie it to its node. */
+  /** Devices that tie the guest to its node. */
   localDevices: readonly string[]
   /** Devices that other nodes have under the same mapping: the guest can move with them only while it is off. */
   mappedDevices: readonly string[]
@@ -87,36 +87,40 @@ export type MigrationNow = {
 
 export type FiledDisk = { key: string; volid: string; cdrom: boolean }
 
-/** A guest by its configuration in `/etc/pve`, which every node has: the guest's own node need not answer. */
+/**
+ * A guest as described by its configuration in `/etc/pve`, which every node has: the guest's own node need not answer.
+ */
 export type FiledGuest = Pick<
   GuestNow,
   'vmid' | 'kind' | 'node' | 'name' | 'namesake' | 'lock' | 'template' | 'memory' | 'tags' | 'ha'
 > & {
-  /** null: unknown until its configuration can be read. */
+  /** The guest's disks; null until its configuration can be read. */
   disks: readonly FiledDisk[] | null
-  /** Whether it ran when its node was lost, or else whether it starts at boot. null: neither is known. */
+  /**
+   * Whether the guest was running when its node was lost, or else whether it starts at boot. null: neither is known.
+   */
   ran: boolean | null
   /** The protection flag in the last configuration that was read. null: not read. */
   isProtected: boolean | null
 }
 
-/** `syncedAt`: the start of its last successful run. */
+/** A replication job. `syncedAt` is the start of its last successful run. */
 export type ReplicationNow = { id: string; target: string; syncedAt: number | null }
 
 export type ReplicaNow = { job: string; target: string; syncedAt: number | null }
 
 export type GuestReader = {
-  /** By its VMID, wherever it is; null when there is no such guest. */
+  /** Finds a guest by its VMID on any node; null if there is no such guest. */
   find(vmid: number): Promise<GuestNow | null>
-  /** The guest that has a VMID; null when the VMID is free. `name`: null for a guest that the person may not see. */
+  /** The guest that has a VMID; null when the VMID is free. `name`: null for a guest that the user may not see. */
   ownerOf(vmid: number): Promise<{ name: string | null } | null>
   config(guest: GuestLocation): Promise<ConfigNow>
-  /** The configuration as the next start uses it; null in a run of hundreds, which does without it. */
+  /** The configuration as the next start uses it; null in a very large batch, which does without it. */
   atNextStart(guest: GuestLocation): Promise<ConfigValues | null>
-  /** Volumes that its configuration names. */
+  /** Volumes that a guest's configuration names. */
   disks(guest: GuestLocation): Promise<readonly FiledDisk[]>
   filed(vmid: number): Promise<FiledGuest | null>
-  /** Processors of a VM by the configuration that was last read; null when none was. */
+  /** A VM's number of vCPUs according to the configuration that was last read; null if none was. */
   vcpus(vmid: number): Promise<number | null>
   pool(vmid: number): Promise<string | null>
   /** Cloud-init options that are not yet written to the guest's drive. */
@@ -128,20 +132,23 @@ export type GuestReader = {
   /** Whether PVE can take a snapshot with the disks that it has now. */
   canSnapshot(guest: GuestLocation): Promise<boolean>
   /**
-   * The newest backup that the person may see from a node, by default the guest's own; null when there is none. Backups of
-   * an earlier guest with the same VMID do not count. A damaged one is returned only if there is no other.
+   * The newest backup that the user may see from a node, by default the guest's own; null when there is none. Backups
+   * of an earlier guest with the same VMID do not count. A damaged one is returned only if there is no other.
    */
   lastBackup(vmid: number, node?: string): Promise<BackupNow | null>
 
-  /** For a forecast, never for a proof: in a run of many it comes from the cluster's list, which has 25 tasks a node. */
+  /**
+   * A guest's running tasks, for planning and never for verification: in a batch they come from the cluster's list,
+   * which has 25 tasks per node.
+   */
   tasks(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly LiveTask[]>
   /** The newest task that may have changed the guest, so neither a backup nor a console. Needs no Sys.Audit. */
   lastTask(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<LiveTask | null>
-  /** null: nothing shows that the guest's lock file is held. Always null in a run of hundreds. */
+  /** Who holds the guest's lock file; null if nothing shows that it is held. Always null in a very large batch. */
   lockFile(guest: GuestLocation): Promise<LockFileNow | null>
   stuck(vmid: number): Promise<StuckNow>
 
-  /** Asks the guest agent, except in a run of many; null when none is configured or the guest is off. */
+  /** Pings the guest agent, except in a batch; null when none is configured or the guest is off. */
   agent(guest: GuestNow): Promise<'answers' | 'silent' | 'not-asked' | null>
   /** Whether the agent may run commands and read files, which some distributions forbid; null while it does not answer. */
   agentRuns(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<boolean | null>
@@ -153,15 +160,18 @@ export type GuestReader = {
   fileSystems(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly FileSystemNow[] | null>
 
   migration(guest: GuestNow, target?: string): Promise<MigrationNow | null>
-  /** Nodes that its disks are replicated to, asked of the guest's own node. */
+  /** The nodes to which a guest's disks are replicated, read from the guest's own node. */
   replicatedTo(guest: GuestNow): Promise<readonly string[]>
-  /** Its enabled replication jobs, asked of its own node; none if they cannot be read. */
+  /** A guest's enabled replication jobs, read from its own node; empty if they cannot be read. */
   replication(guest: GuestLocation): Promise<readonly ReplicationNow[]>
-  /** The same from any node; `syncedAt` is from the last time that the guest's own node answered. */
+  /** A guest's replicas, read from any node. `syncedAt` is from the last time that the guest's own node responded. */
   replicas(vmid: number): Promise<readonly ReplicaNow[]>
-  /** Other running guests of the same node. `name`: the VMID when the person may not see the guest. */
+  /** Other running guests of the same node. `name`: the VMID when the user may not see the guest. */
   runningBeside(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly { name: string; values: ConfigValues }[]>
 }
 
-/** `held`: by a process that is not PVE's, as seen over SSH. `timed-out`: without SSH, the last task failed on it. */
+/**
+ * The state of a guest's lock file. `held`: by a process that is not PVE's, as seen over SSH. `timed-out`: without SSH,
+ * the last task failed on it.
+ */
 export type LockFileNow = { state: 'held'; pid: number; command: string } | { state: 'timed-out' }

@@ -31,8 +31,8 @@ export type UpdateNow = { name: string; from: string | null; to: string }
 export type AddressNow = { address: string; prefix: number; on: string; gateway: boolean; changes: boolean }
 
 /**
- * A node's interfaces, including pending changes. `changes`: PVE's own diff, null when nothing is pending; `address`: the one
- * that the node is reached at; `guests`: names by bridge, without guests that the person may not see.
+ * A node's interfaces, including pending changes. `changes`: PVE's own diff, null when nothing is pending; `address`:
+ * the one that the node is reached at; `guests`: names by bridge, without guests that the user may not see.
  */
 export type NetworkNow = {
   interfaces: readonly Interface[]
@@ -41,12 +41,12 @@ export type NetworkNow = {
   guests: Readonly<Record<string, readonly string[]>>
 }
 
-/** `unknown`: the node cannot say, for example while one of the services that answer is dead. */
+/** The state of a service. `unknown`: the node cannot tell, for example while one of its API services is down. */
 export type ServiceNow = 'running' | 'stopped' | 'unknown'
 
 /**
- * `answers`: the cluster has lost it, yet it answers Steward. `silent` proves nothing. `reinstalled`: another
- * installation of PVE answers at its address.
+ * Whether a node shows signs of life. `answers`: the cluster has lost it, but it responds to Steward. `silent` proves
+ * nothing. `reinstalled`: another installation of PVE responds at its address.
  */
 export type NodeLife = 'online' | 'answers' | 'silent' | 'reinstalled'
 
@@ -57,13 +57,13 @@ export type NodeList = { id: string; nodes: readonly string[] }
 
 /** Entries of the cluster's lists that name a node; `nodes` as PVE stores them, in HA groups with their priority. */
 export type NodeMentions = {
-  /** Replication to it, and of its guests. */
+  /** Replication jobs that target the node, and those of its guests. */
   replications: readonly string[]
   storages: readonly NodeList[]
   backups: readonly string[]
   /** Backup jobs that write to a storage which only this node has. */
   orphans: readonly string[]
-  /** HA resources that are on it. */
+  /** The HA resources on the node. */
   services: readonly string[]
   rules: readonly NodeList[]
   groups: readonly NodeList[]
@@ -85,56 +85,56 @@ export type NodeReader = {
   uptime(node: string): Promise<number | null>
   /** By how many seconds the node's clock is ahead of Steward's. */
   clock(node: string): Promise<number>
-  /** The flags of its CPU by their names in /proc/cpuinfo; null when they cannot be read. */
+  /** The flags of a node's CPU by their names in /proc/cpuinfo; null when they cannot be read. */
   cpuFlags(node: string): Promise<string | null>
-  /** Devices and mappings that a VM can use and the person may see. */
+  /** Devices and mappings that a VM can use and the user may see. */
   devices(node: string): Promise<readonly Device[]>
   notes(node: string): Promise<{ notes: string; digest: string }>
   /** The cluster as the node sees it; null while it does not answer. */
   side(node: string): Promise<ClusterSide | null>
-  /** Whether HA keeps guests away from it. */
+  /** Whether HA keeps guests away from the node. */
   inMaintenance(node: string): Promise<boolean>
-  /** VMIDs of the guests that HA moves back when its maintenance ends. */
+  /** VMIDs of the guests that HA moves back when the node's maintenance ends. */
   awayForMaintenance(node: string): Promise<readonly number[]>
   mentions(node: string): Promise<NodeMentions>
 
-  /** Running tasks of everybody whose tasks the person may see. */
+  /** Running tasks of everybody whose tasks the user may see. */
   activeTasks(node: string): Promise<readonly LiveTask[]>
   service(node: string, service: string): Promise<ServiceNow>
   /** The last error in a service's journal, or else its last line; null when it cannot be read. */
   lastLogLine(node: string, service: PveService): Promise<string | null>
-  /** A read-only command over SSH, on that node or on the first that answers; null without SSH access. */
+  /** Runs a read-only command over SSH, on that node or on the first that answers; null without SSH access. */
   printed(command: ShellCommand, node?: string): Promise<Printed | null>
 
-  /** null when PVE cannot list them. `subscribed`: whether the node has a paid subscription. */
+  /** A node's repositories; null if PVE cannot list them. `subscribed`: whether the node has a paid subscription. */
   repositories(node: string): Promise<{ entries: readonly RepositoryNow[]; subscribed: boolean | null } | null>
-  /** By the package lists that the node fetched last. */
+  /** The available updates, according to the package lists that the node fetched last. */
   updates(node: string): Promise<readonly UpdateNow[]>
   /** Whether a newer kernel than the running one is installed; null when PVE does not say enough. */
   rebootNeeded(node: string): Promise<boolean | null>
 
   network(node: string): Promise<NetworkNow>
-  /** IPv4 and IPv6, the one with the gateway first. */
+  /** A node's IPv4 and IPv6 addresses, the one with the gateway first. */
   addresses(node: string): Promise<readonly AddressNow[]>
-  /** Its DNS servers; null when the person may not read them. */
+  /** A node's DNS servers; null when the user may not read them. */
   dns(node: string): Promise<readonly string[] | null>
   /**
-   * Interfaces that include the bridges for guests; null when they cannot be read, or changes are pending. `isFresh` is false
-   * for a person to whom PVE does not show them all: then they are the ones that Steward read last.
+   * Interfaces that include the bridges for guests; null when they cannot be read, or changes are pending. `isFresh` is
+   * false for a user to whom PVE does not show them all: then they are the ones that Steward read last.
    */
   bridges(node: string): Promise<{ all: readonly Interface[]; isFresh: boolean } | null>
-  /** Their addresses; null if the user may not list them. */
+  /** The addresses of a node's PCI devices; null if the user may not list them. */
   pciDevices(node: string): Promise<readonly string[] | null>
   /** Whether the node has the device or directory of a resource mapping; null if the user may not see it. */
   hasMapping(node: string, wanted: { kind: 'pci' | 'usb' | 'dir'; mapping: string }): Promise<boolean | null>
   /** Whether the node can connect to a service at an address; null when it may not be asked to try. */
   reaches(node: string, address: string, service: 'pve' | 'ssh'): Promise<boolean | null>
 
-  /** Its guests, without those that the person may not see. */
+  /** A node's guests, without those that the user may not see. */
   guests(node: string): Promise<readonly GuestNow[]>
-  /** Guests whose configuration is filed under the node, without those that the person may not see. */
+  /** Guests whose configuration is in the node's directory of /etc/pve, without those that the user may not see. */
   filedGuests(node: string): Promise<readonly FiledGuest[]>
-  /** Guests that are filed under any other node. */
+  /** Guests whose configuration is in the directory of any other node. */
   filedElsewhere(node: string): Promise<readonly FiledGuest[]>
   /** Names of guests whose configuration is below a node's name, even if no such node is a member. */
   leftGuests(node: string): Promise<readonly string[]>

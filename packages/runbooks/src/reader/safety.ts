@@ -13,12 +13,12 @@ export type ProblemNow = {
   subject: FindingSubject
   params: Record<string, string | number>
   blocks: boolean
-  /** The list of problems has it; false if a setting hides it there. */
+  /** Whether the problem is in the list of problems; false if a setting hides it there. */
   isListed: boolean
-  /** The user may see its subject. */
+  /** The user may see the problem's subject. */
   isVisible: boolean
 }
-/** `unchecked`: rules that could block the effect, but lack their input. */
+/** The open problems that concern an effect. `unchecked`: rules that could block the effect, but lack their inputs. */
 export type ProblemsNow = { open: readonly ProblemNow[]; unchecked: readonly string[] }
 
 /** The properties of a storage that decide what a snapshot there costs. */
@@ -35,14 +35,14 @@ export type CephNow = {
   /** The node's own OSDs and monitors that are up. */
   osds: readonly number[]
   monitors: readonly string[]
-  /** Those of CephFS. */
+  /** The node's CephFS metadata servers. */
   metadataServers?: readonly string[]
   /** All nodes with an OSD or a monitor that is up. */
   hosts: readonly string[]
   /** Placement groups that are not active, or lack a copy. */
   degraded: number
   noout: boolean
-  /** Ceph's words for errors and for full pools or OSDs; null if it reports none. */
+  /** Ceph's message for errors and for full pools or OSDs; null if it reports none. */
   errors?: string | null
 }
 
@@ -50,22 +50,22 @@ export type CephNow = {
 export type SafetyReader = {
   /** Open problems that concern an effect, also snoozed and ignored ones. `checked`: rules whose input was just read. */
   problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
-  /** The present configuration; in a run of many, the one that was last read. */
+  /** The current configuration; in a batch, the one that was last read. */
   config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */
   knownConfigs(): readonly (Pick<GuestNow, 'vmid' | 'kind'> & { values: ConfigValues })[]
-  /** By storage, also of those that the user may not see. */
+  /** The properties of each storage, including those that the user may not see. */
   storageTraits(): Promise<ReadonlyMap<string, StorageTraits>>
-  /** A node's storages at this moment, which PVE opens one by one for it; null in a run of many. */
+  /** The current usage of a node's storages, for which PVE opens them one by one; null in a batch. */
   usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
-  /** The used part of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
+  /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
   thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
-  /** Counted again, because the QDevice is rarely polled. */
+  /** The cluster's votes, counted again because the QDevice is rarely polled. */
   votes(): Promise<VotesNow | null>
   ha(): Promise<HaNow | null>
   /** The nodes that Steward can send calls to directly. */
   entryNodes(): Promise<readonly string[]>
-  /** `none`: the node has no Ceph. */
+  /** Ceph as seen from a node; `none` if the node has no Ceph. */
   ceph(node: string): Promise<CephNow | 'none' | null>
   /** Asks Ceph whether these daemons may stop. `reason` is Ceph's own text. */
   cephMayStop(

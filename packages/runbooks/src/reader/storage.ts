@@ -8,7 +8,7 @@ export type StorageNow = {
   shared: boolean
   free: number | null
   active: boolean
-  /** PVE's type of it (zfspool, nfs …). */
+  /** PVE's storage type, such as zfspool or nfs. */
   kind: string | null
 }
 
@@ -25,14 +25,14 @@ export type StorageSettings = {
   chained: boolean
 }
 
-/** `path`: on the node. `used`: the bytes that it holds, if its storage reports them. */
+/** A volume on a storage. `path`: its path on the node. `used`: the bytes in use, if its storage reports them. */
 export type VolumeNow = { bytes: number; format: string; path: string; used?: number }
 
 export type FileNow = {
   volid: string
   bytes: number | null
   takenAt: number | null
-  /** The guest that it belongs to. */
+  /** The guest that the file belongs to. */
   vmid: number | null
   /** A backup that PVE does not delete by itself. */
   protected: boolean
@@ -46,21 +46,21 @@ export type StorageReader = {
   settings(): Promise<readonly StorageSettings[]>
   /** The storages of a node. */
   on(node: string): Promise<readonly StorageWithUsage[]>
-  /** PVE's type of a storage, even if the person may not see the storage: it decides what a disk there can do. */
+  /** PVE's type of a storage, even if the user may not see the storage: it decides what a disk there can do. */
   kind(node: string, storage: string): string | null
-  /** The content types that a storage accepts; null when there is none, or the person may not see it. */
+  /** The content types that a storage accepts; null when there is none, or the user may not see it. */
   content(storage: string): Promise<readonly string[] | null>
   /** Files of one content type. */
   files(place: { node: string; storage: string; content: string }): Promise<readonly FileNow[]>
-  /** How many backups of each guest it keeps. */
+  /** How many backups of each guest a storage keeps. */
   keepRules(place: { node: string; storage: string }): Promise<Keep>
   /** The configuration in a backup; null when it cannot be read. */
   backupConfig(place: { node: string; volid: string }): Promise<ConfigValues | null>
-  /** `hidden`: the user may not look. null when PVE cannot tell. */
+  /** Whether a volume exists. `hidden`: the user may not list it. null if PVE cannot tell. */
   findVolume(place: VolumePlace): Promise<'there' | 'missing' | 'no-storage' | 'disabled' | 'hidden' | null>
   /** Size and format of a volume; null when it is missing or cannot be read. */
   volume(place: VolumePlace): Promise<VolumeNow | null>
-  /** VMIDs whose configuration, as last read, names a volume; includes guests that the person may not see. */
+  /** VMIDs whose configuration, as last read, names a volume; includes guests that the user may not see. */
   usersOf(volid: string): Promise<readonly number[]>
   /** The contents of an .ova, as PVE reads them. */
   appliance(place: VolumePlace): Promise<Appliance>

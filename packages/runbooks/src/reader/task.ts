@@ -3,6 +3,6 @@ export type TaskEndNow = { outcome: 'ok' | 'warnings' | 'failed' | 'lost'; words
 
 export type TaskReader = {
   log(upid: string): Promise<readonly string[]>
-  /** null while it is running. */
+  /** How a task has ended; null while it is running. */
   end(upid: string): Promise<TaskEndNow | null>
 }

@@ -3,7 +3,7 @@ import type { PveReader } from '../pve-reader.ts'
 type Group = 'cluster' | 'guest' | 'node' | 'safety' | 'storage' | 'task'
 export type ReaderOverrides = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
 
-/** A reader that answers only what a test gives it; later parts replace earlier ones. */
+/** A reader that only returns what a test gives it. Later overrides replace earlier ones. */
 export function readerWith(...parts: readonly ReaderOverrides[]): PveReader {
   const merged: Record<string, unknown> = {}
   for (const part of parts)

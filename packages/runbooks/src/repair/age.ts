@@ -1,4 +1,4 @@
-/** An age, for a text with the unit in its key. */
+/** Splits an age into a count and a unit, for messages that have the unit in their key. */
 export function ageOf(seconds: number): { unit: 'minutes' | 'hours' | 'days'; count: number } {
   const minutes = Math.max(1, Math.round(seconds / 60))
   if (minutes < 120) return { unit: 'minutes', count: minutes }

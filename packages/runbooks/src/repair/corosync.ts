@@ -65,7 +65,10 @@ async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
   return { at: shared.node, digest: shared.digest, text: shared.output, own: own.status === 0 ? own.digest : 'none' }
 }
 
-/** None if the node cannot be asked, which is usual here: only its own address still reaches it. */
+/**
+ * The configured addresses that the node does not have. Empty if it cannot be queried, which is usual here: only its
+ * own address still reaches it.
+ */
 async function findForeign({ name, links }: MemberNow, pve: PveReader): Promise<string[]> {
   const own = await pve.node.addresses(name).catch((error: unknown) => {
     if (error instanceof PveAway || error instanceof ReadRefused) return []
@@ -103,7 +106,10 @@ function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readi
 }
 const others = (members: MembershipNow['members']) => members.filter(({ online }) => online).map(({ name }) => name)
 
-/** Both get the same text with a new version: corosync exits if it meets another version than its own. */
+/**
+ * The cluster's file and the node's get the same text with a new version, because corosync exits if it meets another
+ * version than its own.
+ */
 function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: MembershipNow['members']): Step[] {
   const content = editCorosync(text, members)
   if (content === null) return []
@@ -141,7 +147,7 @@ function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: Memb
   ]
 }
 
-/** The node's own copy of the cluster's file dates from its last contact: another member has the present one. */
+/** The node's own copy of the cluster's file dates from its last contact: another member has the current one. */
 const byHandStep = ({ node }: Wanted, members: MembershipNow['members']): Step => ({
   ...heard(node),
   id: 'copy',

@@ -55,7 +55,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     const unfreeable = storages
       .filter(({ shared, kind }) => guest?.kind === 'lxc' && !shared && (kind === 'btrfs' || kind === 'lvm'))
       .flatMap(({ storage }) => (guest?.disks?.some(({ volid }) => volid.startsWith(`${storage}:`)) ? [storage] : []))
-    // All of them, because the template's disks may not be known.
+    // All shared storages are searched, because the template's disks may not be known.
     const shared = storages
       .filter((one) => one.shared && one.active && one.content.includes(guest?.kind === 'lxc' ? 'rootdir' : 'images'))
       .map(({ storage }) => storage)
@@ -86,7 +86,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
         explainFailure: ({ words }) =>
           lacksDisk.test(words) ? say('discard.disk-missing', { node: guest.node, file: configFileOf(there) }) : null,
-        // Its name may only have been read at this point.
+        // The guest's name is not compared, because it may only have been read at this point.
         guard: async (pve) => {
           const now = await pve.guest.find(guest.vmid)
           return now?.node === by && now.status === 'stopped' ? null : say('delete.changed')
@@ -107,7 +107,10 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })
 
-/** While its node is off, the flag can neither be read again nor be turned off, so every plan has this step. */
+/**
+ * While its node is off, a guest's protection flag can neither be read again nor be turned off, so every plan has this
+ * step.
+ */
 const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
   unprotectStep(
     { kind, node, vmid: () => vmid, configPath: path`/nodes/${node}/${kind}/${vmid}/config` },

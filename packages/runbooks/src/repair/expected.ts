@@ -26,8 +26,7 @@ type Readings = {
 
 /**
  * `pvecm expected`: gives quorum to the remaining nodes. If it is done on both sides of a split, every shared disk gets
- * two writers, so each missing node must fail to answer in every possible way, and a person must confirm that it is
- * off.
+ * two writers, so each missing node must fail to answer in every possible way, and a user must confirm that it is off.
  */
 export const clusterExpected = defineRunbook<Wanted, Readings>({
   id: 'cluster-expected',
@@ -134,7 +133,7 @@ function watchStep({ node }: Wanted, { online }: ClusterSide): Step {
   }
 }
 
-/** The number depends on the nodes that are online; if one has left or returned since, it is wrong. */
+/** The expected votes depend on the nodes that are online, and are wrong if one has left or returned since. */
 async function sameSide(pve: PveReader, node: string, planned: ClusterSide): Promise<Said | null> {
   const now = await pve.node.side(node)
   if (!now) return say('expected.silent', { node })

@@ -77,7 +77,7 @@ const nameOf = (entry: string): string => entry.split(':')[0] ?? ''
 type Without = {
   others: readonly string[]
   more?: Readonly<Record<string, string>>
-  /** null: the entry is removed. */
+  /** The shell command that saves the remaining nodes; with null, it removes the entry. */
   shell: (rest: string | null) => readonly string[]
 }
 function withoutNode(at: PveAct['path'], { others, more = {}, shell }: Without): PveAct {

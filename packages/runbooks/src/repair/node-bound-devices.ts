@@ -24,7 +24,7 @@ export function nodeBoundDevicesIn(config: ConfigValues): string[] {
 export const nodeBoundDeviceChecks = (parts: readonly string[], target: string): RunCheck[] =>
   parts.length === 0 ? [] : [warn('node-parts', say('restore.node-parts', { parts: parts.join(', '), target }))]
 
-/** PVE gives no reason when a container cannot mount a directory. */
+/** Adds an explanation to a start step, because PVE gives no reason when a container cannot mount a directory. */
 export const withNodeBoundDevices = (start: Step, parts: readonly string[], target: string): Step => ({
   ...start,
   explainFailure: (end) =>

@@ -6,11 +6,11 @@ import { say } from '../say.ts'
 
 export const nodeName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/)
 
-/** Nothing shows that the installation which the cluster knows is running. */
+/** Whether nothing shows that a node, as the cluster knows it, is still running. */
 export const isGone = (life: NodeLife): boolean => life === 'silent' || life === 'reinstalled'
 
 /**
- * Whether a node is off. A missing answer is no proof: a person has to confirm it by typing the node's name, and until
+ * Whether a node is off. A missing answer is no proof: a user has to confirm it by typing the node's name, and until
  * then nothing happens that could give one disk two writers. A node that answers is certainly on, whatever was typed.
  */
 export function offCheck(node: string, life: NodeLife): RunCheck {
@@ -19,7 +19,7 @@ export function offCheck(node: string, life: NodeLife): RunCheck {
   return block('off', say(life === 'online' ? 'off.online' : 'off.answers', { node }))
 }
 
-/** Checked again right before each act that depends on it. */
+/** Checks that the nodes are still off, right before each write that depends on that. */
 export async function stillOff(pve: PveReader, nodes: readonly string[]): Promise<Said | null> {
   for (const node of nodes) {
     const life = await pve.node.life(node)
@@ -28,7 +28,7 @@ export async function stillOff(pve: PveReader, nodes: readonly string[]): Promis
   return null
 }
 
-/** The text above the field in which the names are typed. */
+/** The declaration that nodes are off, shown above the field in which the user types their names. */
 export const declaredOff = (nodes: readonly string[], life?: NodeLife): { text: string; says: Said } => ({
   text: nodes.join(' '),
   says: say(life === 'reinstalled' ? 'off.declare-reinstalled' : 'off.declare', {

@@ -14,14 +14,14 @@ import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
 
-/** As listed by a node with SSH access. `digest` null: the directory does not exist. */
+/** A removed node's directory, as listed over SSH. `digest` is null if the directory does not exist. */
 type Folder = { at: string; files: readonly string[]; digest: string | null }
 type Readings = {
   isMember: boolean
   quorate: boolean | null
   life: NodeLife
   folder: Folder | null
-  /** SSH keys with which it can still sign in to the others; null: not known. */
+  /** How many SSH keys still let the removed node sign in to the others; null if that is not known. */
   keys: number | null
   left: readonly FiledGuest[]
 }

@@ -74,7 +74,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
       guard: (pve: PveReader) => stillOff(pve, [node]),
     })),
     removeStep(node),
-    // Its guests use these entries until it has been removed.
+    // The node's guests use these entries until it has been removed.
     ...mentionSteps(node, { ...mentions, replications: [], rules: [], groups: [] }),
     mentionedStep(node),
   ],
@@ -82,7 +82,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   confirm: ({ node }) => declaredOff([node]).text,
   declaration: ({ node }, { life }) => declaredOff([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
-  // Its directory and its SSH key remain, and without guests in the directory no page would mention them.
+  // The node's directory and its SSH key remain, and without guests in the directory no page would mention them.
   next: ({ node }, { left, members }) =>
     left.length === 0 ? [folderNext(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),
 })
@@ -143,7 +143,7 @@ function removeStep(node: string): Step {
   }
 }
 
-/** Checked as a whole once more: a new reference may have been added meanwhile. */
+/** Checks once more that nothing refers to the node, because a new reference may have been added meanwhile. */
 function mentionedStep(node: string): Step {
   return {
     id: 'lists',

@@ -49,7 +49,7 @@ type Readings = {
   ageSec: number
   newid: number
   contents: Contents | null
-  /** Directories and devices of its former node. */
+  /** Directories and devices of the guest's former node. */
   nodeParts: readonly string[]
   /** The network cards in the backup. */
   cards: ConfigValues
@@ -77,13 +77,13 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
     ])
     const target = nodes.find((one) => one.name === name) ?? null
     const backup = target?.online ? await pve.guest.lastBackup(vmid, name) : null
-    // Its own configuration is on the node that does not answer.
+    // The guest's own configuration is on the node that does not answer.
     const own = guest && { name: guest.name }
     const asked = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
     const held = asked && (await pve.storage.backupConfig({ node: name, volid: asked.volid }))
     return {
       nodeParts: held ? nodeBoundDevicesIn(held) : [],
-      // Its disks are only created by the restore, so they cannot be checked before.
+      // The guest's disks are only created by the restore, so they cannot be checked before.
       cards: Object.fromEntries(Object.entries(held ?? {}).filter(([key]) => /^net\d+$/.test(key))),
       guest: guest && { ...guest },
       target: target && { ...target },

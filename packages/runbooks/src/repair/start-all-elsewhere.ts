@@ -26,7 +26,7 @@ const startedOf = ({ guests }: Wanted, { left }: Readings): Wanted['guests'] =>
   guests.filter(({ vmid }) => !left.some((one) => one.vmid === vmid))
 
 /**
- * Starts the guests of a node that is off on other nodes: a person confirms once that it is off, and the check is
+ * Starts the guests of a node that is off on other nodes: a user confirms once that it is off, and the check is
  * repeated for each guest.
  */
 export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
@@ -48,7 +48,7 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
     const off = left.filter(({ ran }) => ran === false)
     const unknown = left.filter(({ ran }) => ran === null)
     return [
-      // Each part has its own warning that a missing answer is no proof.
+      // Each child run has its own warning that a missing answer is no proof.
       ...(isGone(life) ? [] : [offCheck(node, life)]),
       ...(startedOf(input, readings).length === 0 ? [block('guests', say('elsewhere.none-ran', { node }))] : []),
       ...(off.length === 0 ? [] : [ok('off-before', say('elsewhere.were-off', { node, names: namesOf(off) }))]),

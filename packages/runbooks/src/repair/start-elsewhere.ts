@@ -33,7 +33,7 @@ type Readings = {
   quorate: boolean | null
   /** Disks that the target lacks; null if the guest's disks are not known. */
   missing: readonly FiledDisk[] | null
-  /** For disks on the target's own storages: their age. */
+  /** The age of the replica, for disks on the target's own storages. */
   replica: { ageSec: number | null } | null
   /** An interrupted migration may have left a half-copied disk on the target. */
   mayBePartial: boolean | null
@@ -103,7 +103,7 @@ export function endIncomingSteps(guest: FiledGuest, target: string): Step[] {
   return [{ ...powerStep('stop', placed(guest, target)), id: 'end-incoming', title, undo: 'nothing-to-undo' }]
 }
 
-/** It is the last guest in a removed node's directory, which no page shows after the move. */
+/** Whether this is the last guest in a removed node's directory, which no page shows after the move. */
 export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): Promise<boolean> {
   const members = (await pve.cluster.membership())?.members
   return (
@@ -232,7 +232,7 @@ function sayReplica({ ageSec }: NonNullable<Readings['replica']>, target: string
   return say(`elsewhere.replica-${unit}`, { target, count })
 }
 
-/** The guest after its configuration was moved. */
+/** The guest as it will be on the target node, after its configuration was moved. */
 export const placed = (guest: FiledGuest, target: string): GuestNow => ({
   vmid: guest.vmid,
   kind: guest.kind,
@@ -271,7 +271,7 @@ async function stillFiled(pve: PveReader, vmid: number, from: string): Promise<S
   return now.node === from ? null : say('power.moved', { node: now.node })
 }
 
-/** The lock belonged to a task on the node that is off. */
+/** Removes a lock that belonged to a task on the node that is off. */
 export function unlockStep({ vmid, kind, node: at, lock }: GuestNow): Step {
   return {
     id: 'unlock',
@@ -302,7 +302,10 @@ function ejectStep(there: GuestNow, media: readonly FiledDisk[]): Step {
   }
 }
 
-/** Its whole configuration can only be read now; it must not be started without any part that the node lacks. */
+/**
+ * The guest's whole configuration can only be read now. It must not be started if the node lacks any of its disks or
+ * devices.
+ */
 function disksStep(there: GuestNow): Step {
   return {
     id: 'disks',

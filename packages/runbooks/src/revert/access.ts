@@ -22,7 +22,7 @@ type Readings = {
   /** Users, groups and roles that would get an entry, but no longer exist. */
   gone: readonly string[]
 }
-/** One role of one holder. `from`, `to`: whether it is inherited; null: the holder does not have it. */
+/** One role of a user, group or token. `from` and `to` say whether it propagates; null: the holder does not have it. */
 type Entry = { holder: string; role: string; from: boolean | null; to: boolean | null }
 
 /** Gives users, groups and tokens their former roles on one path. */
@@ -57,12 +57,12 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
   },
   steps: (input, { now }) => entriesOf(input, now).map((entry) => step(input.path, entry)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),
-  // A link can open this plan, so a single press must not grant anything.
+  // A link can open this plan, so a single click must not grant anything.
   confirm: ({ path }) => path,
   permissions: [{ privilege: 'Permissions.Modify', on: ({ path }) => path }],
 })
 
-/** Roles are granted before others are withdrawn, so that the person keeps the permission for the next step. */
+/** Roles are granted before others are withdrawn, so that the user keeps the permission for the next step. */
 function entriesOf({ lines }: Wanted, now: KeptSettings): Entry[] {
   const all = Object.entries(lines).flatMap(([holder, line]) => {
     const [present, former] = [rolesIn(now[holder] ?? null), rolesIn(line)]

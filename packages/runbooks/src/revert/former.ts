@@ -7,13 +7,13 @@ import { say } from '../say.ts'
 /** Settings by their keys; null: not set. */
 export type Lines = Readonly<Record<string, string | null>>
 
-/** The input that all runs share which put settings back. */
+/** The input fields that all runbooks for reverting settings share. */
 export const formerLines = (key: RegExp) => {
   const lines = z.record(z.string().regex(key), z.string().max(8000).nullable())
   return {
     /** The former lines. */
     lines: lines.refine((given) => Object.keys(given).length > 0),
-    /** The lines that replaced them: other present lines mean that they have changed again since. */
+    /** The lines that replaced the former ones. If the current lines differ, they have changed again since. */
     replaced: lines.default({}),
   }
 }
@@ -29,7 +29,7 @@ export function changedSince({ lines, replaced }: { lines: Lines; replaced: Line
   return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
 }
 
-/** `left`: keys that no call can put back. `hasWork`: others remain. */
+/** Checks for settings that cannot be reverted. `left`: their keys. `hasWork`: whether others can be. */
 export function leftChecks(left: readonly string[], hasWork: boolean): RunCheck[] {
   const says = say('put-back.left', { keys: left.join(', ') })
   if (hasWork) return left.length === 0 ? [] : [warn('left', says)]

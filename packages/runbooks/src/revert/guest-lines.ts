@@ -11,14 +11,17 @@ import {
 import type { Lines } from './former.ts'
 
 export type RevertedLines = {
-  /** As they are sent to PVE. */
+  /** The lines as they are sent to PVE. */
   lines: Lines
   left: Record<string, Obstacle>
   /** The boot order, if it needs a call of its own. */
   order: string | null
 }
 
-/** `now`: the configuration for the next start. `missing`: keys whose former volume is no longer on its storage. */
+/**
+ * The lines that revert a guest's settings. `now`: the configuration for the next start. `missing`: keys whose former
+ * volume is no longer on its storage.
+ */
 export function revertedLines(former: Lines, now: ConfigValues, missing: readonly string[] = []): RevertedLines {
   const asked = Object.entries(former).filter(([key]) => !missing.includes(key))
   const { possible, left } = checkGuestRevert(Object.fromEntries(asked), now)

@@ -16,7 +16,7 @@ const rootOnly = {
   lxc: /^(dev\d+|hookscript)$/,
 }
 
-/** The changed settings that only root@pam may write. The present line counts too, since an undo writes it again. */
+/** The changed settings that only root@pam may write. The current line counts too, since an undo writes it again. */
 export const rootKeys = ({ kind }: Guest, { before, wanted, isPrivileged = false }: Change): string[] =>
   Object.keys(wanted).filter((key) => {
     const lines = [before[key] ?? null, wanted[key] ?? null]
@@ -41,7 +41,7 @@ function usesNode(key: string, line: string): boolean {
   return 'romfile' in options || (host !== null && !/^spice$/i.test(host))
 }
 
-/** The lines that let a guest run programs on its node, or reach the node's files and disks. */
+/** Whether the change lets a guest run programs on its node, or reach the node's files and disks. */
 export const opensNode = ({ wanted }: Change): boolean =>
   Object.entries(wanted).some(
     ([key, line]) =>

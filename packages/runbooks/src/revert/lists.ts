@@ -5,7 +5,7 @@ import { path } from '../text.ts'
 /** One of PVE's lists of settings for the whole cluster. */
 export type List = {
   pathOf(id: string): string
-  /** The settings that may be put back. */
+  /** The settings that may be reverted. */
   keys: ReadonlySet<string>
   /** PVE's values for settings that are not set. */
   defaults: KeptSettings

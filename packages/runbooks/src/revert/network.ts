@@ -61,7 +61,7 @@ export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(
 
 export const isMethod = (key: string): boolean => /\.method6?$/.test(key)
 const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
-/** PVE derives these from the others, or gives them to each new bridge and bond. */
+/** PVE derives these settings from the others, or gives them to each new bridge and bond. */
 const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
 
 /** Whether the interface will get its address in the former way. PVE derives that way from the address. */
@@ -140,7 +140,7 @@ function automaticChecks({ name, from, to }: Change, lines: Lines): RunCheck[] {
   ]
 }
 
-/** Each change is judged by the interfaces that those before it have left, as PVE does. */
+/** Checks each change against the interfaces that the earlier ones have left, as PVE does. */
 function inTurn(node: string, changes: readonly Change[], readings: NetworkReadings): RunCheck[] {
   let { interfaces } = readings
   const checks = changes.flatMap(({ name, to }) => {

@@ -145,7 +145,7 @@ const isPossible = (input: Wanted, now: State, key: string) =>
   canRevert(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
   !(needsStorage(key) && input.lines[key] !== null && !withLines(now ?? {}, input.lines)['storage'])
 
-/** The object as it will be, with the settings that can be put back. */
+/** The object as it will be, with the settings that can be reverted. */
 function formerOf(input: Wanted, now: State): State {
   if (wasAdded(input)) return listOf(input).add ? null : now
   const lines = Object.entries(input.lines).filter(([key]) => isPossible(input, now, key))
@@ -180,7 +180,8 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
     ...(now === null ? [] : changedSince(input, now)),
     ...leftChecks(left, !isSame(list, now, former)),
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
-    // PVE only accepts "disabled" then (pve-ha-manager: src/PVE/API2/HA/Resources.pm, check_service_state).
+    // PVE only accepts "disabled" for a resource in the error state (pve-ha-manager: src/PVE/API2/HA/Resources.pm,
+    // check_service_state).
     ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
     ...(unrecorded ? [block('unrecorded', say('put-back.unrecorded', { keys: unrecorded.join(', ') }))] : []),
     ...(forRoot.length > 0 ? [warn('root', say('put-back.root', { keys: forRoot.join(', ') }))] : []),

@@ -29,12 +29,12 @@ import { SavePointInput } from './remove.ts'
 
 type Input = z.infer<typeof SavePointInput>
 
-/** `newer`: later save points, which have to be removed first. */
+/** A guest that can be rolled back. `newer`: later save points, which have to be removed first. */
 type Able = {
   vmid: number
   facts: RollbackReadings
   runs: boolean
-  /** It was running at the save point. */
+  /** Whether the guest was running at the save point. */
   ran: boolean | null
   newer: readonly string[]
   /** Warnings of the safety checks. */
@@ -122,7 +122,7 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: Context) 
   const own = readings.snapshots.find((one) => one.name === name)
   const point = own ? savePointOf(own) : null
   const later = readings.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
-  // Snapshots of people are never removed: such a guest is left out, with the reason.
+  // Snapshots that users took are never removed: such a guest is left out, with the reason.
   const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null)
   const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
   const without = { ...readings, snapshots: readings.snapshots.filter((one) => !mustGo.includes(one)) }

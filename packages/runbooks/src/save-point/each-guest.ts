@@ -5,7 +5,7 @@ import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
-/** So many guests are read at the same time; each needs several requests. */
+/** This many guests are read at the same time; each needs several requests. */
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
@@ -45,8 +45,8 @@ async function guestsOffline(pve: PveReader): Promise<Map<number, string>> {
 const isOverridable = ({ reasons }: LeftOut): boolean => reasons.every(({ overrideKey }) => overrideKey !== undefined)
 
 /**
- * One reason for each guest: the first explains most of the others, such as for a template. An override needs all of
- * them.
+ * The guests that are left out, with one reason each: the first explains most of the others, as for a template. An
+ * override needs all of them.
  */
 export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
   judged
@@ -59,7 +59,7 @@ export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
 export const remarks = (checks: readonly RunCheck[], wanted: RunCheck['level']): Remark[] =>
   checks.flatMap(({ level, command: _command, instead: _instead, ...remark }) => (level === wanted ? [remark] : []))
 
-/** Warnings under the guest's own number, by which the plan names it. */
+/** Prefixes the ids of warnings with the guest's VMID, from which the plan names it. */
 export const warnOf = (vmid: number, all: readonly Remark[]): RunCheck[] =>
   all.map((remark) => ({ ...remark, ...warn(`${vmid}/${remark.id}`, remark.says) }))
 

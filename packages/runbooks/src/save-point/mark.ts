@@ -1,6 +1,6 @@
 import { momentOf } from '../say.ts'
 
-/** Read from the name and description of each of its snapshots. `at` and `until`: seconds since 1970. */
+/** A save point, as read from the name and description of each of its snapshots. `at` and `until` are Unix seconds. */
 export type SavePoint = { name: string; label: string; at: number; until: number }
 
 export const daySec = 86_400
@@ -12,7 +12,7 @@ export function nameAt(atSec: number): string {
   return `steward-${day.replaceAll('-', '')}-${time.replaceAll(':', '')}`
 }
 
-/** null for a name that was made in any other way. */
+/** The time in the name of a save point's snapshot; null for any other name. */
 export function momentIn(name: string): number | null {
   const parts = /^steward-(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)$/.exec(name)?.slice(1)
   if (!parts) return null
@@ -21,7 +21,7 @@ export function momentIn(name: string): number | null {
   return Number.isNaN(at) || nameAt(at) !== name ? null : at
 }
 
-/** Marks a snapshot as part of a save point: a name alone could also be typed by a person. */
+/** The description that marks a snapshot as belonging to a save point. A user could also have typed the name alone. */
 export const descriptionOf = ({ label, until }: Pick<SavePoint, 'label' | 'until'>): string =>
   `${label} (Steward save point until ${momentOf(until)})`
 

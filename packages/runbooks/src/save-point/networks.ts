@@ -9,12 +9,13 @@ import { say } from '../say.ts'
 
 /** The settings of each node's network. */
 export type Networks = Readonly<Record<string, KeptSettings>>
-/** The input of the run that puts a node's network back. */
+/** The input of the run that reverts a node's network. */
 export type ChangedNetwork = { node: string; lines: Lines; replaced: Lines }
 
 /**
- * Only for a person who may change the network and see all bridges: a hidden one would later count as new. While
- * changes are pending, PVE lists the settings that they would lead to, so such a node is not marked.
+ * The network settings in use on a node. Only read for a user who may change the network and see all bridges: a hidden
+ * one would later count as new. While changes are pending, PVE lists the settings that they would lead to, so such a
+ * node is not recorded.
  */
 async function inUseOn(node: string, pve: PveReader): Promise<KeptSettings | null> {
   const seesBridges = ['SDN.Audit', 'SDN.Use'].some((right) => pve.may('/sdn/zones/localnetwork', right))
@@ -30,11 +31,11 @@ export async function markNetworks(nodes: readonly string[], pve: PveReader): Pr
   return Object.fromEntries(read.flatMap(({ node, settings }) => (settings ? [[node, settings]] : [])))
 }
 
-/** The networks that are no longer as the save point has marked them. */
+/** The networks that differ from what the save point has recorded. */
 export async function changedNetworks(marked: Networks, pve: PveReader): Promise<ChangedNetwork[]> {
   return Object.entries(await markNetworks(Object.keys(marked), pve)).flatMap(([node, now]) => {
     const then = marked[node] ?? {}
-    // Earlier releases did not mark how an interface gets its address.
+    // Earlier releases did not record how an interface gets its address.
     const hasMethods = Object.keys(then).some(isMethod)
     const keys = Object.keys({ ...then, ...now }).filter(
       (key) => then[key] !== now[key] && (hasMethods || !isMethod(key)),
@@ -44,7 +45,10 @@ export async function changedNetworks(marked: Networks, pve: PveReader): Promise
   })
 }
 
-/** A network is a change of its own: applying it can cut off its node, and needs a person's confirmation. */
+/**
+ * Suggests reverting a network in a separate run, because applying it can cut off its node and needs the user's
+ * confirmation.
+ */
 export const networkRevertOf = (input: ChangedNetwork): NextRun => ({
   runbook: 'network-put-back',
   input,

@@ -19,7 +19,7 @@ type Readings = {
   label: string | null
   vmids: readonly number[]
   leftOut: readonly LeftOut[]
-  /** Guests that have its snapshot but cannot be changed now, or that cannot be read. */
+  /** Guests that have the save point's snapshot but cannot be changed now, or that cannot be read. */
   later: readonly number[]
 }
 

@@ -37,7 +37,7 @@ const Input = z.object({
   vmids: guests({ label: 'savepoint.guests', max: mostGuests, fits: ({ template }) => !template }),
   keepDays: number({ label: 'savepoint.days', help: 'savepoint.days-why', min: 1, max: 7 }).default(3),
   keepHours: number({ label: 'savepoint.hours', help: 'savepoint.hours-why', min: 0, max: 23, rare: true }).optional(),
-  /** Chosen by Steward with the plan. */
+  /** The name of the snapshots, chosen by Steward with the plan. */
   name: z
     .string()
     .refine((name) => momentIn(name) !== null)
@@ -54,12 +54,12 @@ type Readings = {
   networks: Networks
 }
 
-/** The name contains the moment, so a plan that was read for longer gets a new one. */
+/** The name contains the time, so a plan that has been open for longer than this gets a new one. */
 const nameLastsSec = 15 * 60
 /** A guest whose snapshot begins later than this no longer belongs to the same moment. */
 const togetherWithinSec = 60
 
-/** Snapshots of several guests that begin at the same time, to return to that moment. */
+/** Takes snapshots of several guests at the same time, so that all can be rolled back to that moment. */
 export const savePoint = defineRunbook<Input, Readings>({
   id: 'save-point',
   input: Input,
@@ -82,7 +82,7 @@ export const savePoint = defineRunbook<Input, Readings>({
     return {
       name: chooseName(name, taken, pve),
       able: judged.flatMap(({ vmid, found, reasons }) =>
-        // Its other snapshots are left out of the record, because there may be many.
+        // The guest's other snapshots are left out of the record, because there may be many.
         found && reasons.length === 0
           ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: notesOf(found.safety) }]
           : [],
@@ -190,7 +190,10 @@ function pointOf(
   return { name, label: label.trim(), at, until: at + keepDays * daySec + keepHours * 3600 }
 }
 
-/** Without memory, so that all guests are saved within seconds. The name is checked once it is chosen. */
+/**
+ * The snapshots leave out the memory, so that all guests are saved within seconds. The name is checked once it is
+ * chosen.
+ */
 const plain = { name: '', description: '', memory: false }
 
 function chooseName(name: string | undefined, taken: ReadonlySet<string>, pve: PveReader): string {

@@ -27,7 +27,7 @@ const Input = z.object({
   vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
   /** The device to change; without it, one is added. */
   key: text({ form: /^dev\d{1,3}$/, label: 'field.device', given: true, rare: true }).optional(),
-  /** Only suggests the path. */
+  /** The device type only serves to suggest the path. */
   type: choice(
     [
       { value: 'gpu', label: 'setting.device-gpu', help: 'setting.device-gpu-why' },

@@ -12,13 +12,16 @@ import { changeOf, type NewLines } from './lines.ts'
 export type ContainerReadings = ConfigReadings & {
   isUnprivileged: boolean
   isProtected: boolean
-  /** Its own `lxc.idmap` lines; empty if it has PVE's default. */
+  /** The container's own `lxc.idmap` lines; empty if it has PVE's default. */
   idMap: string
-  /** Folders and devices of the change that the node lacks. */
+  /** Directories and devices of the change that the node lacks. */
   paths: DeviceProblem[]
 }
 
-/** `make` gets the configuration of the next start, and the keys that are in use. */
+/**
+ * Reads a container and computes a change of its configuration. `make` gets the configuration of the next start, and
+ * the keys that are in use.
+ */
 export async function readContainerChange(
   vmid: number,
   make: (config: ConfigValues, taken: ConfigValues) => NewLines,
@@ -47,7 +50,7 @@ export async function readContainerChange(
   }
 }
 
-/** The shared parts of changes that only containers have. */
+/** The shared members of runbooks for settings that only containers have. */
 export function containerBook<Input extends { vmid: number }>(
   needsRoot: (readings: ContainerReadings) => boolean,
 ): Omit<Runbook<Input, ContainerReadings>, 'stored' | 'permissions' | 'id' | 'input' | 'read' | 'title'> {

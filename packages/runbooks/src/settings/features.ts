@@ -17,7 +17,7 @@ const feature = (name: string, label: RunKey, help?: RunKey) =>
 const mount = (type: string, label: RunKey) =>
   toggle({
     label,
-    // The kernel does not let an unprivileged container mount them.
+    // The kernel does not let an unprivileged container mount network shares.
     shown: ({ config }) => !isOn(config?.['unprivileged']) || mountsIn(config ?? {}).includes(type),
     now: (config) => mountsIn(config).includes(type),
   }).optional()
@@ -45,7 +45,7 @@ function needsRoot({ before, wanted, isUnprivileged }: ContainerReadings): boole
 }
 const book = containerBook<Wanted>(needsRoot)
 
-/** Allows a container more than PVE's default, such as running Docker. */
+/** Changes a container's features, which allow more than PVE's default, such as running Docker. */
 export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   ...book,
   id: 'guest-features',

@@ -14,7 +14,10 @@ import { withDefaults } from '../stored-readings.ts'
 import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
 import { lineOf, onOrAbsent, withProperties } from './lines.ts'
 
-/** No comma or semicolon, which would end the value in its line, and no "." or "..", which PVE refuses. */
+/**
+ * An absolute path with no comma or semicolon, which would end the value in its line, and no "." or "..", which PVE
+ * refuses.
+ */
 export const absolutePath = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
 
 /** The mount point that the form edits; null for a new one. */
@@ -82,7 +85,7 @@ type Wanted = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
 const book = containerBook<Wanted>(() => true)
 
-/** Mounts a folder of the node in a container. It never changes the owners of files on the node. */
+/** Mounts a directory of the node in a container. It never changes the owners of files on the node. */
 export const guestFolder = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-folder',
@@ -91,7 +94,7 @@ export const guestFolder = defineRunbook<Wanted, Readings>({
   form: { title: 'setting.folder-form' },
   async read(input, pve) {
     const node = (await pve.guest.find(input.vmid))?.node
-    // It came with pve-container 6.1.6, which PVE 9.2 depends on (pve-manager: debian/control).
+    // `idmap` came with pve-container 6.1.6, which PVE 9.2 depends on (pve-manager: debian/control).
     const hasIdmap = node !== undefined && isAtLeast((await pve.node.version(node)) ?? '0', '9.2')
     let key: string | null = null
     let pathUsedBy: string | null = null
@@ -132,7 +135,7 @@ function lineFor(input: Wanted, before: string, maps: boolean): string {
   })
 }
 
-/** With write access to these, a container controls its node. */
+/** With write access to these directories, a container controls its node. */
 const systemFolder = /^\/(bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr)(\/|$)|^\/var(\/lib)?\/?$/
 
 function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtected }: Readings): RunCheck[] {

@@ -19,7 +19,7 @@ const Input = z.object({
   }),
 })
 type Readings = GuestReadings & {
-  /** Its HA resource; null if it has none. */
+  /** The guest's HA resource; null if it has none. */
   resource: KeptSettings | null
   rules: readonly string[]
   nodes: number

@@ -25,7 +25,7 @@ export const withProperties = (line: string, parts: NewLines): string =>
 
 export const isAsked = (...values: readonly unknown[]): boolean => values.some((value) => value !== undefined)
 
-/** A switch that is off unless it is written. */
+/** The value of a boolean option that is off unless it is written. */
 export const onOrAbsent = (isOn: boolean | undefined, on = '1'): string | null | undefined =>
   isOn === undefined ? undefined : isOn ? on : null
 

@@ -47,7 +47,7 @@ function chipsetIn(config: ConfigValues): string {
   return value.includes('q35') ? 'q35' : value.startsWith('pc') ? 'i440fx' : value
 }
 
-/** Settings that are one part of a line, or have a fixed set of values. Those that are left out do not change. */
+/** Settings that are one option of a line, or have a fixed set of values. Those that are left out do not change. */
 export const machineShape = {
   cpuType: choice(cpuTypes, {
     ...ofVm,
@@ -196,7 +196,9 @@ export const machineShape = {
 }
 export type MachineOptions = { [Name in keyof typeof machineShape]?: z.output<(typeof machineShape)[Name]> }
 
-/** `config` includes the values that wait for the next start. */
+/**
+ * The configuration lines for the requested machine options. `config` includes the values that wait for the next start.
+ */
 export function machineLines(asked: MachineOptions, config: ConfigValues): NewLines {
   const { cpuType, serial, display, boot, agentTrim } = asked
   return {
@@ -226,7 +228,7 @@ function agentLine(config: ConfigValues, trims: boolean): string {
   return withProperties(lineOf(enabled ? '1' : '0', options), { fstrim_cloned_disks: onOrAbsent(trims) })
 }
 
-/** 0 removes the device. Without the line, the device only reports the guest's memory use. */
+/** The `balloon` line: 0 removes the device. Without the line, the device only reports the guest's memory use. */
 function balloonLine({ ballooning, minMemory }: MachineOptions, { balloon }: ConfigValues) {
   if (ballooning === false) return '0'
   if (minMemory !== undefined) return textOf(minMemory)

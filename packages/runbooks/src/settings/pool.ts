@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 
 const Input = z.object({
   vmid: guestField(),
-  /** Left out: the guest leaves its pool. */
+  /** The new pool. Without one, the guest leaves its pool. */
   pool: poolField({ none: 'setting.no-pool', suggest: ({ guest }) => guest?.pool ?? '' }).optional(),
 })
 type Readings = GuestReadings & {

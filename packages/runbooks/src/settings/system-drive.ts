@@ -26,7 +26,7 @@ const Input = z.object({
   ),
   storage: storageField({
     fits: (row, { guest }) => row.node === guest?.node && row.content.includes('images'),
-    // Beside its other disks, the VM can still move to the same nodes.
+    // With the drive beside its other disks, the VM can still migrate to the same nodes.
     suggest: (about) =>
       parseDisks(about.config ?? {}).find(({ role }) => role === 'disk')?.storage ??
       bestStorage(about, about.guest?.node ?? '', 'images'),
@@ -41,13 +41,13 @@ type Wanted = z.infer<typeof Input>
 type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
-  /** null: no slot is free. */
+  /** The slot for the new drive; null if none is free. */
   slot: string | null
   hasOne: boolean
   isUefi: boolean
 }
 
-/** Each of them has about this size. */
+/** The approximate size of each of these drives. */
 const bytes = 4 * 1024 ** 2
 
 /** Adds one of the small drives that PVE fills itself: EFI variables, the state of a TPM, or cloud-init data. */

@@ -60,7 +60,7 @@ export function withReboot(book: Runbook): Runbook {
       const reboot = rebootIn(readings)
       if (reboot === undefined) return steps
       return [
-        // Their remark is about pending values, which the reboot applies.
+        // The steps' remarks are about pending values, which the reboot applies.
         ...steps.map(withoutRemark),
         // An undo writes the former values, which then wait for the next start.
         ...guestPower.steps(power(input), reboot, known).map((step) => ({ ...step, undo: 'nothing-to-undo' as const })),

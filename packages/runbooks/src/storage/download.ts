@@ -30,8 +30,8 @@ const pathIn = (url: string) => /^https?:\/\/[^/?#]+\/([^?#]+)/.exec(url)?.[1] ?
 const kindOf = (url: string) => endings.find(([ending]) => ending.test(pathIn(url)))?.[1] ?? null
 
 /**
- * PVE refuses `.img` for a disk, but the `.img` files of most distributions are in qcow2 format
- * (docs/pve-behaviour.md §10.1).
+ * The file name for a download. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in qcow2
+ * format (docs/pve-behaviour.md §10.1).
  */
 export function nameIn(url: string, content: UploadContent): string | null {
   const name = uploadName(pathIn(url).replaceAll(/%[0-9A-Fa-f]{2}/g, '_'))
@@ -86,7 +86,7 @@ export type DownloadReadings = {
   found: { bytes: number | null; via: string[]; host: string } | null
   trouble: Said | null
   file: string | null
-  /** The actual type, from the first bytes. */
+  /** The file's actual type if it is not the expected one, judged by its first bytes. */
   other: 'text' | 'other' | null
   isThere: boolean
   now: StorageNow | null

@@ -15,7 +15,7 @@ export type FileLocation = { node: string; storage: string; content: UploadConte
 export const volidOf = ({ storage, content, file }: Omit<FileLocation, 'node'>): string =>
   `${storage}:${content}/${file}`
 
-/** null for a volume of any other type. */
+/** The location of an image or template file; null for a volume of any other type. */
 export function placeOf(node: string, volid: string): FileLocation | null {
   const [, storage = '', content, file = ''] = /^([^:]+):(iso|vztmpl|import)\/([^/]+)$/.exec(volid) ?? []
   return content === 'iso' || content === 'vztmpl' || content === 'import' ? { node, storage, content, file } : null
@@ -28,7 +28,7 @@ export async function isThere(pve: PveReader, place: FileLocation): Promise<bool
 
 export const removeFile = (place: FileLocation): PveAct => removeVolume({ ...place, volid: volidOf(place) })
 type Volume = { node: string; storage: string; volid: string; vmid?: number }
-/** The task for a guest's disk also has the VMID in its id. */
+/** The call that deletes a volume. The task for a guest's disk also has the VMID in its id. */
 export const removeVolume = ({ node, storage, volid, vmid }: Volume): PveAct =>
   call('DELETE', path`/nodes/${node}/storage/${storage}/content/${volid}`, {
     node,

@@ -8,7 +8,10 @@ export function diskOf(volid: string): { storage: string; file: string; vmid: nu
   return vmid === '' ? null : { storage, file, vmid: Number(vmid) }
 }
 
-/** PVE lists disks without a guest as images, or as container disks if the storage only accepts those. */
+/**
+ * Lists the disks with this VMID on a storage. PVE lists disks without a guest as images, or as container disks if the
+ * storage only accepts those.
+ */
 export async function disksOn(
   pve: PveReader,
   place: { node: string; storage: string },

@@ -24,7 +24,10 @@ export function canInstallAgent(id: string): boolean {
 export const installsAgent = ({ image, agent }: { image: string; agent: boolean }): boolean =>
   agent && canInstallAgent(image)
 
-/** Only `vendor`: the other parts would replace name, keys and password (docs/pve-behaviour.md §10.9). */
+/**
+ * The `cicustom` value that installs the agent. It only sets `vendor`, because the other sections would replace name,
+ * keys and password (docs/pve-behaviour.md §10.9).
+ */
 export const agentSnippet = (storage: string): string => `vendor=${storage}:snippets/${file}`
 
 export const hasAgentSnippet = (config: ConfigValues): boolean =>

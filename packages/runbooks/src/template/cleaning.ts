@@ -25,13 +25,15 @@ const installLine = ({ tool, install, docker }: (typeof managers)[number], wante
   return `${tool === 'apt-get' ? 'apt-get update && ' : ''}${install} ${names}`
 }
 
-/** Written when the installation has ended: time, exit code, and last output. Removed at the next boot. */
+/**
+ * The file that is written when the installation has ended: time, exit code, and last output. Removed at the next boot.
+ */
 export const installEnd = '/run/template-packages.end'
 const installScript = '/run/template-packages.sh'
 
 /**
- * Runs independently of the agent: an upgrade of the agent's package restarts it, which would kill an installation that
- * it has started itself.
+ * The script that installs packages. It runs independently of the agent: an upgrade of the agent's package restarts it,
+ * which would kill an installation that it has started itself.
  */
 export const installation = (wanted: Packages): string =>
   [
@@ -71,8 +73,9 @@ const keysUnit = [
 ]
 
 /**
- * Removes everything that identifies a system: otherwise all clones get the same address from DHCP and have the same
- * host keys. Debian does not create new keys by itself, and would then refuse SSH connections. `root` is for tests.
+ * Commands that remove everything that identifies a system: otherwise all clones get the same address from DHCP and
+ * have the same host keys. Debian does not create new keys by itself, and would then refuse SSH connections. `root` is
+ * for tests.
  */
 export const cleaning = (root = ''): readonly string[] => [
   'if command -v cloud-init > /dev/null; then cloud-init clean --logs; fi',
@@ -92,7 +95,10 @@ export const identityFiles = [
   '/var/lib/cloud/data/instance-id',
 ]
 
-/** The same commands for a person; the last one shuts the guest down, which shows Steward that all were run. */
+/**
+ * The installation and cleaning commands for the user. The last one shuts the guest down, which shows Steward that all
+ * were run.
+ */
 export function byHandCommands({ ostype, packages }: { ostype: string; packages: Packages }): Commands {
   if (isWindows(ostype))
     return [{ on: 'Windows', lines: [String.raw`C:\Windows\System32\Sysprep\sysprep.exe /generalize /oobe /shutdown`] }]

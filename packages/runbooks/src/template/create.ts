@@ -29,7 +29,7 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
     title: 'template.form',
     like: likeTemplate,
     steps: [
-      // All that has no default is in the first step.
+      // Every field without a default is on the first page.
       {
         title: 'template.step-image',
         fields: ['image', 'url', 'checksum', 'keys', 'github', 'password', 'mirror', 'gitlab'],

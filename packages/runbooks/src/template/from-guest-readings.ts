@@ -10,7 +10,7 @@ export type FromGuestReadings = GuestReadings & {
   agent: 'runs' | 'refuses' | 'silent' | 'off' | null
   config: Readonly<Record<string, string>>
   snapshots: number
-  /** YYYY-MM-DD */
+  /** Today's date, as YYYY-MM-DD. */
   today: string
   number: VmidReadings | null
 }

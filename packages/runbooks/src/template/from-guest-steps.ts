@@ -31,7 +31,7 @@ type Subject = {
   name: string
   isCopy: boolean
   vmid: () => number
-  /** The path of a call for it. */
+  /** Builds the API path of a call for the future template. */
   to: (rest: string) => Text
   id: Text
 }
@@ -80,7 +80,10 @@ export function stepsOf(making: Making): Step[] {
 
 const isTemplate = async (pve: PveReader, { vmid }: Subject) => (await pve.guest.find(vmid()))?.template ?? false
 
-/** A template can neither be started nor read inside: if it is one, all steps before are done. */
+/**
+ * Skips a step once the guest is a template, which can be neither started nor read inside. All earlier steps are done
+ * by then.
+ */
 function unlessConverted(step: Step, subject: Subject): Step {
   if (['allocate', 'clone', 'unprotect', 'convert', 'notes'].includes(step.id)) return step
   return step.act === null

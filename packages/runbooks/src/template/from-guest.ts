@@ -89,7 +89,7 @@ function effectsOf({ way }: Input, readings: FromGuestReadings): Effect[] {
   ]
 }
 
-/** Whether a person has to run the commands inside. */
+/** Whether a user has to run the commands inside. */
 const isByHand = ({ inside }: Input, { agent, config }: FromGuestReadings): boolean =>
   inside === 'hand' || isWindows(config['ostype'] ?? '') || (agent !== 'runs' && agent !== 'off')
 

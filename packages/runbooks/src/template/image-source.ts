@@ -25,7 +25,7 @@ export type Source = {
   build: string | null
   /** The address from which PVE downloads it; null for a file that is already on a storage. */
   url: string | null
-  /** Its name on the storage. */
+  /** The file's name on the storage. */
   file: string
   sum: Checksum | null
   bytes: number | null
@@ -33,9 +33,9 @@ export type Source = {
   via: readonly string[]
   /** The storage already has a file of this name and size; PVE compares the checksum if there is one. */
   there: boolean
-  /** It was renamed because a file with other content has its name. */
+  /** The file was renamed because a file with other content has its name. */
   renamed: boolean | null
-  /** A mirror was chosen that does not have it. */
+  /** A mirror was chosen that does not have the image. */
   mirrorLacks: boolean
 }
 
@@ -124,8 +124,8 @@ const unknown = { format: null, isPart: false }
 const isDisk = (format: ImageFormat) => format === 'qcow2' || format === 'raw' || format === 'vmdk'
 
 /**
- * PVE does not overwrite files. PVE recognizes another file of the same name by its checksum (`download`): the
- * requested one then gets its own name, so that no template is created from an old image.
+ * Gives an image a unique file name if needed. PVE does not overwrite files, and recognizes another file of the same
+ * name by its checksum (`download`). The new name ensures that no template is created from an old image.
  */
 export async function namedAnew(
   source: Source,
@@ -151,8 +151,8 @@ export async function namedAnew(
 }
 
 /**
- * PVE refuses `.img` for a disk, but the `.img` files of most distributions are in qcow2 format
- * (docs/pve-behaviour.md §10.1).
+ * The file name for an image's URL. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in
+ * qcow2 format (docs/pve-behaviour.md §10.1).
  */
 export function fileOf(url: string): string | null {
   const [, path = ''] = /^https?:\/\/[^/?#]+\/([^?#]+)/.exec(url) ?? []
@@ -163,7 +163,7 @@ export function fileOf(url: string): string | null {
     : `${stem}.${/img/i.test(ending) ? 'qcow2' : ending.toLowerCase()}`
 }
 
-/** `local:import/debian_13.qcow2` → `debian-13` */
+/** A guest name derived from an image file: `local:import/debian_13.qcow2` → `debian-13`. */
 export function nameAfter(file: string): string {
   const [, stem = ''] = /([^/]+?)(\.[A-Za-z0-9]+)?$/.exec(file) ?? []
   const name = stem.replaceAll(/[^A-Za-z0-9]+/g, '-').slice(0, 40)

@@ -34,7 +34,7 @@ const isOwn = (what: 'url' | 'file') => (about: About) => chosen(about, 'image')
 /** The custom file that was chosen. */
 const ownFile = (about: About) => (isOwn('url')(about) ? chosen(about, 'url') : chosen(about, 'file'))
 
-/** Named after its image; a second template of the same name gets a number. */
+/** Names a template after its image; a second template of the same name gets a number. */
 function freeName(about: About): string | null {
   const base = (imageOf(about)?.id.replaceAll('.', '') ?? nameAfter(ownFile(about))) || 'template'
   const taken = new Set(about.guests.map(({ name }) => name))
@@ -60,7 +60,7 @@ function nearMirror(about: About): string {
   return near && hasMirror(near.id, imageOf(about)) ? near.id : 'vendor'
 }
 
-/** PVE reads its disks one by one, not the file as a whole. */
+/** PVE reads an appliance's disks one by one, not the file as a whole. */
 const isAppliance = (volid: string) => /\.ova$/i.test(volid)
 
 export const Input = z

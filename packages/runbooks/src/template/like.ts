@@ -48,7 +48,7 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
   }
 }
 
-/** '' if it is not known: the person has to choose, and nothing is preselected. */
+/** The image that a template was made from; '' if it is not known, so that the user has to choose. */
 function imageOf(config: ConfigValues, name: string | null): { image: string; url?: string; file?: string } {
   const { image, source } = readOrigin(config['description'] ?? '', name ?? '') ?? { image: null, source: null }
   if (image !== null) return { image }

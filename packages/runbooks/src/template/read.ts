@@ -18,7 +18,7 @@ export type TemplateReadings = {
   trouble: Said | null
   /** SSH keys of the named accounts. */
   keys: string[]
-  /** Why they are not available. */
+  /** Why the keys are not available. */
   keyTrouble: Said | null
   online: boolean
   version: string | null
@@ -32,7 +32,7 @@ export type TemplateReadings = {
   number: VmidReadings | null
   /** The user may download from the network on this node. */
   mayFetch: boolean
-  /** YYYY-MM-DD */
+  /** Today's date, as YYYY-MM-DD. */
   today: string
 }
 
@@ -76,7 +76,7 @@ export async function readCpus(nodes: readonly string[], pve: PveReader): Promis
   )
 }
 
-/** Both sites publish the keys of an account as text. */
+/** Reads the public SSH keys of accounts on sites that publish them as text. */
 async function readKeys(
   { github, gitlab }: Input,
   outside: Outside,
@@ -106,7 +106,7 @@ export function cpuFor(
   { image, cpu, node, kvm = true }: Pick<Input, 'image' | 'cpu' | 'node'> & { kvm?: boolean },
   cpus: readonly Cpu[],
 ): string {
-  // QEMU refuses it without KVM.
+  // QEMU refuses the CPU type `host` without KVM.
   if (cpu === 'host' && kvm) return 'host'
   const needed = findImage(image)?.cpu ?? 1
   if (needed === 3) return 'x86-64-v3'

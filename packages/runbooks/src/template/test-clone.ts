@@ -36,7 +36,7 @@ type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
   /** Whether the guest agent is installed; null if the notes do not mention it. */
   agent: boolean | null
-  /** Its storage does not support linked clones, so it has to be cloned in full. */
+  /** The template's storage does not support linked clones, so it has to be cloned in full. */
   full: boolean
   /** Settings that keep the clone from using the template's address. */
   network: Readonly<Record<string, string>>
@@ -255,9 +255,9 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
   ]
 }
 
-/** The output for a clone that did not answer. */
+/** The address that the step outputs for a clone that did not respond. */
 const nowhere = '-'
-/** There is no way to find the clone's address. */
+/** Whether there is no way to find the clone's address. */
 const isBlind = ({ address: given }: Input, { agent }: Pick<Readings, 'agent'>) =>
   given === undefined && agent === false
 

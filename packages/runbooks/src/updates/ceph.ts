@@ -7,7 +7,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { Before } from '../stored-readings.ts'
 
-/** Ceph before a node reboots. */
+/** The state of Ceph before a node reboots. */
 export type CephBefore = {
   osds: readonly number[]
   degraded: number
@@ -19,7 +19,7 @@ export type CephBefore = {
   isPinned: boolean
   /** The user may set flags, and Steward reaches a node that can. */
   maySetFlags: boolean
-  /** The flag is set already. */
+  /** Whether the `noout` flag is already set. */
   noout: boolean
 }
 
@@ -27,10 +27,10 @@ export type CephBefore = {
 export const upgradeCeph = (old: Before<CephBefore, 'others'> | null | undefined): CephBefore | null =>
   old ? { others: [], ...old } : null
 
-/** Allows for backfill after a long reboot. */
+/** How long to wait for Ceph's recovery, allowing for backfill after a long reboot. */
 const recoverySec = 3600
 
-/** null if the node has no OSD that is up. */
+/** Reads the state of Ceph before a reboot; null if the node has no OSD that is up. */
 export async function readCephBefore(node: string, pve: PveReader): Promise<CephBefore | null> {
   const ceph = await pve.safety.ceph(node)
   if (ceph === null || ceph === 'none' || ceph.osds.length === 0) return null

@@ -138,6 +138,6 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
   ]
 }
 
-/** The node that runs Steward comes last: the run stops while it is off. */
+/** Sorts nodes for an update. The one that runs Steward comes last, because the run stops while it is off. */
 export const inOrder = (nodes: readonly string[], own: string | null): string[] =>
   nodes.toSorted((a, b) => Number(a === own) - Number(b === own) || (a < b ? -1 : 1))

@@ -4,7 +4,7 @@ import { Targets } from '../node/moves.ts'
 import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
 import type { CephBefore } from './ceph.ts'
 
-/** A guest that runs there. `target`: null if it is shut down for the reboot. */
+/** A running guest of the node to update. `target` is null if it is shut down for the reboot instead of migrated. */
 export type MovingGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }
 
 export type UpdateReadings = {

@@ -13,17 +13,17 @@ import { output } from '../text.ts'
 import { cephSteps } from './ceph.ts'
 import type { MovingGuest, UpdateReadings, UpdateInput } from './readings.ts'
 
-/** Allows for the upgrade to a new release on a slow disk. */
+/** The timeout of an upgrade, which allows for a new release on a slow disk. */
 const upgradeSec = 2 * 3600
-/** Allows for services, quorum and storages after a boot. */
+/** How long services, quorum and storages may take after a boot. */
 const healthySec = 900
 
-/** Only the installed packages show whether the node has to reboot. */
+/** The steps of a node's update. Only the installed packages show whether the node has to reboot. */
 export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): Step[] {
   const { passengers, managed, ssh } = readings
   const moving = passengers.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
   const stopping = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
-  // In maintenance mode, HA would try to migrate these again and again.
+  // In maintenance mode, HA would try to migrate these guests again and again.
   const pinned = stopping.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const boots = rebootWanted(node)
   const ceph = cephSteps(node, readings.ceph, boots)
@@ -50,8 +50,8 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
 }
 
 /**
- * Read once for all steps that depend on it. If it is not known, the node reboots: the plan announces that this may
- * happen.
+ * Whether the node needs a reboot, read once for all steps that depend on it. If that is not known, the node reboots,
+ * as the plan has announced that it may.
  */
 function rebootWanted(node: string): (pve: PveReader) => Promise<boolean> {
   let asked: boolean | null = null
@@ -108,7 +108,10 @@ const upgradeOn = async (node: string, pve: PveReader): Promise<UpgradeState | n
   return printed === null ? null : upgradeIn(printed.output)
 }
 
-/** Right before the upgrade, however long the steps before took: only packages in this list are installed. */
+/**
+ * Lists the packages right before the upgrade, however long the earlier steps took. Only packages in this list are
+ * installed.
+ */
 function listStep(node: string): Step {
   const list = async (pve: PveReader) =>
     packagesIn((await pve.node.printed({ name: 'packages-preview' }, node))?.output ?? '')

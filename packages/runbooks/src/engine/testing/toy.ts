@@ -9,7 +9,7 @@ import { advance } from '../advance.ts'
 import type { Ports, Sent } from '../ports.ts'
 import { initialStatus, newStep, type RunRecord } from '../record.ts'
 
-/** A world that consists of one number, which writes set and checks read. */
+/** A simulated system that consists of one number, which writes set and checks read. */
 export type Toy = {
   value: number
   run: RunRecord

@@ -26,33 +26,33 @@ export type Contents = {
   name: string | null
   /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
   isOwn: boolean | null
-  /** It is restored as a template. */
+  /** Whether the backup is restored as a template. */
   isTemplate: boolean | null
   /** PVE's parameters that assign each disk to its storage. */
   places: Readonly<Record<string, string>>
   storages: readonly string[]
   /**
-   * Present disks of the guest that the backup lacks: a container's are deleted when it is replaced, a VM's are
+   * Current disks of the guest that the backup lacks: a container's are deleted when it is replaced, a VM's are
    * detached.
    */
   unsaved: readonly string[]
-  /** The former storage no longer exists, so the disks go to the guest's present one. */
+  /** The former storage no longer exists, so the disks go to the guest's current one. */
   isMoved: boolean
-  /** Those storages that do not accept such disks on the node. */
+  /** The target storages that do not accept such disks on the node. */
   unfit: readonly string[]
   privileged: boolean
   /** Only root may restore a container that uses directories of its node. */
   hasFolders: boolean
-  /** It has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
+  /** The guest has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
   isForRoot: boolean | null
   /** The MAC addresses and the UUID in the backup. */
   identity: Identity | null
   startsAtBoot: boolean | null
-  /** Directories and devices of a node that it uses. */
+  /** Directories and devices of a node that the guest uses. */
   nodeParts: readonly string[]
   /** The settings that refer to things on the node, which a start needs. */
   needsToStart: ConfigValues | null
-  /** The static addresses that both the backup and the present guest have. */
+  /** The static addresses that both the backup and the current guest have. */
   sharedAddresses: readonly string[]
 }
 
@@ -72,12 +72,12 @@ export const upgradeBackupContents = (old: Before<Contents, keyof typeof unread>
 
 type Asked = {
   kind: GuestKind
-  /** The node on which it is restored. */
+  /** The node on which the backup is restored. */
   node: string
   volid: string
-  /** The present configuration of the guest that is restored; null if it does not exist. */
+  /** The current configuration of the guest that is restored; null if it does not exist. */
   own: ConfigValues | null
-  /** One storage for all disks, chosen by the person. */
+  /** One storage for all disks, chosen by the user. */
   to?: string | undefined
 }
 
@@ -86,7 +86,7 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
   const here = await pve.storage.on(node)
   const config = held ?? own ?? {}
   const isOwn = held && own ? isSameGuest(held, own) : null
-  // The present disks of a different guest say nothing about these.
+  // The current disks of a different guest say nothing about these.
   const storages = to === undefined ? chooseStorages(kind, { config, own: isOwn === false ? null : own, here }) : [to]
   return {
     name: held && nameIn(held),
@@ -116,8 +116,8 @@ function neededToStart(config: ConfigValues): ConfigValues {
 }
 
 /**
- * vzdump leaves out disks with `backup=0`, and mount points of containers without `backup=1` (pve-container:
- * src/PVE/VZDump/LXC.pm).
+ * Whether backups leave out a disk. vzdump leaves out disks with `backup=0`, and mount points of containers without
+ * `backup=1` (pve-container: src/PVE/VZDump/LXC.pm).
  */
 export const isUnsaved =
   (kind: GuestKind) =>
@@ -127,11 +127,14 @@ export const isUnsaved =
     return kind === 'qemu' && role === 'disk' && (!isOn(options['backup'] ?? '1') || volume.startsWith('/'))
   }
 
-/** With its mount path, if it has one. */
+/** A disk's key, followed by its mount path if it has one. */
 export const diskName = ({ key, options }: Disk): string =>
   options['mp'] === undefined ? key : `${key} (${options['mp']})`
 
-/** Compares with what was saved at that time, not with what the next backup would contain. */
+/**
+ * The guest's disks that the backup lacks. Compares with what was saved at the time, not with what the next backup
+ * would contain.
+ */
 function unsavedIn(kind: GuestKind, own: ConfigValues, held: ConfigValues | null): string[] {
   const saved = new Set(parseDisks(held ?? own).flatMap((disk) => (isUnsaved(kind)(disk) ? [] : [placeOf(disk)])))
   // A container keeps its bind mounts, but a VM loses the line of a disk of its node.
@@ -163,7 +166,9 @@ export const storagesOf = (config: ConfigValues): string[] => [
 ]
 
 type Choosing = { config: ConfigValues; own: ConfigValues | null; here: readonly StorageNow[] }
-/** As in the backup. If one of these storages no longer exists, all disks go to the guest's present one. */
+/**
+ * Uses the storages named in the backup. If one of them no longer exists, all disks go to the guest's current storage.
+ */
 function chooseStorages(kind: GuestKind, { config, own, here }: Choosing): string[] {
   const before = storagesOf(config)
   const now = storagesOf(own ?? {})
@@ -175,8 +180,8 @@ const isFolder = ({ role, volume }: Disk): boolean =>
   (role === 'root' || role === 'mount') && parseVolume(volume) === null
 
 /**
- * PVE restores a VM's disks to their former storages. A container's all go to `local`, unless the call names another
- * storage or each volume (pve-container: src/PVE/API2/LXC.pm).
+ * The storage parameters of a restore. PVE restores a VM's disks to their former storages. A container's all go to
+ * `local`, unless the call names another storage or each volume (pve-container: src/PVE/API2/LXC.pm).
  */
 export function placesFor(
   kind: GuestKind,
@@ -213,7 +218,10 @@ export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
   ]
 }
 
-/** The backup may be of another guest with the same VMID, also from another cluster that uses the same storage. */
+/**
+ * Checks that the backup is of this guest. It may be of another one with the same VMID, also from another cluster that
+ * uses the same storage.
+ */
 export function ownChecks(contents: Contents | null, name: string, { isOver }: { isOver: boolean }): RunCheck[] {
   if (!contents) return []
   const params = { name, other: contents.name ?? '?' }
@@ -223,11 +231,11 @@ export function ownChecks(contents: Contents | null, name: string, { isOver }: {
   return [isOver ? block('own', says) : warn('own', says)]
 }
 
-/** For a copy beside the original. */
+/** Warns that a restored copy shares the node's directories with its original. */
 export const folderChecks = (contents: Contents | null): RunCheck[] =>
   contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
 
-/** Other losses if it replaces the guest, besides the changes since the backup. */
+/** Checks what else is lost when a backup replaces the guest, besides the changes since the backup. */
 export function replaceChecks(
   contents: Contents | null,
   { name, kind, snapshots }: { name: string; kind: GuestKind; snapshots: number },

@@ -250,7 +250,8 @@ export const backupAct = (
   })
 
 /**
- * Proves a new backup: one on this storage that did not exist before. A storage that cannot be listed proves nothing.
+ * The step members that verify a new backup: one on this storage that did not exist before. A storage that cannot be
+ * listed proves nothing.
  */
 export function newBackup({ vmid, node, storage }: { vmid: number; node: string; storage: string }) {
   const list = async (pve: PveReader) =>

@@ -8,7 +8,7 @@ import { diskName, isUnsaved } from './backup-contents.ts'
 /** Disks that a guest's backup lacks: `leftOut` by their own setting, `bound` because they are bind mounts. */
 export type LeftOutDisks = { leftOut: readonly string[]; bound: readonly string[] }
 
-/** PVE names these only in its log. */
+/** Warns about disks that a backup leaves out, which PVE only mentions in its log. */
 export function leftOutChecks({ leftOut, bound }: LeftOutDisks): RunCheck[] {
   return [
     ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),

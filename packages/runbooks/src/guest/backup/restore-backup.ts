@@ -31,7 +31,7 @@ const originalIn = (about: About) => {
 }
 
 const Input = z.object({
-  /** The node that lists it. */
+  /** The node that lists the backup. */
   from: node({ given: true }),
   archive: backupField({ label: 'restore.archive', node: (about) => chosen(about, 'from') || null }),
   target: node({
@@ -54,7 +54,7 @@ const Input = z.object({
       row.node === chosen(about, 'target') &&
       row.content.includes(diskContent(ownerOf(chosen(about, 'archive'))?.kind ?? 'qemu')),
   }).optional(),
-  /** Left out: a new identity if the original exists. */
+  /** By default, the guest gets new MAC addresses and a new UUID if the original exists. */
   unique: toggle({
     label: 'restore.unique',
     help: 'restore.unique-why',

@@ -43,7 +43,7 @@ const Input = z.object({
   /** PVE's id of the backup, and a node that has access to its storage. */
   archive: z.string().regex(/^[A-Za-z][\w.-]*:\S{1,250}$/),
   from: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
-  /** Replace the present guest; otherwise create a new one next to it. */
+  /** Replace the current guest; otherwise create a new one next to it. */
   over: z.boolean(),
 })
 type Wanted = z.infer<typeof Input>
@@ -56,7 +56,7 @@ type Readings = GuestReadings & {
   isInReach: boolean
   contents: Contents | null
   snapshots: number
-  /** Labels of the save points among them. */
+  /** The labels of the save points among the guest's snapshots. */
   savePoints: readonly string[]
   /** A copy next to its original gets its own identity. */
   unique: boolean | null
@@ -163,14 +163,20 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
   ],
 })
 
-/** The backup may name a bridge, an image or a device that is gone. Its disks are new, so they are left out. */
+/**
+ * The configuration to check before a restored guest is started: the backup may name a bridge, an image or a device
+ * that is gone. The disks are new, so they are left out.
+ */
 export const startOf = (contents: Contents | null): Pick<StartsGuest, 'config' | 'optional'> =>
   contents?.needsToStart ? { config: { values: contents.needsToStart }, optional: true } : {}
 
 type Twin = Pick<Readings, 'contents' | 'maySetOptions'>
 const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === true && contents.isOwn !== false
 
-/** A copy that started with its node would use the static addresses of its original. */
+/**
+ * Whether to turn off a copy's start at boot. If it started with its node, it would use the static addresses of its
+ * original.
+ */
 export const staysOff = (readings: Twin): boolean => startsToo(readings) && readings.maySetOptions === true
 
 export function twinChecks(readings: Twin): RunCheck[] {
@@ -216,7 +222,7 @@ const overChecks = (readings: Readings): RunCheck[] => [
   ...notATemplate(readings),
 ]
 
-/** Overwrites the guest; PVE removes its present disks when it unpacks the backup. */
+/** Overwrites the guest; PVE removes its current disks when it unpacks the backup. */
 const overStep = (
   guest: GuestNow,
   archive: string,
@@ -236,7 +242,7 @@ const overStep = (
     },
   },
   title: say('restore.step-over', { ...titleParams(guest.vmid, guest), name: nameWithVmid(guest.vmid, guest) }),
-  // A failed attempt may have removed it.
+  // A failed attempt may have removed the guest.
   async guard(pve) {
     const now = await pve.guest.find(guest.vmid)
     if (!now) return null
@@ -253,11 +259,11 @@ type How = {
     | (Pick<Contents, 'places' | 'hasFolders'> & Partial<Pick<Contents, 'isForRoot' | 'identity' | 'storages'>>)
     | null
   force?: true
-  /** With new MAC addresses and a new UUID. */
+  /** Gives the guest new MAC addresses and a new UUID. */
   unique?: boolean
-  /** Another name than in the backup. */
+  /** A name to use instead of the one in the backup. */
   called?: string | undefined
-  /** Not started at boot, whatever the backup says. */
+  /** Turns off the start at boot, whatever the backup says. */
   staysOff?: boolean
 }
 

@@ -5,7 +5,7 @@ import { wrong } from '../../form/form.ts'
 import type { PveReader, UsedAddress } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
-/** The present users of the addresses that a guest will get. */
+/** The current users of the addresses that a guest will get. */
 export type AddressReadings = {
   used: readonly UsedAddress[]
   /** Addresses at which a host answers that is neither a guest nor a node of this cluster. */
@@ -15,7 +15,10 @@ export type AddressReadings = {
 }
 export const noAddress: AddressReadings = { used: [], strangers: [], unread: [] }
 
-/** Until the run has ended, the new address is in no configuration, so other runs cannot see that it is in use. */
+/**
+ * Locks new IP addresses. Until the run has ended they are in no configuration, so other runs cannot see that they are
+ * in use.
+ */
 export const addressLocks = (given: readonly (string | null | undefined)[]): RunLock[] =>
   given.flatMap((text) => {
     const id = plainAddress(text)
@@ -25,7 +28,7 @@ export const addressLocks = (given: readonly (string | null | undefined)[]): Run
 /** A host in the local network answers at once; a longer wait would only delay the plan. */
 const greetsWithinMs = 1500
 
-/** `own`: the guest that the addresses are for, which may already have them. */
+/** Finds out who already uses these addresses. `own` is the guest that they are for, which may already have them. */
 export async function readAddresses(
   wanted: readonly string[],
   pve: Pick<PveReader, 'cluster' | 'outside'>,
@@ -40,7 +43,7 @@ export async function readAddresses(
   const others = [...spelled].flatMap(([plain, address]) => (plain === null || known.has(plain) ? [] : [address]))
   const words = await Promise.all(others.map((address) => pve.outside.greeting(address, greetsWithinMs)))
   return {
-    // In their original spelling.
+    // The addresses are reported as the user spelled them.
     used: used.map((one) => ({ ...one, address: spelled.get(one.address) ?? one.address })),
     strangers: others.filter((_, at) => words[at] !== null),
     unread,
@@ -73,11 +76,14 @@ export function addressChecks({ used, strangers, unread }: AddressReadings): Run
 
 type Way = { address?: string | null | undefined; gateway?: string | null | undefined }
 
-/** PVE accepts this, but the guest then reaches nothing outside its network. */
+/**
+ * Whether the gateway is the guest's own address. PVE accepts that, but the guest then reaches nothing outside its
+ * network.
+ */
 export const isOwnGateway = ({ address, gateway }: Way): boolean =>
   plainAddress(gateway) !== null && plainAddress(gateway) === plainAddress(address)
 
-/** A gateway of the other address family also counts as outside. */
+/** Whether the gateway is outside the address's subnet. One of the other address family also counts as outside. */
 export const isOutside = ({ address, gateway }: Way): boolean => isNear(gateway, address) === false
 
 export const ownGateway = wrong(say('clone.gateway-own'), 'gateway')

@@ -32,6 +32,6 @@ export function hasDuplicates(wanted: Addressed): boolean {
 export const isLongEnough = (first: string | undefined, count: number): boolean =>
   first === undefined || addressAfter(first, count - 1) !== null
 
-/** One of the clones would get the gateway's address. */
+/** Whether one of the clones would get the gateway's address. */
 export const usesGatewayAddress = (wanted: Addressed): boolean =>
   waysOf(wanted).some(({ gateway }) => allAddresses(wanted).some((address) => isOwnGateway({ address, gateway })))

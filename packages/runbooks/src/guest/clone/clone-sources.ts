@@ -30,7 +30,7 @@ export function sourceChecks({ kind, status }: GuestNow, config: ConfigValues): 
   ]
 }
 
-/** PVE reads the files in `cicustom` at every start, on the guest's node. */
+/** The storages of the files in `cicustom`, which PVE reads on the guest's node at every start. */
 export const snippetStorages = ({ cicustom = '' }: ConfigValues): string[] =>
   Object.values(parseProperty(cicustom).options).map((volume) => volume.split(':')[0] ?? '')
 

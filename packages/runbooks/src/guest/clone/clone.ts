@@ -31,14 +31,14 @@ const Input = z.object({
   vmid: Vmid,
   newid: Vmid,
   name: z.string().max(253),
-  /** Absent: a linked clone, on the storage of its template. */
+  /** The settings of a full clone. Without them, the clone is linked and stays on the storage of its template. */
   full: z.object({ storage: z.string().nullable(), format: z.literal('qcow2').optional() }).optional(),
   target: z.string().optional(),
   pool: z.string().optional(),
   /** Configuration lines that differ from the source. */
   lines: z.record(z.string(), z.string()).default({}),
   password: secret().optional(),
-  /** Size of its boot disk. */
+  /** The size of the clone's boot disk. */
   gib: z.number().int().optional(),
   start: z.boolean().default(false),
   /** Wait until the guest agent reports an address. */
@@ -100,7 +100,8 @@ export const guestClone = defineRunbook<Clone, CloneReadings>({
 })
 
 /**
- * The image of a template whose clones only use a static address from their second start (canonical/cloud-init#6887).
+ * The name of the template's image, if its clones only use a static address from their second boot on
+ * (canonical/cloud-init#6887); otherwise null.
  */
 export function losesFirstAddress(config: ConfigValues): string | null {
   const image = findImage(readNotes(config['description'] ?? '')?.image ?? '')

@@ -17,7 +17,7 @@ import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
 export const cloudInitIn = (config: ConfigValues) => Object.values(config).some(isCloudInitDrive)
 const takesAddress = ({ config }: About) => config !== null && (cloudInitIn(config) || 'rootfs' in config)
 const takesAccess = ({ config }: About) => config !== null && cloudInitIn(config)
-/** No account exists yet: a cloud image only has those that cloud-init creates. */
+/** Whether the source has no account yet: a cloud image only has those that cloud-init creates. */
 export const isUntouchedImage = (template: boolean, config: ConfigValues): boolean =>
   template && readNotes(config['description'] ?? '') !== null
 /** Either a key or a password will do, also one from the source. */
@@ -56,7 +56,7 @@ function isShared({ guest, config, storages }: About): boolean {
 /** Below this size the rule `cloud-init-disk-tiny` reports a problem for each clone. */
 const enoughGib = 4
 
-/** `gib`: the size that the boot disk of each clone is enlarged to. */
+/** Warns if the clones' boot disks are too small. `gib` is the size to which each is enlarged. */
 export function tinyDisk(config: ConfigValues, gib: number | undefined): Said | null {
   const size = gib ?? sizeOf(config[systemDisk(config) ?? '']) ?? 0
   if (!cloudInitIn(config) || size === 0 || size >= enoughGib) return null

@@ -15,7 +15,7 @@ const linkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
 export const linksOn = (guest: GuestKind, storage: string | null): boolean =>
   storage !== null && linkable[guest].has(storage)
 
-/** A disk that was added after the conversion to a template cannot be shared with clones. */
+/** Whether a template has a disk that was added after its conversion, and so cannot be shared with linked clones. */
 export const hasOwnDisk = (config: ConfigValues): boolean =>
   parseDisks(config).some(({ role, volume }) => isShared(role) && !/(?:^|[:/])base(?:vol)?-[^/]*$/.test(volume))
 const isShared = (role: DiskRole) => ['disk', 'efi', 'root', 'mount'].includes(role)

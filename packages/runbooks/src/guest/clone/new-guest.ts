@@ -7,7 +7,7 @@ import { disksOn } from '../../storage/guest-volumes.ts'
 import { call } from '../../template/calls.ts'
 import { output, path, text, type Known, type Text } from '../../text.ts'
 
-/** The VMID from the step `allocate`. */
+/** A reference to the VMID that the step `allocate` chooses. */
 export const made = output('allocate', 'vmid')
 
 type Making = {
@@ -15,9 +15,9 @@ type Making = {
   node: string
   name: string
   title: Said
-  /** Its disks and their sources. */
+  /** The guest's disks and their sources. */
   drives: Readonly<Record<string, Text>>
-  /** Each is compared with the value that PVE has saved. */
+  /** The guest's options. Each is compared with the value that PVE has saved. */
   options: Readonly<Record<string, string>>
   known: Known
   failure?: (end: TaskEndNow) => Said | null
@@ -101,7 +101,7 @@ export const startGuest = ({
   undo: 'nothing-to-undo',
 })
 
-/** Enlarges a disk of that VM to this size, unless it is already that large. */
+/** Enlarges a disk of the new VM to this size, unless it is already that large. */
 export function growDisk({
   node,
   place,
@@ -126,7 +126,7 @@ export function growDisk({
   }
 }
 
-/** `local-lvm:32,discard=on` */
+/** The storage in a line such as `local-lvm:32,discard=on`. */
 const storageIn = (line: Text): string | null =>
   typeof line === 'string' && !/^none\b|media=cdrom/.test(line) ? (/^([\w.-]+):/.exec(line)?.[1] ?? null) : null
 
@@ -148,7 +148,7 @@ function changedOption(sent: Readonly<Record<string, string>>, kept: Readonly<Re
   return differs?.[0] ?? null
 }
 
-/** PVE ends notes with a line feed, and may change the case of escapes. */
+/** Normalizes a value for comparison: PVE ends notes with a line feed, and may change the case of escapes. */
 export const plainText = (value: string): string => {
   try {
     return decodeURIComponent(value).trim()

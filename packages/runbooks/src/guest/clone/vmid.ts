@@ -50,11 +50,14 @@ export function vmidChecks(vmid: number | undefined, readings: VmidReadings | nu
 const saysBackup = (vmid: number, { storage, takenAt }: BackupNow) =>
   say('vmid.backups', { vmid, storage, day: momentOf(takenAt) })
 
-/** Reserves the VMID until the run has ended. */
+/** Locks the VMID until the run has ended. */
 export const vmidLocks = (vmid: number | undefined): RunLock[] =>
   vmid === undefined ? [] : [{ kind: 'guest', id: String(vmid) }]
 
-/** PVE checks the permissions on the future guest, so that a user may be limited to one VMID. */
+/**
+ * Moves permissions from `/vms` to the chosen VMID. PVE checks them on the future guest, so that a user can be limited
+ * to one VMID.
+ */
 export const atVmid = (vmid: number | undefined, needs: readonly Permission[]): Permission[] =>
   needs.map((need) => (vmid !== undefined && need.path === '/vms' ? { ...need, path: `/vms/${vmid}` } : need))
 
@@ -66,7 +69,7 @@ export const allocate = ({ vmid, node, known }: Allocating): Step => ({
   act: null,
   verify: async () => null,
   outputs: { vmid: async (pve) => vmid ?? (await pve.cluster.freeVmid()) },
-  // For a chosen VMID, the plan has already reported it.
+  // If the user chose the VMID, the plan has already warned about its old backups.
   async remark(pve) {
     const backup = vmid === undefined ? await pve.guest.lastBackup(known(made), node) : null
     return backup && saysBackup(known(made), backup)

@@ -18,16 +18,16 @@ type Readings = GuestReadings &
     /** The running process has the agent's device, which is only created at a start with the option enabled. */
     device: boolean
     ostype: string
-    /** It has a cloud-init drive without custom vendor data. */
+    /** The guest has a cloud-init drive without custom vendor data. */
     vendorData: boolean
   }
 
 export { agentIsOn }
 
 /**
- * Sets up the guest agent: the option, a full stop and start that creates the device (a restart from inside keeps the
- * old process), the package, which a person installs inside, and a ping as proof. Steps that are already done are
- * skipped.
+ * Sets up the guest agent: enables the option, stops and starts the guest to create the device (a reboot from inside
+ * keeps the old process), has the user install the package, and verifies it with a ping. Steps that are already done
+ * are skipped.
  */
 export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-agent',

@@ -9,7 +9,7 @@ import { lineDifferences, linesOf, linesOver, writeLines, type Lines } from './c
 
 type Attaching = {
   guest: GuestNow
-  /** null: an earlier step of the same run has changed the configuration. */
+  /** The configuration's digest; null if an earlier step of the same run has changed the configuration. */
   digest: string | null
   /** The slots for the new volumes, with the values from which PVE creates them. */
   drives: Readonly<Record<string, Text>>

@@ -45,7 +45,7 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReading
   ],
 })
 
-/** In PVE's format `order=scsi0;net0`; null if there is no disk to boot from. */
+/** The repaired boot order in PVE's format, such as `order=scsi0;net0`; null if there is no disk to boot from. */
 export function fixedBootOrder(config: Values, wanted: string | null): string | null {
   const disk = wanted ?? systemDisk(config)
   if (disk === null || !isDataDisk(disk, config[disk] ?? 'none')) return null
@@ -57,8 +57,8 @@ export const bootFirst = (config: Values, device: string): string =>
   printBootOrder([device, ...bootDevices(config).filter((other) => other !== device && config[other] !== undefined)])
 
 /**
- * A separate call, because PVE puts a new CD drive last, whatever order the same call sets (qemu-server:
- * src/PVE/API2/Qemu.pm).
+ * Sets the boot order in a separate call, because PVE puts a new CD drive last, whatever order the same call sets
+ * (qemu-server: src/PVE/API2/Qemu.pm).
  */
 export function orderStep(guest: GuestNow, order: string, title: Said): Step {
   const isAsRequested = async (pve: PveReader) => (await lineDifferences(pve, guest, { boot: order })).length === 0

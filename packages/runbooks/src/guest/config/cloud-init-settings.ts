@@ -89,9 +89,9 @@ type Readings = GuestReadings &
     access: boolean
     /** Cloud-init had no account before, so the accounts inside may come from elsewhere. */
     hadNone: boolean | null
-    /** null: its address does not change. */
+    /** Who already uses the new address; null if the address does not change. */
     addresses: AddressReadings | null
-    /** The problem with its gateway. */
+    /** What is wrong with the gateway, or null. */
     gateway: 'own' | 'outside' | null
   }
 
@@ -109,7 +109,8 @@ const nothing = {
 }
 
 /**
- * The cloud-init settings of a guest: accounts and network. PVE writes them to a drive that the guest reads at boot.
+ * Changes the cloud-init settings of a guest: accounts and network. PVE writes them to a drive that the guest reads at
+ * boot.
  */
 export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   id: 'guest-cloudinit-settings',
@@ -166,7 +167,7 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })
 
-/** A part in cicustom replaces the one that PVE would generate. */
+/** The sections named in `cicustom`. Each replaces the one that PVE would generate. */
 const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
 
 const networkKey = ({ nic = 'net0' }: Wanted) => nic.replace('net', 'ipconfig')

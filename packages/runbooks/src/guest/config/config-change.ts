@@ -61,10 +61,10 @@ export const noChange: Change = { set: {}, remove: [], drives: [], eject: [] }
 
 /** Lines to write: key → new value, null for a removal. */
 export type Lines = Record<string, string | null>
-/** Plain JSON: it is saved with the run. */
+/** The readings of a configuration change. Plain JSON, because they are saved with the run. */
 export type ChangeReadings = {
   digest: string
-  /** The present lines; a value that waits for the next start takes precedence. */
+  /** The current lines; a value that waits for the next start takes precedence. */
   before: Lines
   wanted: Lines
   /** Requested settings that do not exist, or have another type. */
@@ -118,7 +118,7 @@ export const onlyNew = <Readings extends ChangeReadings>(readings: Readings): Re
 /** True if nothing would change. */
 export const isSame = (readings: ChangeReadings): boolean => Object.keys(onlyNew(readings).wanted).length === 0
 
-/** Possible costs of changing these lines. */
+/** Warnings about the consequences of changing these lines. */
 export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
   ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
   ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
@@ -126,17 +126,19 @@ export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
     : []),
 ]
 
-/** Ejecting concerns a CD drive, which requires another permission. */
+/**
+ * The permissions that a configuration change needs. Ejecting concerns a CD drive, which requires its own permission.
+ */
 export function needsOfChange(
   { kind, vmid }: Pick<GuestNow, 'kind' | 'vmid'>,
   { before, wanted }: ChangeReadings,
 ): Permission[] {
   const needs = Object.entries(wanted).flatMap(([key, line]): Permission[] => {
-    // For a removal, PVE looks at the present line.
+    // For a removal, PVE looks at the current line.
     const drive = isDiskKey(key) ? (line ?? before[key] ?? '') : ''
     const cloudInit = isCloudInitDrive(drive) ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }] : []
     const right = isCdrom(drive) ? { privilege: 'VM.Config.CDROM' } : rightFor(kind, key)
-    // It affects the node (qemu-server: src/PVE/API2/Qemu.pm); PVE does not require this for containers.
+    // The startup order affects the node (qemu-server: src/PVE/API2/Qemu.pm); PVE does not require this for containers.
     const atNode = kind === 'qemu' && key === 'startup' ? [{ path: '/', privilege: 'Sys.Modify' }] : []
     return right === null ? [] : [{ path: `/vms/${vmid}`, ...right }, ...atNode, ...cloudInit]
   })
@@ -144,7 +146,7 @@ export function needsOfChange(
   return unlike([...needs, ...bridgeNeeds(cards.flatMap((key) => [before[key], wanted[key]]))])
 }
 
-/** The same step and its undo with the ticket of root@pam. */
+/** Makes a step and its undo use the ticket of root@pam. */
 export function withRoot(step: Step): Step {
   const { act, undo } = step
   if (act?.kind !== 'pve' || typeof undo !== 'object' || !('act' in undo)) return step
@@ -254,7 +256,10 @@ export async function lineDifferences(pve: PveReader, guest: GuestNow, wanted: L
   return Object.entries(wanted).flatMap(([key, line]) => (sameValue(key, now[key] ?? null, line) ? [] : [key]))
 }
 
-/** PVE sorts tags, may write them in lower case, assigns MAC addresses, and records volume sizes. */
+/**
+ * Whether a configuration value is as requested, allowing for the fact that PVE sorts tags, may write them in lower
+ * case, assigns MAC addresses, and records volume sizes.
+ */
 export function sameValue(key: string, now: string | null, wanted: string | null): boolean {
   // The file may leave out a setting that is off, but `balloon: 0` or `swap: 0` differ from their defaults.
   if (now === null) return wanted === null || wanted.trim() === '' || (isOff(wanted) && isOffByDefault(key))
@@ -301,7 +306,10 @@ const parts = (line: string): string =>
     .toSorted()
     .join(',')
 
-/** VMs are changed by a task, which may also hot-plug devices; containers at once. */
+/**
+ * The call that writes configuration lines. For a VM it starts a task, which may also hot-plug devices; a container is
+ * changed at once.
+ */
 export function writeLines(
   { node, kind, vmid }: GuestNow,
   wanted: Readonly<Record<string, Text | null>>,

@@ -23,7 +23,7 @@ const isContainer = (config: ConfigValues): boolean => 'rootfs' in config
 
 type StartPart = 'order' | 'up' | 'down'
 
-/** null: PVE's default. */
+/** A field for one option of `startup`; null means PVE's default. */
 const startPart = (part: StartPart, asking: { label: RunKey; help: RunKey; max: number; unit?: string }) =>
   number({ min: 0, ...asking, now: ({ startup }) => parseStartup(startup)[part] ?? '' })
     .nullable()
@@ -83,7 +83,7 @@ export const optionShape = {
 }
 type Options = { [Name in keyof typeof optionShape]?: z.output<(typeof optionShape)[Name]> }
 
-/** The line with changed parts; undefined: no change requested, null: nothing remains. */
+/** The `startup` line with its changed options; undefined if no change is requested, null if no option remains. */
 function startAfter(line: string | undefined, parts: Partial<Record<StartPart, number | null | undefined>>) {
   const asked = Object.entries(parts).filter(([, value]) => value !== undefined)
   if (asked.length === 0) return undefined

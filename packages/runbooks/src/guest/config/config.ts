@@ -52,11 +52,11 @@ type Wanted = z.infer<typeof Input>
 export type ConfigReadings = GuestReadings &
   ChangeReadings & {
     memoryFree: number | null
-    /** CPUs of its node. */
+    /** The number of CPUs of the guest's node. */
     cpus: number | null
     /** The future host name of a guest that is renamed. */
     hostname: Said | null
-    /** For a new static address. */
+    /** Who already uses a new static address; null if the change sets none. */
     addresses: AddressReadings | null
     /** Network cards that the node could not connect after the change. */
     cards: DeviceProblem[]
@@ -104,7 +104,7 @@ export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
   },
 })
 
-/** Both kinds of fields may change parts of the same line, so the second starts from the result of the first. */
+/** Both kinds of fields may change options of the same line, so the second starts from the result of the first. */
 function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): Change {
   const parts = changeOf(machineLines(asked, config))
   const { set, remove, drives, eject } = withOptions(asked, { ...config, ...parts.set }, kind)
@@ -116,7 +116,7 @@ export function configPermissions(_: unknown, readings: ConfigReadings): readonl
   return readings.guest ? needsOfChange(readings.guest, readings) : []
 }
 
-/** The shared parts of all runbooks that consist of one change of a configuration. */
+/** The shared members of all runbooks that consist of one change of a configuration. */
 export function configBook<Input extends { vmid: number }>(): Omit<
   Runbook<Input, ConfigReadings>,
   'id' | 'input' | 'permissions' | 'read' | 'stored' | 'title'
@@ -138,7 +138,10 @@ export function configBook<Input extends { vmid: number }>(): Omit<
   }
 }
 
-/** `make` computes the change from the configuration, the keys in use, and the configuration of the next start. */
+/**
+ * Reads a guest and computes a change of its configuration. `make` computes the change from the configuration, the keys
+ * in use, and the configuration of the next start.
+ */
 export async function readChange(
   vmid: number,
   make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => Change,
@@ -183,7 +186,9 @@ export async function readChange(
 const newAddresses = ({ wanted, before }: Pick<ChangeReadings, 'wanted' | 'before'>): string[] =>
   addressesIn(wanted).filter((address) => !addressesIn(before).includes(address))
 
-/** A VM has them in its cloud-init settings, a container in its network cards. */
+/**
+ * The static IP addresses in these lines. A VM has them in its cloud-init settings, a container in its network cards.
+ */
 export const addressesIn = (lines: Lines): string[] =>
   Object.entries(lines).flatMap(([key, line]) => {
     if (!/^(ipconfig|net)\d+$/.test(key)) return []
@@ -209,7 +214,7 @@ export const configChecks = (readings: ConfigReadings): RunCheck[] => [
   ...deviceProblemChecks(readings.cards, readings.guest?.status === 'running'),
 ]
 
-/** PVE passes these on to a running VM's QEMU. */
+/** Whether PVE hot-plugs this key into a running VM's QEMU. */
 const isHotplugged = (key: string): boolean =>
   /^(?:(?:net|ide|sata|scsi|virtio|usb)\d+|balloon|vcpus|tablet)$/.test(key)
 
@@ -226,14 +231,17 @@ const memorySettingChecks = ({ wanted, memoryAfter }: ConfigReadings): RunCheck[
 const cpuSettingChecks = ({ wanted, cpusAfter }: ConfigReadings): RunCheck[] =>
   cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []
 
-/** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */
+/**
+ * Warns if the node lacks the additional memory. Configurations give memory in MiB, the usage of guests and nodes in
+ * bytes.
+ */
 function memoryCheck({ guest, wanted, memoryFree }: ConfigReadings): RunCheck[] {
   const memory = Number(memoryIn({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
   if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
   return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
 }
 
-/** PVE accepts the number now, but would refuse the VM's next start. */
+/** Warns about more cores than the node has. PVE accepts the number now, but would refuse the VM's next start. */
 function coresCheck({ guest, before, wanted, cpus }: ConfigReadings): RunCheck[] {
   if (guest?.kind !== 'qemu' || !cpus) return []
   const now = { ...before, ...wanted }
@@ -242,7 +250,7 @@ function coresCheck({ guest, before, wanted, cpus }: ConfigReadings): RunCheck[]
   return cores > cpus ? [warn('cores', say('config.too-many-cores', { node: guest.node, cores, cpus }))] : []
 }
 
-/** PVE's own restart creates a new process, which applies pending changes. */
+/** Suggests rebooting a running guest. A reboot through PVE creates a new process, which applies pending changes. */
 export const restartOf = (vmid: number, guest: GuestNow | null): NextRun[] =>
   guest?.status === 'running'
     ? [

@@ -1,7 +1,7 @@
 import { text, type Ask } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 
-/** Number of CPUs, with decimals. null: no limit; left out: unchanged. */
+/** A field for the CPU limit: a number of CPUs, with decimals. null removes the limit; left out, it does not change. */
 export const cpuLimitField = (asking: Ask = {}) =>
   text({
     label: 'cpu-limit.limit',

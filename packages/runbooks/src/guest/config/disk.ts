@@ -34,7 +34,7 @@ const Input = z.object({
 })
 /** The state of a disk before it grows. */
 export type Growing = {
-  /** Size of its largest file system in bytes; null without a guest agent. */
+  /** Size of the disk's largest file system in bytes; null without a guest agent. */
   inside: number | null
   size: number | null
   storage: string
@@ -105,7 +105,7 @@ export const growthChecks = ({ disk, gib }: Growth, { size, hostPath }: Growing)
         : ok('disk', say('disk.now', { disk, gib: size, size: sizeText(size * gibibyte) })),
 ]
 
-/** `digest`: left out if the same run has changed the configuration before. */
+/** The steps that enlarge a disk. Leave out `digest` if the same run has changed the configuration before. */
 export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Growing & { digest?: string }): Step[] => [
   {
     id: 'grow',
@@ -125,7 +125,9 @@ export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Grow
   ...(before.inside === null ? [] : [insideStep(guest, { disk, gib }, before)]),
 ]
 
-/** PVE enlarges a container's file system itself, and reports success even if that failed. */
+/**
+ * Reports a container whose file system did not grow. PVE resizes it itself, and reports success even if that failed.
+ */
 export async function notGrownInside({ kind }: GuestNow, pve: PveReader, upid: string | null): Promise<Said | null> {
   if (kind !== 'lxc' || upid === null) return null
   const log = await pve.task.log(upid)
@@ -144,7 +146,7 @@ const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: Growing): St
     const largest = largestOn(disk, all)
     if (!largest) return say('disk.nothing-inside', { disk })
     const params = { mount: largest.mount, size: sizeText(largest.bytes) }
-    // Partition tables and journals take a small part of every disk.
+    // Partition tables and journals take a small share of every disk.
     const isFull = before.size === gib && largest.bytes > gib * gibibyte * 0.9
     if (isFull || largest.bytes > (before.inside ?? 0)) return say('disk.followed', params)
     const commands = growCommands(largest)

@@ -18,7 +18,7 @@ export const optionOf = (line: string, option: string): string | null => parsePr
 
 export const isCdrom = (line: string): boolean => optionOf(line, 'media') === 'cdrom'
 export const isCloudInitDrive = (line: string): boolean => parseDisk('ide0', line).role === 'cloudinit'
-/** A disk with the guest's own data. */
+/** Whether the line is a disk with the guest's own data. */
 export const isDataDisk = (key: string, line: string): boolean =>
   /^(scsi|virtio|sata|ide)\d+$/.test(key) && holdsData(parseDisk(key, line))
 

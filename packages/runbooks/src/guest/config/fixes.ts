@@ -9,7 +9,7 @@ type Fix = {
   title: RunKey
   /** The change; empty if a change alone cannot fix the problem. */
   change(given: Given): Partial<Change>
-  /** PVE applies it while the guest is running. */
+  /** PVE applies the change while the guest is running. */
   atOnce?: boolean
 }
 

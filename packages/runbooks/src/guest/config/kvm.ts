@@ -20,11 +20,11 @@ export const kvmField = (nodeOf: (about: About) => string, shown: (about: About)
 
 export const usesKvm = (config: ConfigValues): boolean => isEnabled(config, 'kvm')
 
-/** null: the node has not reported it. */
+/** Whether a node supports KVM; null if it has not reported that. */
 export const readHvm = async (node: string, pve: Pick<PveReader, 'cluster'>): Promise<boolean | null> =>
   (await pve.cluster.nodes()).find(({ name }) => name === node)?.hvm ?? null
 
-/** Only reads the configuration if it matters. */
+/** Whether a VM needs KVM on a node that lacks it. Only reads the configuration if that matters. */
 export const lacksKvm = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
   guest.kind === 'qemu' && (await readHvm(guest.node, pve)) === false && usesKvm((await pve.guest.config(guest)).values)
 

@@ -5,12 +5,13 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
 type Lines = Readonly<Record<string, string | null>>
-/** Why PVE could not start a guest, or attach one of its parts. `isSure`: false if it might still succeed. */
+/** Why PVE could not start a guest, or attach one of its devices. `isSure`: false if it might still succeed. */
 export type DeviceProblem = { part: string; isSure: boolean; says: Said; unchecked?: true }
 type Place = { kind: GuestKind; node: string }
 
 /**
- * `isNow`: PVE attaches the part as a step of the change. Otherwise PVE accepts the change, and a later start fails.
+ * Converts device problems to checks. `isNow`: PVE attaches the device during the change. Otherwise PVE accepts the
+ * change, and a later start fails.
  */
 export const deviceProblemChecks = (all: readonly DeviceProblem[], isNow = true): RunCheck[] =>
   all.map(({ part, isSure, says, unchecked }) =>
@@ -29,7 +30,7 @@ function whyNot(card: string, line: string, { node, all }: { node: string; all: 
   if (bridge === undefined) return null
   const params = { card, bridge, node, tag: tag ?? '' }
   const found = all.find(({ name }) => name === bridge)
-  // Another name may be a VNet that the person cannot see.
+  // Another name may be a VNet that the user cannot see.
   if (!found) return /^vmbr\d+$/.test(bridge) ? say('card.no-bridge', params) : null
   if (found.type === 'vnet' && found.missing) return say('card.no-vnet', params)
   if (isOn(found.settings['bridge_vlan_aware'])) return null

@@ -7,7 +7,7 @@ import { titleParams, Vmid } from '../shared/read-guest.ts'
 import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 
-/** PVE's maximum (qemu-server: src/PVE/QemuServer.pm, description). */
+/** A guest's notes, up to PVE's maximum length (qemu-server: src/PVE/QemuServer.pm, description). */
 export const Notes = z.string().max(8192)
 
 const Input = z.object({
@@ -44,6 +44,9 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
 })
 
-/** If the text already matches, it was written by this run, or is the same anyway. */
+/**
+ * Blocks if the notes were edited by someone else meanwhile. If they already match the new text, this run wrote them,
+ * or nothing is lost.
+ */
 export const unchanged = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
   [before, notes].some((one) => one.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]

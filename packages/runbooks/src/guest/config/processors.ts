@@ -7,24 +7,24 @@ import { say } from '../../say.ts'
 /** CPUs of a VM and of its node, if the VM has more. */
 export type TooMany = { cores: number; cpus: number }
 
-/** For a configuration that is about to be used; null: it does not have more, or the number is not known. */
+/** Whether a configuration has more CPUs than its node; null if it does not, or if the node's number is not known. */
 export function tooManyIn({ cores, sockets }: ConfigValues, cpus: number | null): TooMany | null {
   const count = Number(cores ?? 1) * Number(sockets ?? 1)
   return cpus && count > cpus ? { cores: count, cpus } : null
 }
 
-/** Also null if the number is not known. */
+/** Reads whether a VM has more CPUs than its node; null if it does not, or if a number is not known. */
 export async function readTooMany({ kind, node, vmid }: GuestNow, pve: PveReader): Promise<TooMany | null> {
   const cpus = (await pve.cluster.nodes()).find(({ name }) => name === node)?.cpus ?? null
   const cores = kind === 'qemu' ? await pve.guest.vcpus(vmid) : null
   return cpus !== null && cores !== null && cpus > 0 && cores > cpus ? { cores, cpus } : null
 }
 
-/** PVE does not start such a VM (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
+/** PVE does not start a VM with more CPUs than its node (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
 export const tooManyCheck = (node: string, tooMany: TooMany | null | undefined): RunCheck[] =>
   tooMany ? [block('cores', say('new.too-many-cores', { node, ...tooMany }))] : []
 
-/** PVE saves such a VM, but QEMU does not start with more active CPUs than the VM has. */
+/** Checks `vcpus`. PVE saves any number, but QEMU does not start with more active CPUs than the VM has. */
 export function activeCpuChecks({ cores, sockets, vcpus }: ConfigValues): RunCheck[] {
   const total = Number(cores ?? 1) * Number(sockets ?? 1)
   return Number(vcpus ?? 0) > total

@@ -20,7 +20,7 @@ const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) 
 type Wanted = z.infer<typeof Input>
 
 type Readings = ConfigReadings & {
-  /** Keys that cannot be put back. */
+  /** Keys that cannot be reverted. */
   left: string[]
   obstacles: Record<string, Obstacle>
   /** The boot order, if it needs a call of its own. */
@@ -31,7 +31,7 @@ type Readings = ConfigReadings & {
 
 const book = configBook<Wanted>()
 
-/** Gives a guest former settings again, as far as PVE allows it. */
+/** Reverts a guest to former settings, as far as PVE allows. */
 export const guestRevert = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-put-back',
@@ -87,7 +87,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
         ...(readings.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
       ]),
   ],
-  // Putting settings back is the repair for a failed start, which only the next start proves.
+  // Reverting settings is the repair for a failed start, and only the next start shows whether it worked.
   next: (input, readings, told) =>
     readings.guest?.status === 'stopped' && !readings.guest.template
       ? [
@@ -98,7 +98,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
           },
         ]
       : (book.next?.(input, readings, told) ?? []),
-  // The lines come from the plan's address, which anybody can write.
+  // The lines come from the plan's URL, which anybody can craft.
   confirm: ({ vmid }, readings) => (opensNode(readings) ? displayName(vmid, readings.guest) : null),
 })
 

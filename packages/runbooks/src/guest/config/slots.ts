@@ -15,7 +15,7 @@ export function busOf(config: ConfigValues): Bus {
   return used ?? (isWindows(config['ostype'] ?? '') ? 'sata' : 'scsi')
 }
 
-/** Includes pending changes, whose slots are no longer free. */
+/** The configuration keys in use, including pending changes, whose slots are no longer free. */
 export const takenIn = ({ values, pending }: Pick<ConfigNow, 'values' | 'pending'>): ConfigValues => ({
   ...values,
   ...Object.fromEntries(Object.keys(pending).map((key) => [key, ''])),
@@ -37,11 +37,14 @@ function free(config: ConfigValues, name: string, count: number): string[] {
   return Array.from({ length: count }, (_, at) => `${name}${at}`).filter((key) => !taken.has(key))
 }
 
-/** On file-based storages only qcow2 supports snapshots; PVE's default is raw (qemu-server: src/PVE/QemuServer.pm). */
+/**
+ * The format option for a new disk. On file-based storages only qcow2 supports snapshots; PVE's default is raw
+ * (qemu-server: src/PVE/QemuServer.pm).
+ */
 export const formatOn = (kind: string | null): string => (needsQcow2(kind) ? ',format=qcow2' : '')
 
 const withQcow2 = new Set(['dir', 'nfs', 'cifs', 'glusterfs'])
-/** BTRFS also supports snapshots of raw files. */
+/** Whether disks on this type of storage need qcow2 for snapshots. BTRFS also supports snapshots of raw files. */
 export const needsQcow2 = (kind: string | null): boolean => kind !== null && withQcow2.has(kind)
 
 /**

@@ -10,7 +10,7 @@ import { Notes } from './notes.ts'
 
 const Input = z.object({
   vmid: Vmid,
-  /** null removes the link. */
+  /** The address of the page; null removes the link. */
   url: z
     .string()
     .refine((text) => toWebPage(text) !== null, { params: { says: say('web-page.rule') } })

@@ -33,7 +33,10 @@ const storageOf = ({ volid }: Pick<LocalDisk, 'volid'>): string => volid.split('
 /** PVE lists a device or file of the node among a VM's local disks, by its path. CDs have their own check. */
 const isOfNode = ({ volid, cdrom }: LocalDisk): boolean => volid.startsWith('/') && !cdrom
 
-/** PVE reports this for VMs; for containers it is read from the configuration. */
+/**
+ * Reads a guest's local volumes for a migration. PVE reports them for VMs; for containers they come from the
+ * configuration.
+ */
 export async function readVolumes(
   guest: GuestNow,
   target: string,

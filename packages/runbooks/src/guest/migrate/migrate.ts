@@ -114,10 +114,11 @@ function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck
     ...deviceChecks(readings, guest),
     ...volumeChecks(guest, input, readings.disks),
     ...copyCheck(readings, input),
-    // A running guest is started on the target, and a container that cannot start stays off.
+    // Disks are needed in any case. A running guest is started on the target, and a container that cannot start stays
+    // off.
     ...deviceProblemChecks(readings.gone),
     ...deviceProblemChecks([...readings.cards, ...readings.paths], guest.status === 'running'),
-    // A container is stopped, which has its own check.
+    // A running container is stopped for its migration, which has its own check.
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(readings)),
   ]
 }

@@ -14,7 +14,7 @@ import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
 
 const Input = z.object({ vmid: Vmid })
 
-/** Locks whose owner may run on another node than the guest's. */
+/** Locks whose owning task may run on another node than the guest's. */
 const acrossNodes: Readonly<Record<string, readonly string[]>> = {
   migrate: ['qmigrate', 'vzmigrate', 'migrateall', 'bulk-migrate', 'hamigrate'],
   clone: ['qmclone', 'vzclone'],
@@ -29,7 +29,7 @@ export type LockReadings = GuestReadings & {
   digest: string
   /** Nodes that did not report their running tasks. */
   unasked: readonly string[]
-  /** Those of them that give no sign of running: a user can declare them off. */
+  /** The nodes among `unasked` that show no sign of running, so that the user can declare them off. */
   off: readonly { node: string; life: NodeLife }[]
   /** A running task on another node that may own the lock. */
   elsewhere: string | null
@@ -109,8 +109,8 @@ async function snapshotsBehind(
 }
 
 /**
- * A node that dies at the end of a migration leaves the lock on the guest that has arrived. If nothing else stands
- * against it, the user's declaration that the node is off replaces the list of its tasks.
+ * The nodes that the user has to declare off. A node that dies at the end of a migration leaves its lock on the
+ * migrated guest. If nothing else blocks the run, the declaration replaces the list of that node's tasks.
  */
 function offNodesOf({ guest, stuck, unasked, off }: LockReadings): LockReadings['off'] {
   const isOff = (name: unknown) => off.some(({ node }) => node === name)

@@ -20,7 +20,7 @@ type Readings = GuestReadings & {
   task: LiveTask | null
   /** The user has started the task, and may therefore end it without other permissions. */
   own: boolean
-  /** It is the only backup on its node, and the user may stop it through vzdump. */
+  /** The task is the only backup on its node, and the user may stop it through vzdump. */
   politely: boolean
   /** A migration that has copied all data and is about to switch over, or whose log cannot be read. */
   lastPhase: boolean
@@ -84,7 +84,10 @@ async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Reading
   }
 }
 
-/** After these lines the guest switches over to the target; a log that cannot be read proves nothing. */
+/**
+ * Whether a migration is in its last phase. After these lines the guest switches over to the target; a log that cannot
+ * be read proves nothing.
+ */
 const isLastPhase = (log: readonly string[]): boolean =>
   log.length === 0 ||
   log.some((line) =>
@@ -147,7 +150,7 @@ export const endAct = (node: string, upid: string): PveAct =>
 const stopBackup = (node: string): PveAct =>
   pveAct('POST', path`/nodes/${node}/vzdump`, { node, parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
 
-/** Read a while later, because an ended task still cleans up. */
+/** Reads what the task has left behind, after a delay, because an ended task still cleans up. */
 const leftOvers = ({ vmid }: GuestNow): Step => ({
   id: 'left-overs',
   title: say('end.step-left'),

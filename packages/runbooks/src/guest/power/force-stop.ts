@@ -27,7 +27,7 @@ type Readings = GuestReadings & {
   waiting: LiveTask | null
   /** Other running tasks of this guest: they hold the lock file too, and a stop would wait for them. */
   others: readonly LiveTask[]
-  /** `own`: the user has started it, and may therefore end it without other permissions. */
+  /** Whether the user started the waiting task, and may therefore end it without other permissions. */
   own: boolean
   /** PVE accepts `overrule-shutdown` here. */
   overrule: boolean
@@ -39,7 +39,7 @@ type Readings = GuestReadings & {
  * later, not with HA, not for restarts), otherwise in two; proves that it is off; starts it again if requested.
  */
 export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
-  // The former name of "Force stop", which saved changes and addresses contain, as do its texts (`rescue.…`).
+  // The former name of "Force stop". Stored runs, URLs and the message keys (`rescue.…`) contain it.
   id: 'guest-rescue',
   input: Input,
   replaces: ['guest-power', 'guest-agent'],
@@ -57,7 +57,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
         ? [overrule(guest, waiting)]
         : [...(waiting ? [endTask(guest, waiting)] : []), forceOff(guest)]),
       staysOff(guest, after),
-      // It hangs already, and must be stopped even if it cannot start again.
+      // The guest hangs already, and must be stopped even if it cannot start again.
       ...(after === 'start' ? [powerStep('start', guest, { config: 'present', optional: true })] : []),
       ...(after === 'start' && readings.agentOn ? [agentAnswers(guest)] : []),
     ]
@@ -132,7 +132,10 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   ]
 }
 
-/** Its process exists but does not respond: it can only be killed, whether a shutdown waits for it or not. */
+/**
+ * Whether the guest's process exists but does not respond. It can then only be killed, whether or not a shutdown waits
+ * for it.
+ */
 const isFrozen = ({ status, qemuAnswers }: GuestNow): boolean => status === 'running' && !qemuAnswers
 
 const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
@@ -194,7 +197,10 @@ const endTask = ({ node }: GuestNow, waiting: LiveTask): Step => ({
 const isAlive = async (pve: PveReader, node: string, { upid }: LiveTask): Promise<boolean> =>
   (await pve.node.activeTasks(node)).some((task) => task.upid === upid)
 
-/** Checked twice: HA, or an active restart, may start it again at once. If it is to be started anyway, that is fine. */
+/**
+ * Checks twice that the guest is off, because HA or an active reboot may start it again at once. That is fine if it is
+ * to be started anyway.
+ */
 function staysOff(guest: GuestNow, after: 'off' | 'start'): Step {
   const { vmid, uptime } = guest
   let seenOff = 0

@@ -8,15 +8,15 @@ import { readHostPaths } from '../shared/host-paths.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
-/** The missing parts for the next start of an existing guest. */
+/** Finds what is missing for the next start of an existing guest. */
 export async function readNextStart(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const lines = await pve.guest.atNextStart(guest)
   return lines === null ? [] : readStart(lines, guest, pve)
 }
 
 /**
- * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start (qemu-server:
- * src/PVE/QemuServer.pm, vm_start_nolock). Parts that cannot be checked are left out.
+ * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start
+ * (qemu-server: src/PVE/QemuServer.pm, vm_start_nolock). Items that cannot be checked are left out.
  */
 export async function readStart(lines: ConfigValues, guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const found = await Promise.all([

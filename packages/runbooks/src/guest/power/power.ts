@@ -44,7 +44,7 @@ type Way = {
 type Before = { uptime: number; at: number }
 
 const off = (guest: GuestNow) => guest.status === 'stopped'
-/** It is running and not paused: PVE also reports "running" if QEMU was paused or waits for its disk. */
+/** Whether the guest is running and not paused: PVE also reports "running" if QEMU was paused or waits for its disk. */
 const runs = (guest: GuestNow) =>
   guest.status === 'running' &&
   (guest.qmp === null || guest.qmp === 'running') &&
@@ -211,7 +211,7 @@ function checksFor(action: PowerAction, readings: Readings, guest: GuestNow): Ru
     ...notATemplate(readings),
     ...configLockChecks(readings, lockedAllowed(action, guest)),
     ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(readings)),
-    // PVE would shut it down first and then find that it cannot start it.
+    // PVE would shut the container down first and then find that it cannot start it.
     ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
       ? [block('restart', say('power.locked-container'))]
       : []),
@@ -234,7 +234,7 @@ function busyChecks(action: PowerAction, { atWork, atWorkSec }: Readings, { ha, 
   if (!atWork || (ha.managed && ['start', 'shutdown', 'stop'].includes(action))) return []
   const { type, user } = atWork
   const request = /^(?:qm|vz)(shutdown|reboot)$/.exec(type)?.[1]
-  // Stop and Reset are meant to force it.
+  // Stop and Reset are meant to force a guest that does not shut down.
   if (
     request !== undefined &&
     atWorkSec !== null &&
@@ -259,7 +259,7 @@ function busyChecks(action: PowerAction, { atWork, atWorkSec }: Readings, { ha, 
 const willStart = (action: PowerAction, { status }: GuestNow): boolean =>
   (action === 'start' && status === 'stopped') || action === 'reboot'
 
-/** Then nothing is sent. */
+/** Whether the action would turn off a guest that is already off. Nothing is sent in that case. */
 const isOffAlready = (action: PowerAction, guest: GuestNow | null) =>
   (action === 'stop' || action === 'shutdown') && guest?.status === 'stopped'
 
@@ -283,7 +283,7 @@ function stateFits(action: PowerAction, readings: Readings, guest: GuestNow): Ru
   return action === 'shutdown' || action === 'reboot' ? [listens(kind, readings.agent)] : []
 }
 
-/** The action that other messages call “Use Stop”. */
+/** The run that stops a guest, which messages refer to with “Use Stop”. */
 export const stopOf = (vmid: number): RunRequest => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })
 
 /** If the process does not respond, PVE waits 60 s for it and 10 s after SIGTERM before it kills the process. */
@@ -294,7 +294,7 @@ const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
       ? [{ ...block('answers', say('power.frozen')), instead: stopOf(vmid) }]
       : []
 
-/** PVE reports "running" although it is paused, or was paused by QEMU because of a write error. */
+/** PVE reports "running" although the guest is paused, or was paused by QEMU because of a write error. */
 function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: GuestNow): RunCheck[] {
   const state = qmp ?? ''
   if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
@@ -406,7 +406,7 @@ function powerAct(way: Way, { vmid, node, kind }: GuestNow): PveAct {
   })
 }
 
-/** It may have been moved or removed since the plan was made. */
+/** Checks that the guest was neither moved nor removed since the plan was made. */
 export async function stillThere(pve: PveReader, planned: GuestNow): Promise<Said | null> {
   const now = await pve.guest.find(planned.vmid)
   if (!now) return say('power.gone')

@@ -4,7 +4,7 @@ import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { GuestReadings } from './read-guest.ts'
 
-/** The guest exists, and the user may see it. */
+/** Checks that the guest exists, and that the user may see it. */
 export function exists(readings: GuestReadings): RunCheck {
   const { guest } = readings
   if (!guest) return block('exists', say('check.guest-missing'))
@@ -21,7 +21,10 @@ export function quorum({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
   return quorate ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('check.quorum-lost'))
 }
 
-/** The config lock and the lock file. `allowed`: locks that do not prevent this run (a hibernated guest may be started). */
+/**
+ * Checks the config lock and the lock file. `allowed`: locks that do not prevent this run (a hibernated guest may be
+ * started).
+ */
 export const unlocked = (readings: GuestReadings, allowed: readonly string[] = []): RunCheck[] => [
   ...configLockChecks(readings, allowed),
   ...lockFileChecks(readings),
@@ -43,7 +46,10 @@ export function configLockChecks({ guest, stuck }: GuestReadings, allowed: reado
   return [block('lock', say(stuck?.verdict === 'held-by-task' ? 'check.lock-held' : 'check.lock', { lock }))]
 }
 
-/** For changes that QEMU itself carries out. PVE would time out, and leave its lock behind. */
+/**
+ * Checks that QEMU responds, for changes that it carries out itself. Otherwise PVE would time out, and leave its lock
+ * behind.
+ */
 export const responsive = ({ guest }: GuestReadings): RunCheck[] =>
   guest?.status === 'running' && !guest.qemuAnswers ? [block('answers', say('power.frozen'))] : []
 

@@ -62,7 +62,7 @@ async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader
 }
 
 /**
- * Several VMs may have the same device configured, but only one of them can run, unless each gets a mediated part of
+ * Several VMs may have the same device configured, but only one of them can run, unless each gets a mediated slice of
  * it (qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage).
  */
 async function readTaken(guest: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {

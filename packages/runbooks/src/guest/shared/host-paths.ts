@@ -5,7 +5,7 @@ import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { DeviceProblem } from '../config/network-devices.ts'
 
-/** `type`: null if any will do. */
+/** A path that a guest needs on its node. `type` is null if any type of file will do. */
 type HostPath = { key: string; path: string; type: 'directory' | 'device' | null }
 
 /**
@@ -29,7 +29,7 @@ function hostPathsIn(lines: ConfigValues): HostPath[] {
   return [...disks, ...others]
 }
 
-/** Every node has it. */
+/** The TUN device, which every node has. */
 const tunDevice = '/dev/net/tun'
 
 /** The lines have the format of fstab, where a blank is written as `\040`. */

@@ -19,7 +19,9 @@ export async function heldByCleanUp(
   return holders.length === 0 ? { says: say('power.again-clean-up'), afterSec: 20 } : null
 }
 
-/** For steps whose request fails before it has changed anything while the lock file is held. */
+/**
+ * A `retry` for steps whose request fails, before it has changed anything, while PVE's clean-up holds the lock file.
+ */
 export const afterCleanUp =
   (place: Place): NonNullable<Step['retry']> =>
   (end, pve) =>

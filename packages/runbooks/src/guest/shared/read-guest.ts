@@ -2,13 +2,13 @@ import type { GuestNow, LockFileNow, PveReader, StuckNow } from '../../pve-reade
 
 export { Vmid } from '../../form/fields.ts'
 
-/** The facts that nearly every run about a guest needs. Plain JSON: it is saved with the run. */
+/** The readings that nearly every run about a guest needs. Plain JSON: it is saved with the run. */
 export type GuestReadings = {
   guest: GuestNow | null
   quorate: boolean | null
   /** Steward itself runs in this guest. */
   self: boolean
-  /** Why it is stuck; only read if it has a lock or was paused because of a write error. */
+  /** Why the guest is stuck; only read if it has a lock or was paused because of a write error. */
   stuck: StuckNow | null
   /** Only present if something holds the guest's lock file. */
   lockFile?: LockFileNow
@@ -26,7 +26,7 @@ export async function readGuest(vmid: number, pve: PveReader): Promise<GuestRead
   }
 }
 
-/** The guest, which the checks have found; plans without it have no steps. */
+/** Returns the guest of the readings, for use in steps. The checks have found it: a plan without it has no steps. */
 export function present({ guest }: GuestReadings): GuestNow {
   if (!guest) throw new TypeError('steps of a run for a guest that is not there')
   return guest
@@ -37,8 +37,8 @@ export const displayName = (vmid: number, guest: Pick<GuestNow, 'name' | 'namesa
   guest?.namesake ? `${guest.name} (${vmid})` : (guest?.name ?? String(vmid))
 
 /**
- * For titles of permanent changes. Another guest may just have got the same name, which PVE reports up to half a minute
- * later, so the VMID is always included.
+ * A guest's name and VMID, for titles of irreversible changes. Another guest may just have got the same name, which PVE
+ * reports up to half a minute later, so the VMID is always included.
  */
 export const nameWithVmid = (vmid: number, guest: Pick<GuestNow, 'name'> | null): string =>
   guest ? `${guest.name} (${vmid})` : String(vmid)

@@ -2,7 +2,10 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { TargetState } from '../../step.ts'
 
-/** For steps that remove or overwrite a guest. A restored guest may have the same configuration as before. */
+/**
+ * The `targetState` of steps that remove or overwrite a guest. A restored guest may have the same configuration as
+ * before.
+ */
 export const guestStake = ({ vmid, name }: Pick<GuestNow, 'vmid' | 'name'>): TargetState => ({
   says: say('engine.other-guest', { name }),
   async now(pve: PveReader) {

@@ -13,7 +13,7 @@ export const createVmPrivileges = [
 ]
 
 /**
- * PVE requires permission for the present bridge of a card and for its new one, or only for the VLAN if it has one
+ * PVE requires permission for the current bridge of a card and for its new one, or only for the VLAN if it has one
  * (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). The server replaces the zone for a VNet.
  */
 export const bridgeNeeds = (cards: readonly (string | null | undefined)[]): Permission[] =>

@@ -1,6 +1,9 @@
 import type { SnapshotNow } from '../../pve-reader.ts'
 
-/** PVE stores whole seconds of a clock that can be set back, so a snapshot's children count before its time. */
+/**
+ * Finds a guest's newest snapshot. PVE stores whole seconds of a clock that can be set back, so the parent links count
+ * before the times.
+ */
 export function findNewestSnapshot<Snapshot extends Pick<SnapshotNow, 'name' | 'parent' | 'takenAt'>>(
   snapshots: readonly Snapshot[],
 ): Snapshot | undefined {

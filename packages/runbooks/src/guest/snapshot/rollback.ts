@@ -101,7 +101,10 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
   ],
 })
 
-/** With its memory, the guest continues from that moment; without, it is off afterwards. */
+/**
+ * Whether a snapshot includes the memory. If so, the guest continues from that moment after a rollback; otherwise it is
+ * off.
+ */
 const holdsMemory = (snapshots: readonly SnapshotNow[], name: string): boolean =>
   snapshots.some((one) => one.name === name && one.memory)
 const runsAfter = ({ name, start }: Input, { snapshots }: RollbackReadings): boolean =>
@@ -176,7 +179,7 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
       if ((await pve.guest.config(now)).values['parent'] !== name) return say('snapshot.rollback-unfinished')
       return start && now.status !== 'running' ? say('clone.not-running') : null
     },
-    // PVE starts it in a separate task.
+    // PVE starts the guest in a separate task.
     ...(start && { waitSec: 60 }),
     undo: { notPossible: say('snapshot.undo-rollback') },
   }

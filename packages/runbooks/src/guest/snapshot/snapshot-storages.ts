@@ -33,14 +33,14 @@ export async function readSnapshotObstacles(
   return obstaclesIn(disks, (id) => storages.find(({ storage }) => storage === id)?.kind ?? pve.storage.kind(node, id))
 }
 
-/** null if no disk explains it. */
+/** Explains which disks prevent a snapshot; null if no disk does. */
 export function sayObstacles(kind: GuestKind, { unable, ofNode }: SnapshotObstacles): Said | null {
   if (ofNode.length > 0)
     return say(kind === 'lxc' ? 'snapshot.not-able-bind' : 'snapshot.not-able-host', { disks: ofNode.join(', ') })
   return unable.length > 0 ? say('snapshot.not-able-disks', { disks: unable.join(', ') }) : null
 }
 
-/** The same check with the data of a form, to report it when the form opens. */
+/** Why the form's guest cannot have a snapshot, so that the form can say so when it opens. */
 export function whyNoSnapshot({ guest, config, storages }: About): Said | null {
   const kinds = new Map(storages.filter(({ node }) => node === guest?.node).map((row) => [row.storage, row.kind]))
   return sayObstacles(

@@ -19,7 +19,7 @@ import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../sh
 import { readSnapshotObstacles, sayObstacles, whyNoSnapshot } from './snapshot-storages.ts'
 import { unsavedIn } from './vmstate.ts'
 
-/** PVE's names for the present state and for pending changes (PVE/AbstractConfig.pm). */
+/** PVE's names for the current state and for pending changes (PVE/AbstractConfig.pm). */
 const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
 
 /** qemu-server: src/PVE/API2/Qemu.pm, snapshot; pve-container: src/PVE/API2/LXC/Snapshot.pm */
@@ -46,9 +46,9 @@ export type SnapshotReadings = GuestReadings & {
   /** Disks of which PVE cannot take a snapshot. */
   unable: readonly string[]
   ofNode: readonly string[]
-  /** Parts that prevent saving the memory. */
+  /** Devices that prevent saving the memory. */
   unsaved: readonly string[]
-  /** Only for a snapshot that has to be taken soon after. */
+  /** When the guest was read; only for a snapshot that has to be taken soon afterwards. */
   readAt?: number
 }
 type Readings = SnapshotReadings
@@ -63,7 +63,7 @@ export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readi
 }
 
 export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
-/** Complete: neither its creation nor its removal is active or was aborted. */
+/** Whether a snapshot is complete: its creation or removal is neither running nor was aborted. */
 const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((one) => one.name === name && one.state === null)
 const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
@@ -80,7 +80,7 @@ const Take = z.object({
     label: 'snapshot.memory',
     shown: ({ guest }) => guest?.kind === 'qemu' && guest.state === 'running',
   }).default(false),
-  /** For a snapshot that belongs to a moment: after so many seconds it is not taken at all. */
+  /** For a save point: the snapshot is not taken at all if it cannot start within this many seconds. */
   within: z.number().int().min(1).max(3600).optional(),
 })
 type Take = z.infer<typeof Take>

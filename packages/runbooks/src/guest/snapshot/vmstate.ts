@@ -10,7 +10,7 @@ export type StateStorage = {
 }
 
 /**
- * Parts that prevent saving a running VM: PCI devices, shared directories, encrypted memory (qemu-server:
+ * Devices that prevent saving a running VM: PCI devices, shared directories, encrypted memory (qemu-server:
  * src/PVE/API2/Qemu.pm, vm_suspend; src/PVE/QemuMigrate/Helpers.pm, check_non_migratable_resources).
  */
 export const unsavedIn = (values: ConfigValues): string[] =>

@@ -1,4 +1,4 @@
-/** Texts of the engine itself. */
+/** Messages of the engine itself. */
 export const engine = {
   'engine.look-refused': 'Could not read required data: {{words}}',
   'engine.broken': 'Internal error in Steward: {{words}}',

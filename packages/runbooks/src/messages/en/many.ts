@@ -1,4 +1,4 @@
-/** Runs of many parts. */
+/** Batches. */
 export const many = {
   'many.again_one': 'Retry {{count}} failed',
   'many.again_other': 'Retry {{count}} failed',
