@@ -20,7 +20,7 @@ export type Actor = Viewer &
     elsewhere: (cluster: string) => Actor
   }
 
-/** The part of an actor that is stored with runs and schedules. */
+/** The fields of an actor that are stored with runs and schedules. */
 export const toRunActor = (actor: RunActor): RunActor =>
   actor.kind === 'user' ? { kind: 'user' } : { kind: 'token', scope: actor.scope }
 
@@ -37,7 +37,7 @@ export const tokenActor = ({ token, ...access }: TokenAccess): Actor => ({
   },
 })
 
-/** The cluster and user whose rights are checked. */
+/** The cluster and user whose permissions are checked. */
 export type Holder = {
   user: string
   cluster: Pick<Cluster, 'userAccess'>
@@ -47,7 +47,7 @@ export type Holder = {
 const rightsOf = ({ cluster, user }: Pick<Holder, 'cluster' | 'user'>) => cluster.userAccess.get(user)?.rights ?? {}
 export const isAdmin = (viewer: Viewer): boolean => may(rightsOf(viewer), '/', 'Sys.Modify')
 
-/** Rights as PVE checks them, including those from the guest's pool. */
+/** Whether the user has a permission as PVE checks it, including permissions from the guest's pool. */
 export function hasPrivilege(viewer: Holder, need: Permission): boolean {
   const placed = inItsZone(need, viewer.clusterView.poller.gathered().facts)
   if (!placed) return true
@@ -61,12 +61,12 @@ export function hasPrivilege(viewer: Holder, need: Permission): boolean {
 }
 
 /**
- * SSH access runs commands as root, so nobody but root@pam may use it; others run the command themselves. This excludes
- * root's API tokens too, whose ids are `root@pam!name`.
+ * Whether a user may use SSH access. It runs commands as root, so only root@pam may; others run the command themselves.
+ * This excludes root's API tokens too, whose ids are `root@pam!name`.
  */
 export const mayUseChannel = (user: string): boolean => user === 'root@pam'
 
-/** Runs are visible to the person who started them, to administrators, and to people who may see their subject. */
+/** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
 export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (record.user === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
@@ -88,6 +88,6 @@ export function seesGuest({ clusterView }: Viewer, id: string): boolean {
   return guest !== undefined && clusterView.view.access.row.guests(guest) !== null
 }
 
-/** Whether a guest exists but is hidden from this person. */
+/** Whether a guest exists but is hidden from this user. */
 export const isHidden = (viewer: Viewer, id: string): boolean =>
   viewer.clusterView.poller.picture().guests.has(id) && !seesGuest(viewer, id)

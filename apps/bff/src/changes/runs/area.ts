@@ -43,7 +43,7 @@ type Deps = {
   outside: Outside
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
-  /** Both are created later. */
+  /** The registry is passed as a function, because it is created after the runs. */
   registry: () => Registry
   boardTokens: () => BoardTokens
 }

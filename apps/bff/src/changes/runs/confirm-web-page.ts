@@ -7,7 +7,7 @@ import { may } from '../../users/access/visibility.ts'
 
 const Input = z.object({ vmid: z.number(), url: z.string().nullable() })
 
-/** The run that writes a link to a guest's notes is also its confirmation. */
+/** Marks a guest's web page link as confirmed, once the run that wrote it to the guest's notes has succeeded. */
 export async function confirmWebPage(run: RunRecord, cluster: Cluster): Promise<void> {
   if (run.runbook !== 'guest-web-page' || run.state !== 'succeeded') return
   const { vmid, url } = Input.parse(run.input)

@@ -11,7 +11,10 @@ export type RunOwner = Pick<RunRecord, 'cluster' | 'user' | 'actor'>
 
 /** Finds the credentials of a run's actor when there is no request, such as after a restart or at a scheduled time. */
 export type Credentials = {
-  /** null if the user is signed out or the token is gone. `run` may have a sign-in that was kept for it. */
+  /**
+   * The credentials of a run's owner; null if the user is signed out or the token is gone. A sign-in may have been kept
+   * for `run`.
+   */
   authOf: (owner: RunOwner, run: number) => PveAuth | null
   /** @throws TicketGone where `authOf` returns null */
   actorOf(run: RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>): Actor

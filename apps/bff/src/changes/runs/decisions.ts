@@ -53,7 +53,7 @@ export function eventFor(decision: Decision, actor: Actor, at: number): RunEvent
 }
 
 /**
- * The rights for continuing another person's run: those of its own writes. Runs that need root or have many parts are
+ * The permissions needed to continue another user's run: those of its own writes. Batches, and runs that need root, are
  * left to administrators.
  */
 export function needsOf(record: RunRecord): readonly Permission[] {
@@ -63,10 +63,10 @@ export function needsOf(record: RunRecord): readonly Permission[] {
   return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
 }
 
-/** In another cluster the run uses the name of the person who started it, which cannot be taken over. */
+/** Whether the run uses another cluster. There it acts as the user who started it, so it cannot be taken over. */
 const goesElsewhere = ({ elsewhere }: RunRecord) => Object.keys(elsewhere).length > 0
 
-/** The decisions that this person may make about the run now. */
+/** The decisions that this user may make about the run now. */
 export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
   const own = record.user === viewer.user
   const over = isOver(record)

@@ -12,7 +12,7 @@ export type RemovedGuests = {
   look(): Promise<void>
   /** Called when a change has ended or stopped, to check its guests again. */
   note(): void
-  /** The same object while nothing has changed. */
+  /** The rule input for a cluster. It is the same object as long as nothing has changed. */
   of(cluster: string): OwnInput['removedGuests']
 }
 
@@ -20,12 +20,12 @@ type Deps = {
   clock: Clock
   store: Pick<RunStore, 'ofRunbooks'>
   facts: Pick<ClusterStore, 'setting' | 'saveSetting'>
-  /** null while the cluster has not been read. */
+  /** The cluster state; null until the cluster has been read. */
   pictureOf: (cluster: string) => ReturnType<ClusterPoller['picture']> | null
 }
 type Removed = { cluster: string; at: number; guest: OwnInput['removedGuests']['value'][number] }
 
-/** Changes that remove a guest and restore it, and the one with which a person restores it. */
+/** Changes that remove a guest and restore it, and the one with which a user restores it. */
 const removing: readonly RunbookId[] = ['cluster-join', 'guest-restore']
 const restoring = 'backup-restore'
 const Restored = z.object({ archive: z.string() })
@@ -39,7 +39,7 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
   const none: OwnInput['removedGuests'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
   const found = new Map<string, OwnInput['removedGuests']>()
   let removed: readonly Removed[] | null = null
-  /** Guests that existed again once: a later removal is intended. */
+  /** Guests that have existed again since. A later removal of one is intended. */
   let back: Set<string> | null = null
 
   async function readRemoved(): Promise<Removed[]> {

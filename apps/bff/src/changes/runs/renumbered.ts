@@ -9,7 +9,7 @@ export type Renumbered = {
   from: number
   to: number
   at: number
-  /** The backup that brought it along. */
+  /** The backup from which the guest was restored in the cluster. */
   archive: string | null
 }
 
@@ -41,7 +41,7 @@ type Archive = { vmid: number; volid: string; takenAt: number }
 const fileOf = (volid: string) => volid.slice(volid.indexOf(':') + 1)
 
 /**
- * The present VMID of the guest in a backup. Before the join, only the joining node could write to its own storages. A
+ * The current VMID of the guest in a backup. Before the join, only the joining node could write to its own storages. A
  * shared one may have backups of both guests under the old VMID, and only the one that the join made is known.
  */
 export function presentVmid(

@@ -8,9 +8,9 @@ const unusedSec = 12 * 3600
 
 /** Stores the secrets of a run's input separately. */
 export type RunSecrets = {
-  /** Returns the input as JSON, in which each typed secret is sealed and replaced by a reference. */
+  /** Returns the input as JSON, in which each typed secret is encrypted and replaced by a reference. */
   seal(owner: SecretOwner, input: unknown): Promise<Json>
-  /** @throws AppError for one that no longer exists or belongs to another person */
+  /** @throws AppError for a secret that no longer exists or belongs to another user */
   check(owner: SecretOwner, input: Json): Promise<void>
   open(input: Json): Promise<OpenSecrets>
   /** Removes secrets that are no longer needed: those of this run, which has ended, or all old ones. */
@@ -19,9 +19,9 @@ export type RunSecrets = {
 
 /** The secrets of one run while it is active in this process. */
 export type OpenSecrets = {
-  /** @throws Error when it no longer exists */
+  /** The plain text of a secret. @throws Error if it no longer exists */
   textOf: (secret: Secret) => string
-  /** Removes secrets from texts of other systems, which may repeat what they were sent. */
+  /** Removes secrets from the messages of other systems, which may repeat what they were sent. */
   hide: (text: string) => string
 }
 
@@ -51,7 +51,7 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
     async seal(owner, input) {
       const kept = new Map<unknown, Secret>()
       for (const found of secretsIn(input)) kept.set(found.secret, await sealed(owner, found))
-      // The same text as after a restart.
+      // The input is serialized, so that it is the same as after a restart.
       const text = JSON.stringify(input ?? null, (_, value: unknown) => kept.get(value) ?? value)
       return JSON.parse(text)
     },

@@ -36,7 +36,7 @@ export type Start = PlanRequest & {
   hash: string
   key: string
   confirm?: string | undefined
-  /** A ticket of root@pam for this run and all its parts. */
+  /** A ticket of root@pam for this run and all its child runs. */
   root?: TicketAuth
   planned?: { from: number; until: number } | undefined
 }
@@ -46,7 +46,7 @@ export type RunService = {
   plan(actor: Actor, wanted: PlanRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(actor: Actor, start: Start): Promise<{ id: number }>
-  /** Starts one part of a larger run, which is checked again but not shown. */
+  /** Starts one child run of a batch, which is checked again but not shown. */
   startPart(actor: Actor, part: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
   scheduleCleanUp(actor: Actor, cleanUp: PlanRequest & { at: number; follows: number }): Promise<void>
@@ -84,7 +84,7 @@ export function createRunService(deps: Deps): RunService {
   async function begin(actor: Actor, made: Made, { root, ...from }: From): Promise<{ id: number }> {
     const { plan } = fromPlan(made)
     const record = newRecord(actor, made, { ...from, at: seconds(clock) })
-    // A part uses the readings of its run, and the run's own changes since then.
+    // A child run uses the readings of its batch, and the batch's own changes since then.
     let created = await store.create({ record, plan }, from.parent === null ? { since: made.since } : {})
     const reserved = created.kind === 'busy' ? await makeRoom(actor, created.id, made) : null
     if (reserved !== null) created = await store.create({ record, plan }, { reserved })
@@ -111,8 +111,8 @@ export function createRunService(deps: Deps): RunService {
   }
 
   /**
-   * Forcing a guest off replaces the shutdown that hangs: that run is ended, and its task is the one to end.
-   * Returns the number for the new run.
+   * Forcing a guest off replaces the shutdown that hangs: that run is ended, and its task is the one to end. Returns
+   * the id for the new run.
    */
   async function makeRoom({ cluster }: Actor, id: number, made: Made): Promise<number | null> {
     const other = await store.find(cluster.record.id, id)
@@ -122,7 +122,10 @@ export function createRunService(deps: Deps): RunService {
     return reserved
   }
 
-  /** Parts that have begun are finished, because an incomplete guest is useless. Each can still be cancelled separately. */
+  /**
+   * Child runs that have begun are finished, because an incomplete guest is useless. Each can still be cancelled
+   * separately.
+   */
   async function leaveOutParts(parent: number): Promise<void> {
     for (const part of await store.childrenOf(parent)) {
       const { record, plan } = executor.own(part)
@@ -213,7 +216,7 @@ export function createRunService(deps: Deps): RunService {
       if (made.plan.blocked) throw new AppError('run-blocked', whyBlocked(made.plan))
       if (forecast !== undefined) refuseOtherForm(made, forecast)
       await onPlanned?.()
-      // If the run was cancelled while this plan was made, this part has not been cancelled yet.
+      // If the run was cancelled while this plan was made, this child run has not been cancelled yet.
       if (executor.live(parent)?.cancelling)
         throw new AppError('run-blocked', 'The parent run was cancelled.', { reason: { key: 'parent-cancelled' } })
       return begin(actor, made, { key, parent })
@@ -265,7 +268,7 @@ function newRecord(
   }
 }
 
-/** A part that was only forecast is sent exactly as shown, or not at all. */
+/** Throws if a child run that was planned from a forecast would now send other calls than the plan showed. */
 function refuseOtherForm({ plan, input }: Made, forecast: Json): void {
   const book = findRunbook(plan.runbook)
   const shown = book ? planOf(book, input, forecast).steps : []

@@ -12,7 +12,7 @@ const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
     return [{ run: id, node, reboots: parameters['command'] === 'reboot', since: intent.at }]
   })
 
-/** Rule input, which is the same object while nothing has changed. */
+/** Tracks the nodes that runs are stopping, as a rule input that is the same object as long as nothing has changed. */
 export function createStoppingNodes(active: () => readonly RunRecord[]): (cluster: string) => StoppingNodes {
   const last = new Map<string, StoppingNodes>()
   return (cluster) => {

@@ -64,7 +64,10 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
   }
 }
 
-/** Also while the node cannot be reached, when the question has not been asked yet. */
+/**
+ * The deadline of a rollback timer. It is also shown while the node cannot be reached, when the user has not been asked
+ * yet.
+ */
 function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   if (record.state !== 'running' && record.state !== 'paused') return {}
   const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
@@ -73,7 +76,7 @@ function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   return asks ? { returnsAt: askedUntil(asks, record) } : {}
 }
 
-/** The command may belong to a step or to its undo. */
+/** The node on which the user has to run a command, which may belong to a step or to its undo. */
 function nodeByHand({ steps }: RunRecord): string | null {
   const acts = steps.flatMap(({ byHand, state, intent, back }) => [
     ...(byHand && state === 'doing' && intent ? [intent.act] : []),
@@ -139,7 +142,10 @@ function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'as
   return asks ? { asks: { says: asks.says, until: askedUntil(asks, record) } } : {}
 }
 
-/** During the last step there is nothing left to cancel, unless its task can be stopped. */
+/**
+ * Whether a run can still be cancelled. During its last step there is nothing left to cancel, unless the task can be
+ * stopped.
+ */
 function hasMoreToCome(record: RunRecord): boolean {
   const book = findRunbook(record.runbook)
   if (record.state !== 'running' || !book || book.batch) return true
@@ -154,18 +160,18 @@ const toFound = (outputs: StepOutputs): RunStepView['found'] =>
   )
 
 /**
- * Offers the parts that were refused or failed before any change as one new run. Parts with secrets, which no longer
- * exist, and parts that depend on others are left out.
+ * Offers the child runs that were refused or failed before any change as one new run. Child runs with secrets, which no
+ * longer exist, and child runs that depend on others are left out.
  */
 function againOf(record: RunRecord, parts: readonly StoredRun[]): NextRun[] {
   const { runs: all = [], together } = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? {}
-  // Their moment has passed.
+  // Child runs that had to start together cannot be retried, because their moment has passed.
   if (together) return []
   const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
   const missing = record.state === 'partly' ? all.filter((_, at) => !kept.has(at)) : []
   if (missing.length === 0 || missing.some(({ after, input }) => after || hasSecrets(input))) return []
   const runs = missing.map(({ runbook, input }) => ({ runbook, input }))
-  // One at a time, because they may have failed by blocking each other.
+  // The child runs are retried one at a time, because they may have failed by blocking each other.
   return [{ runbook: manyId, input: { runs, perNode: 1 }, title: say('many.again', { count: runs.length }) }]
 }
 
@@ -187,11 +193,11 @@ function nextOf(record: RunRecord) {
   return [...litter, ...(otherwise ?? [])]
 }
 
-/** Not while the run may still write. */
+/** The run that reverts this one. It is not offered while this run may still write. */
 function wayBackOf(record: RunRecord): NextRun[] {
   const isStill = isOver(record) || record.state === 'needs-attention'
   const back = findRunbook(record.runbook)?.revertRun?.(record.input, record.facts)
-  // A person's command is not counted as a write.
+  // A user's command is not counted as a write.
   const hasBegun = record.steps.some((step) => mayHaveChanged(step) || step.state === 'done')
   return back && isStill && hasBegun ? [back] : []
 }
@@ -208,7 +214,7 @@ function leftIn(record: RunRecord): NextRun[] {
   })
 }
 
-/** As planned, or by a person if the channel could not be used. */
+/** A command is shown as planned, or as manual if SSH could not be used. */
 const wayOf =
   ({ viaSsh }: RunRecord, { byHand }: StepRecord): WayOf =>
   (node) =>

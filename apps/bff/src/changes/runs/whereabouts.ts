@@ -17,8 +17,8 @@ const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
   )
 
 /**
- * Where the guests of an interrupted run are, and the runs that bring them back. Read from the present state each time,
- * so that each repair changes the answer. null if the run was not interrupted.
+ * Where the guests of an interrupted run are, and the runs that recover them. Read from the current state each time, so
+ * that each repair changes the result. null if the run was not interrupted.
  */
 export function whereaboutsOf(
   record: RunRecord,
@@ -29,7 +29,7 @@ export function whereaboutsOf(
   const records = [record, ...parts.map((part) => part.record)]
   const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
   const { guests, nodes, tasks, memory } = clusterView.poller.picture()
-  // A guest that a part creates is only named as its subject.
+  // A guest that a child run creates is only named as its subject.
   const subjects = parts.flatMap(({ plan: { subject } }) => (subject.kind === 'guest' ? Number(subject.id) : []))
   const rows = [...new Set([...named.map(({ vmid }) => vmid), ...subjects])].flatMap((vmid) => {
     const row = guests.get(String(vmid))
@@ -44,7 +44,7 @@ export function whereaboutsOf(
       ({ subject, type, state, unconfirmed }) =>
         subject === id && type.endsWith('migrate') && state === 'running' && !unconfirmed,
     )
-  /** The node on which it ran, if it does not start on its present one, which may lack a bridge or a device. */
+  /** The node on which the guest ran, if it does not start on its current one, which may lack a bridge or a device. */
   const homeOf = ({ id, vmid, node }: GuestRow) =>
     memory.failedToStart?.has(id)
       ? named.find(

@@ -3,7 +3,7 @@ import { en } from '@steward/runbooks/messages/en'
 
 const texts: Readonly<Record<string, string>> = en.runs
 
-/** A run's text in English, for data that leaves Steward: scripts, their comments, the log. */
+/** A run's message in English, for data that leaves Steward: scripts, their comments, the log. */
 export function inEnglish({ key, params = {} }: Said): string {
   const form = Number(params['count']) === 1 ? 'one' : 'other'
   const text = texts[key] ?? texts[`${key}_${form}`] ?? key

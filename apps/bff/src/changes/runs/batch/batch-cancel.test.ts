@@ -6,7 +6,7 @@ import { executeMany } from './batch.ts'
 import type { ManyDeps } from './batch-deps.ts'
 
 test('a part that is cancelled while it is being planned is left out and does not count as a failure', async () => {
-  // Only the fields that a run with many parts needs.
+  // The record only has the fields that a batch needs.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const record = { id: 1, cluster: 'home', user: 'root@pam', state: 'running', pausedFor: null } as RunRecord
   const notes: string[] = []

@@ -9,17 +9,17 @@ export type ManyDeps = {
   log: Log
   store: RunStore
   findCluster(id: string): Cluster | null
-  /** Starts one part; throws if it is refused. */
+  /** Starts one child run; throws if it is refused. */
   startPart(record: RunRecord, part: StartedChild): Promise<{ id: number }>
   stopping(): boolean
 }
 
-/** The input of a part, including the values that it gets from other parts. */
+/** The input of a child run, including the values that it gets from other child runs. */
 export type StartedChild = {
   runbook: string
   input: unknown
   forecast?: Json
   key: string
-  /** Called once it is planned: it begins when this resolves. */
+  /** Called once the child run is planned. The child run starts when the promise resolves. */
   onPlanned?: () => Promise<void>
 }

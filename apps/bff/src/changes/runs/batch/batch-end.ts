@@ -5,7 +5,7 @@ import type { ManyDeps } from './batch-deps.ts'
 
 type Ended = { record: RunRecord; parts: readonly StoredRun[]; total: number }
 
-/** The result of a run with many parts, or its state while a person decides about some of them. */
+/** The result of a batch, or its state while the user decides about some of its child runs. */
 function verdictOf({ record, parts, total }: Ended): { state: StopState; problem: RunRecord['problem'] } {
   const states = parts.map((part) => part.record)
   const done = states.filter(({ state }) => state === 'succeeded').length
@@ -17,7 +17,7 @@ function verdictOf({ record, parts, total }: Ended): { state: StopState; problem
     return { state: 'partly', problem: say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
   }
   const half = states.filter(({ state, problem }) => state === 'needs-attention' && isHalfMade(problem))
-  // Parts that never began, ended before their first write, or were undone do not count.
+  // Child runs that never began, ended before their first write, or were undone do not count.
   const begun = states.filter(({ state }) => state !== 'cancelled' && state !== 'undone').length
   const left = total - begun
   if (half.length > 0) {
@@ -49,7 +49,7 @@ export async function finishMany(ended: Ended, deps: ManyDeps) {
   deps.findCluster(record.cluster)?.publishRun(record)
 }
 
-/** A part that a person continues later changes the result of its run, too. */
+/** Recomputes the result of a batch after the user has continued one of its child runs. */
 export async function countAgain(part: RunRecord, { store, findCluster }: Pick<ManyDeps, 'store' | 'findCluster'>) {
   const parent = part.parent === null ? null : await store.find(part.cluster, part.parent)
   if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return

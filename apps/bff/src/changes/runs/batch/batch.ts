@@ -25,33 +25,38 @@ import type { ManyDeps } from './batch-deps.ts'
 import { finishMany } from './batch-end.ts'
 
 const turnMs = 500
-/** Up to this many parts are read one by one, as if a person clicked them. */
+/** In a batch of up to this many child runs, each reads PVE by itself, as a single run does. */
 export const handful = 20
-/** Each round reads all parts. For a few parts that costs almost nothing, so the next one begins at once. */
+/**
+ * The pause between two rounds of a small batch. Each round reads all child runs, which costs almost nothing for a few.
+ */
 const quickTurnMs = 100
-/** The write, and two checks of its result; everything else is read for all parts together. */
+/**
+ * The requests that one child run needs: its write, and two checks of the result. Everything else is read once for the
+ * whole batch.
+ */
 const requestsOfPart = 3
 
-/** The plan of one part, as shown in the plan of the whole run. */
+/** The plan of one child run, as shown in the plan of its batch. */
 export type ChildPlan = { part: ChildRun; plan: RunPlan }
-/** The data that was read for all parts, and the problems of the whole run. */
+/** The batch's own runbook, plan, input and readings, apart from those of its child runs. */
 type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: number }
 
 /**
- * One plan for many parts. Possible parts are listed. Impossible ones are named and left out, or in a wizard prevent
- * the whole run.
+ * Combines the plans of child runs into the plan of their batch. Possible ones are listed. Impossible ones are named
+ * and left out, or in a wizard block the whole batch.
  */
 export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly ChildPlan[]) {
   const isLoose = book.id === manyId
   const able = parts.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
-  // A wizard may have several parts for one guest.
+  // A wizard may have several child runs for one guest.
   const countOf = (some: readonly ChildPlan[]) =>
     isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
   const unable = parts.filter((part) => !able.includes(part))
   const counts = { can: countOf(parts) - countOf(unable), count: countOf(parts), perNode: atOnce }
   const [first] = able
-  // A person must confirm something, such as that a node is off: one sentence for all parts, or none can be started
-  // together.
+  // The user may have to declare something, such as that a node is off. All child runs must share one declaration, or
+  // they cannot be started together.
   const declared = isLoose ? able.filter(({ plan }) => plan.declares !== null) : []
   const words = [...new Set(declared.flatMap(({ plan }) => plan.confirm ?? []))]
   const blocked = first === undefined || (!isLoose && able.length < parts.length) || words.length > 1
@@ -75,8 +80,8 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
     .digest('hex')
     .slice(0, 32)
   const kept = isLoose ? asRuns(able, atOnce) : input
-  // For more than a few parts, the data comes from a list that may be ten seconds old, so parts that look done are
-  // checked again.
+  // In a large batch, the data comes from a list that may be ten seconds old, so child runs that look done are checked
+  // again.
   const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
   const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
   const rollback = able.find((part) => part.plan.rollback)?.plan.rollback
@@ -91,7 +96,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
         }
       : input,
     subject: isLoose ? { kind: 'bulk', id: hash } : book.subject(input),
-    // Parts that are left out, or need no change, are not promised.
+    // The title does not count child runs that are left out or need no change.
     title: book.title(isLoose && first ? asRuns(promised, atOnce) : input, facts),
     checks,
     steps: stepsOf(promised, { withLooks: !isLoose }),
@@ -117,7 +122,7 @@ const asRuns = (parts: readonly ChildPlan[], perNode: number) => ({
   perNode,
 })
 
-/** These parts need no change. */
+/** The message keys of checks that show that a child run has nothing to change. */
 const sameAlready: ReadonlySet<string> = new Set(['power.on-already', 'power.off-already'])
 
 /** Selects the sentence that names the state of the guests that need no change. */
@@ -131,8 +136,8 @@ const isBusy = ({ busyWith }: RunPlan) => busyWith !== null
 const toJson = (value: unknown): Json => JSON.parse(JSON.stringify(value ?? null))
 
 /**
- * All calls of the parts in one list. A part is shown by its first step. Steps that only check are listed in a wizard,
- * whose runs count them, but not for hundreds of guests.
+ * All calls of the child runs in one list. A child run is shown by its first step. Steps that only check are listed in
+ * a wizard, whose runs count them, but not for hundreds of guests.
  */
 function stepsOf(parts: readonly ChildPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
   const steps: PlannedStep[] = []
@@ -171,13 +176,13 @@ function renumbered(act: PlannedAct, numberOf: (step: number) => number): Planne
   }
 }
 
-/** Problems and warnings of a part, under its own name. */
+/** The blocks and warnings of a child run, under the name of its subject. */
 function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
   const lifted = checks
     .filter((check) => check.level !== 'ok')
     .map((check): RunCheck => ({
       ...check,
-      // A check about one of the part's guests keeps that VMID, by which the plan names the guest.
+      // A check about one of the child run's guests keeps that VMID, by which the plan names the guest.
       id: /^\d+\//.test(check.id) ? check.id : `${subject.id}/${check.id}`,
       level: 'warning',
     }))
@@ -188,7 +193,7 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
 
 const distinct = (missing: RunPlan['missing']) => [...new Map(missing.map((one) => [one.command, one])).values()]
 
-/** Carries out a run with many parts: in their order, with a limit in each lane, until each part has ended. */
+/** Runs a batch: starts its child runs in order, with a limit in each lane, until each has ended. */
 export async function executeMany(record: RunRecord, fanOut: Batch, deps: ManyDeps): Promise<void> {
   const { runs } = fanOut
   const { clock, store } = deps
@@ -212,7 +217,7 @@ export async function executeMany(record: RunRecord, fanOut: Batch, deps: ManyDe
 }
 
 type Pause = { cluster: Cluster; store: RunStore; pausedFor: PausedFor | null }
-/** Each part waits by itself; this shows on the whole run why nothing moves. */
+/** Shows on the batch why nothing is progressing, because each child run waits by itself. */
 async function showPause(record: RunRecord, { cluster, store, pausedFor }: Pause) {
   const state = pausedFor === null ? 'running' : 'paused'
   if (record.state === state && record.pausedFor === pausedFor) return
@@ -221,7 +226,10 @@ async function showPause(record: RunRecord, { cluster, store, pausedFor }: Pause
   cluster.publishRun(record)
 }
 
-/** The reason why all active parts wait, if it is outside the run. Parts that wait for a person show that themselves. */
+/**
+ * The reason why all active child runs wait, if it is outside the run. Child runs that wait for a user show that
+ * themselves.
+ */
 function commonPause(working: readonly StoredRun[]): PausedFor | null {
   const [first, ...others] = new Set(working.map(({ record }) => (record.state === 'paused' ? record.pausedFor : null)))
   return others.length === 0 && (first === 'pve' || first === 'sign-in') ? first : null
@@ -237,7 +245,7 @@ type Turn = {
   failedToStart: Set<number>
 }
 
-/** Starts the parts that may run now; returns what keeps the next one from starting. */
+/** Starts the child runs that may run now; returns what keeps the next one from starting. */
 async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> {
   const { record, fanOut, parts, waiting, working, cluster, failedToStart } = turn
   const { runs, atOnce, together } = fanOut
@@ -245,11 +253,11 @@ async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> 
   const lanesOf = (run: ChildRun | undefined) =>
     run?.lanes ?? [`node/${poller?.picture().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
   const busy = new Map<string, number>()
-  // A part that waits for a person may do so for days, and uses no resources meanwhile.
+  // A child run that waits for a user may do so for days, and uses no resources meanwhile.
   const busyNow = working.filter((part) => part.record.state !== 'needs-attention')
   for (const part of busyNow) for (const lane of lanesOf(runs[childIndexOf(part)])) count(busy, lane)
   if (together) return startTogether({ ...turn, withinSec: together.withinSec }, deps)
-  // Active parts still have to send requests, which come before new parts.
+  // Active child runs still have to send requests, which come before new child runs.
   let room = cluster.room() - sum(working.map(({ record: part }) => requestsOfPart - Number(part.steps.some(wasSent))))
   for (const at of waiting) {
     const run = runs[at]
@@ -263,7 +271,7 @@ async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> 
     if (before === 'lost') await refuse(turn, deps, { at, words: 'left out: what it comes after did not succeed' })
     const lanes = lanesOf(run)
     if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
-    // A few parts are like single clicks of a person; only hundreds must wait for room in the budget.
+    // A few child runs count like single clicks of a user; only a large batch has to wait for the request budget.
     if (runs.length > handful && room < requestsOfPart) return null
     room -= requestsOfPart
     const result = await startOne(turn, deps, { at, run })
@@ -297,7 +305,7 @@ async function startOne(
   } catch (error) {
     if (error instanceof TicketGone) return 'sign-in'
     if (error instanceof PveAway) return 'pve'
-    // The part was cancelled while its plan was made, so it is left out and did not fail.
+    // The child run was cancelled while its plan was made, so it is left out and did not fail.
     if (record.cancelling) return 'cancelled'
     await refuse(turn, deps, { at, words: error instanceof AppError ? error.message : String(error) })
     return 'refused'
@@ -314,7 +322,7 @@ async function refuse(
   await deps.store.note(record.id, seconds(deps.clock), record.user, line)
 }
 
-/** Plans a handful of parts and then begins them at the same moment, or leaves them out once it has passed. */
+/** Plans the child runs and then starts them at the same moment, or leaves them out once that moment has passed. */
 async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps): Promise<PausedFor | null> {
   const { record, fanOut, waiting, withinSec } = turn
   if (seconds(deps.clock) > record.startedAt + withinSec) {
@@ -334,7 +342,7 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps)
         return all.promise
       }
       const result = await startOne(turn, deps, { ...one, onPlanned })
-      // The others do not wait for a part that was refused.
+      // The others do not wait for a child run that was refused.
       if (!hasArrived) arrive()
       return result
     }),
@@ -349,7 +357,7 @@ const outputsOf = (part: StoredRun | undefined): StepOutputs =>
 
 type Standing = { runs: readonly ChildRun[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
 
-/** The state of the parts that must come first. One that waits for a person's decision may still succeed. */
+/** The state of the child runs that must come first. One that waits for a user's decision may still succeed. */
 function standingOf({ after = [] }: ChildRun, { runs, parts, failedToStart }: Standing): 'done' | 'open' | 'lost' {
   const each = after.map((name) => {
     const at = runs.findIndex((_, index) => nameOf(runs, index) === name)
@@ -364,9 +372,12 @@ function standingOf({ after = [] }: ChildRun, { runs, parts, failedToStart }: St
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)
 const count = (counts: Map<string, number>, key: string) => void counts.set(key, (counts.get(key) ?? 0) + 1)
-/** Browsers cannot send such a key: the contract does not allow a colon in it. */
+/**
+ * The idempotency key of a child run. Browsers cannot send such a key, because the contract does not allow a colon in
+ * it.
+ */
 const keyOf = (parent: number, at: number) => `part:${parent}-${at}`
-/** The position of a part in its run. */
+/** The position of a child run in its batch. */
 export const childIndexOf = (part: StoredRun): number => Number(part.record.key.split('-').at(-1))
 const subjectOf = (input: unknown): string =>
   typeof input === 'object' && input !== null && 'vmid' in input ? String(input.vmid) : ''

@@ -8,7 +8,7 @@ import { createFollowers } from './followers.ts'
 const all = { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }
 const whole: Rights = { '/': all, '/vms': all, '/nodes': all, '/storage': all }
 
-/** A cluster whose reading account has these rights. */
+/** A cluster whose reading account has these permissions. */
 function clusterWith(rights: Rights, token: string | null = 'one') {
   const call = async (name: string) => {
     if (name === 'accessPermissions') return { data: rights, via: 'alder' }
@@ -28,7 +28,7 @@ test('the reading account follows only sent calls, and only where nothing is hid
   expect(await follows(whole, 'waiting')).toBe(false)
   expect(await follows({ ...whole, '/vms/101': { 'VM.PowerMgmt': 1 } })).toBe(false)
   expect(await follows({ ...whole, '/storage/nas': { 'Datastore.AllocateSpace': 1 } })).toBe(false)
-  // A right on the root that does not propagate shows no guest.
+  // A permission on the root that does not propagate shows no guest.
   expect(await follows({ '/': { 'VM.Audit': 0, 'Sys.Audit': 0, 'Datastore.Audit': 0 } })).toBe(false)
 })
 

@@ -9,8 +9,9 @@ const lifeMs = 600_000
 const isUnderWay = ({ steps }: Pick<RunRecord, 'steps'>): boolean => steps.some(({ state }) => state === 'doing')
 
 /**
- * After a restart the reading account follows the calls that were sent, so that people need not sign in only to see the
- * result. It never writes, and it is used only if it sees everything, because hidden objects would look removed.
+ * After a restart, the read-only account follows the calls that were already sent, so that users need not sign in just
+ * to see the result. It never writes, and is only used if it sees everything, because hidden objects would look
+ * removed.
  */
 export function createFollowers(clock: Clock) {
   const known = new Map<string, { token: string; sees: boolean; until: number }>()
@@ -34,7 +35,7 @@ export function createFollowers(clock: Clock) {
         try {
           return await api.call(...asked)
         } catch (error) {
-          // Data that only the person may read waits for their sign-in.
+          // Data that only the user may read waits for their sign-in.
           if (error instanceof PveError && error.kind === 'forbidden') throw new TicketGone(error.reason)
           throw error
         }

@@ -12,7 +12,7 @@ test('a run waits while calls to its node are paused after a hang, and does not 
   expect(refusal).toBeInstanceOf(AppError)
   const trouble = asTrouble(refusal)
   expect(trouble).toBeInstanceOf(PveAway)
-  // For a person who asks for a plan, the error names that node instead of saying that none is reachable.
+  // For a user who asks for a plan, the error names that node instead of saying that none is reachable.
   expect(() => throwUnavailable(trouble)).toThrow(expect.objectContaining({ code: 'pve-resting', node: 'attic' }))
 })
 

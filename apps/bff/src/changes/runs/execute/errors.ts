@@ -4,7 +4,10 @@ import { AppError, toAppError } from '../../../http/app-error.ts'
 
 /** Failures before the call was sent, so that PVE has changed nothing. */
 const notSent = new Set(['unreachable', 'resting', 'certificate-changed', 'certificate-untrusted', 'target-refused'])
-/** Steward itself did not send the call, because another one to that node hangs or too many are waiting. */
+/**
+ * Errors for which Steward itself did not send the call, because another one to that node hangs or too many are
+ * waiting.
+ */
 const heldBack = new Set<string>(['pve-resting', 'too-many-requests'])
 /** Failures without an answer, after which a write may have been carried out. */
 const noAnswer = new Set(['timeout', 'reset', 'node-unreachable', 'aborted', 'bad-reply', 'too-large'])
@@ -12,18 +15,23 @@ const noAnswer = new Set(['timeout', 'reset', 'node-unreachable', 'aborted', 'ba
 export const wasNotSent = (error: PveError) => notSent.has(error.kind) || unresolvedNode(error) !== null
 export const isDoubtful = (error: PveError) => noAnswer.has(error.kind)
 
-/** PVE's text about a failure: the reason and its messages about single parameters. */
+/** PVE's error message: the reason, followed by its messages about single parameters. */
 export const wordsOf = ({ reason, fields }: PveError): string =>
   [reason, ...Object.entries(fields ?? {}).map(([name, words]) => `${name}: ${words}`)].join('\n')
 
-/** A call about the whole cluster names a node only if PVE could not find that node's address. */
+/**
+ * Converts a connection error to `PveAway`. For a cluster-wide call, it names a node only if PVE could not find that
+ * node's address.
+ */
 export const awayOf = (error: PveError): PveAway =>
   new PveAway(error.reason, {
     cause: error,
     node: unresolvedNode(error) ?? /^\/nodes\/([^/]+)\//.exec(error.path)?.[1] ?? null,
   })
 
-/** Converts the error of a read into the run's reaction: wait for PVE, wait for the person, or stop with PVE's text. */
+/**
+ * Converts the error of a read into the run's reaction: wait for PVE, wait for the user, or stop with PVE's message.
+ */
 export function asTrouble(error: unknown): unknown {
   if (error instanceof AppError && heldBack.has(error.code))
     return new PveAway(error.message, { cause: error, node: error.node ?? null })
@@ -33,7 +41,7 @@ export function asTrouble(error: unknown): unknown {
   return new ReadRefused(wordsOf(error))
 }
 
-/** Where a run would wait, a person who asks for a plan gets an error with the reason. */
+/** Throws an API error with the reason, in cases where a run would wait but a request for a plan cannot. */
 export function throwUnavailable(error: unknown): never {
   if (error instanceof PveAway) {
     const cause = toAppError(error.cause)

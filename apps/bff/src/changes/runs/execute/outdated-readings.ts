@@ -3,7 +3,7 @@ import { readingDefinitions, type ReadingName } from '../../../pve/readers/readi
 import { whole } from '../../../pve/readers/reading-store.ts'
 import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
 
-/** By the path of a call or the name of a shell command: the rarely read facts that it changes. */
+/** The rarely polled data that a write changes, by the call's path or the shell command's name. */
 const changes: readonly (readonly [RegExp, readonly ReadingName[]])[] = [
   [/^\/nodes\/[^/]+\/network|^interfaces-/, ['nodeNetwork']],
   [/^\/nodes\/[^/]+\/apt|^packages-|^apt-sources-/, ['nodeRepositories', 'nodePackages']],
@@ -22,7 +22,7 @@ const changes: readonly (readonly [RegExp, readonly ReadingName[]])[] = [
   [/\/migrate$|^\/nodes\/[^/]+\/replication/, ['nodeReplication']],
 ]
 
-/** Whether the call deletes or moves volumes, which is how people make room in a full pool. */
+/** Whether the call deletes or moves volumes, which is how users make room in a full pool. */
 function freesSpace({ method, path, parameters }: PveAct): boolean {
   if (typeof path !== 'string') return false
   if (method === 'DELETE') return /^\/nodes\/[^/]+\/(?:qemu|lxc|storage)\//.test(path)
@@ -56,7 +56,9 @@ function outdatedByAct(act: Act): OutOfTurn[] {
   })
 }
 
-/** The readings that no longer show the state after these runs. Without this, a repaired problem would stay for hours. */
+/**
+ * The polled data that these runs have made outdated. Unless it is read again, a repaired problem would stay for hours.
+ */
 export function outdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): OutOfTurn[] {
   const sent = runs.flatMap(({ steps }) => steps).flatMap((step) => (mayHaveChanged(step) && step.intent?.act) || [])
   return [...new Map(sent.flatMap(outdatedByAct).map((one) => [`${one.round} ${one.target}`, one])).values()]

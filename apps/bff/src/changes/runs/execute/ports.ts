@@ -63,7 +63,7 @@ type Taken = {
   secrets: OpenSecrets
   /** Aborted when another run replaces this one. */
   overtaken: AbortSignal
-  /** Reads while the person is not signed in, also to find the state after a failed step. */
+  /** The connection that reads while the user is not signed in, also to find the state after a failed step. */
   follower: PveApi | null
 }
 
@@ -92,7 +92,8 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
     },
     async note(run, line) {
       await store.note(run.id, seconds(clock), run.user, line)
-      // Earlier readings show an intermediate state. In a run of hundreds, each part would cause a reading each second.
+      // Earlier readings show an intermediate state. Child runs do not trigger a new one, or a large batch would cause
+      // one every second.
       if (record.parent === null && (line.text === 'step-done' || line.text === 'step-undone'))
         for (const { vmid, status, qmp } of seen.values())
           cluster.noteGuest({ vmid, status: status === 'running' ? (qmp ?? status) : status })
@@ -141,7 +142,7 @@ function offlineOf(cluster: Cluster, record: RunRecord, upid: string): string | 
   return needed.find((name) => lost.has(nodes?.get(name)?.state ?? '')) ?? null
 }
 
-/** After another run has replaced this one, results of earlier calls no longer matter. */
+/** Stops waiting for a call once another run has replaced this one, because its result no longer matters. */
 async function unlessOvertaken<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   const result = await work
   signal.throwIfAborted()
@@ -230,9 +231,12 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
   return sent
 }
 
-/** Uses the node's channel if the plan said so; if certainly nothing was sent, a person can still run the command. */
+/**
+ * Runs a shell command over SSH if the plan said so. If certainly nothing was sent, the user can still run the command
+ * by hand.
+ */
 async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<Sent> {
-  // Another person may have taken over the run since it was planned.
+  // Another user may have taken over the run since it was planned.
   if (!run.viaSsh.includes(act.node) || !mayUseChannel(run.user)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))
   const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)

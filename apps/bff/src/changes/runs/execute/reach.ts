@@ -19,7 +19,7 @@ import type { Way, Reach } from '../reader/look.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { asTrouble } from './errors.ts'
 
-/** A person's connection to a cluster; each use takes their newest ticket there. */
+/** A user's connection to a cluster. Each call uses their newest ticket there. */
 export function wayInto(cluster: Cluster, user: string, api: () => PveApi): Way {
   const entry = cluster.record.endpoints.find(({ fingerprint, removedAt }) => fingerprint && removedAt === undefined)
   return {
@@ -37,11 +37,11 @@ export function wayInto(cluster: Cluster, user: string, api: () => PveApi): Way 
 
 type ReachDeps = {
   own: Way
-  /** @throws TicketGone when the person is not signed in there */
+  /** @throws TicketGone when the user is not signed in there */
   into: (cluster: string) => Way
   directConnections: DirectConnections
   secrets: OpenSecrets
-  /** The person's address, for counting refused sign-ins. */
+  /** The user's address, for counting refused sign-ins. */
   address: string
 }
 
@@ -50,7 +50,7 @@ export const createReach =
   async (target) => {
     if ('cluster' in target) return into(target.cluster)
     if ('node' in target) return { ...own, api: () => onlyVia(own.api(), target.node) }
-    // People who may not change the cluster cannot add nodes to it, and must not make Steward call addresses.
+    // Users who may not change the cluster cannot add nodes to it, and must not make Steward call addresses.
     if (!own.cluster.userAccess.get(own.user)?.rights['/']?.['Sys.Modify'])
       throw new ReadRefused('Permission check failed (/, Sys.Modify)')
     return directConnections.reach(target.stranger, secrets, address)
@@ -74,7 +74,7 @@ export type DirectConnections = {
 const idleMs = 10 * 60_000
 /** PVE's tickets are valid for two hours. */
 const ticketMs = 90 * 60_000
-/** The lists of guests and storages are kept this long; other data is read when it is needed. */
+/** The lists of guests and storages are cached this long; other data is read when it is needed. */
 const viewMs = 5_000
 
 type Held = {
@@ -82,7 +82,7 @@ type Held = {
   signedInAtMs: number
   usedAtMs: number
   api: PveApi
-  /** Read at the sign-in. */
+  /** The permissions there, read at sign-in. */
   rights: CallReply<'accessPermissions'> | null
   view: Promise<Way> | null
   viewAtMs: number

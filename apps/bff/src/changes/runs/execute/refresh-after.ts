@@ -13,11 +13,14 @@ type Deps = {
   service: Pick<ConnectionService, 'update'>
 }
 
-/** More than this is left to the usual rounds, which keep to the budget of requests. */
+/**
+ * At most this many readings are refreshed at once. More are left to the regular polls, which keep to the request
+ * budget.
+ */
 const mostReadings = 24
 const Named = z.object({ node: z.string().optional(), name: z.string().optional() })
 
-/** Brings what Steward knows about a cluster up to date after a run has ended or stopped. */
+/** Refreshes the cluster state after a run has ended or stopped. */
 export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, channel, service }: Deps): Promise<void> {
   if (!isOver(run) && run.state !== 'needs-attention') return
   const { node, name } = (changesMembership(run) && Named.safeParse(run.input).data) || {}

@@ -7,16 +7,15 @@ import { createGuessing } from '../../../users/sessions/guessing.ts'
 export type RootSignIn = { password: string; otp?: string | undefined }
 
 /**
- * Tickets of root@pam that people gave for one run. They are kept only in memory, used only by that run while it
- * belongs to the same person, and removed when it ends or after two hours (counted from the planned time, if there is
- * one).
+ * Tickets of root@pam that users gave for one run. They are kept only in memory, used only by that run while it belongs
+ * to the same user, and removed when it ends or after two hours (counted from the scheduled time, if there is one).
  */
 export type RootTickets = {
-  /** Asks PVE for a ticket of root@pam. @throws AppError when it refuses */
+  /** Requests from PVE a ticket of root@pam. @throws AppError when it refuses */
   signIn(cluster: Cluster, given: RootSignIn, address: string): Promise<TicketAuth>
-  /** `from`: the start of the run, if it is later. */
+  /** Keeps a ticket for a run. `from` is the run's start, if that is later. */
   put(run: number, user: string, auth: TicketAuth, from?: number): void
-  /** `user` is the run's present owner: a person who takes it over does not get root's ticket. */
+  /** The ticket for a run whose current owner is `user`. A user who takes the run over does not get root's ticket. */
   of(run: number, user: string): TicketAuth | null
   drop(run: number): void
   /** Removes all tickets, when it is no longer certain where they would be sent. */

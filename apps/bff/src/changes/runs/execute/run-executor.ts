@@ -46,7 +46,7 @@ export type ExecutorDeps = {
   authOf: Credentials['authOf']
   /** Removes the sign-in that was kept for the run. */
   releaseSignIn(run: number): Promise<void>
-  /** Plans and starts one part of a larger run, in the name of the person who started it. */
+  /** Plans and starts one child run of a batch, in the name of the user who started it. */
   startPart(parent: RunRecord, part: StartedChild, shared: SharedGuests): Promise<{ id: number }>
 }
 
@@ -59,20 +59,20 @@ export type RunExecutor = {
    * record.
    */
   own(stored: StoredRun, reopen?: boolean): StoredRun
-  /** Ends a run that another one replaces, which then follows its task in PVE. */
+  /** Ends a run that another one replaces. The new run takes over its task in PVE. */
   overtake(stored: StoredRun, by: number): Promise<void>
-  /** Ends a run by a person's decision: writes it to the audit log and removes it from memory. */
+  /** Ends a run by a user's decision: writes it to the audit log and removes it from memory. */
   close(record: RunRecord, plan: StoredPlan): Promise<void>
   /**
    * Ends all runs of a removed cluster, and records the progress of each in the audit log. Resolves when the last one
    * has stopped, so that none continues in another cluster with the same id.
    */
   forget(cluster: string): Promise<void>
-  /** The present record of an active run. */
+  /** The current record of an active run. */
   live(id: number): RunRecord | null
   /** The nodes of a cluster that runs are rebooting or shutting down. */
   stoppingNodes: ReturnType<typeof createStoppingNodes>
-  /** Checks every waiting run again: a person has signed in, a pause has ended, or PVE may be back. */
+  /** Checks every waiting run again: a user has signed in, a pause has ended, or PVE may be back. */
   wake(): void
   /** Called before a run's first step. */
   onBegin(listen: (record: RunRecord) => void): void
@@ -84,7 +84,7 @@ type Held = {
   record: RunRecord
   plan: StoredPlan
   work: Promise<void> | null
-  /** The reason to continue again: a person's decision, or a possible end of the wait. */
+  /** Why the run should be advanced again: a user's decision, or a possible end of its wait. */
   again: 'decided' | 'woken' | null
   /** Aborted when another run has replaced this one. */
   overtaken: AbortController
@@ -98,7 +98,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   const watch = createTaskWatch(clock)
   const wire = createWireLog(deps)
   const followerOf = createFollowers(clock)
-  /** Shared readings, by larger run and person. */
+  /** Shared readings, by batch and user. */
   const shared = new Map<string, SharedGuests>()
   let stopping = false
 
@@ -142,7 +142,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     } while (goesOn(entry))
   }
 
-  /** A part that needs an offline node is left out: the run must not wait for a node that may never return. */
+  /** A child run that needs an offline node is left out: the run must not wait for a node that may never return. */
   function refuseOffline({ cluster, user }: RunRecord, error: unknown): never {
     const node = error instanceof PveAway ? error.node : null
     const row = node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.picture().nodes.get(node)
@@ -153,7 +153,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     throw error
   }
 
-  /** The run's cluster is not connected now. If it returns, the run checks its state there. */
+  /** Pauses a run whose cluster is not connected. If the cluster returns, the run checks its state there. */
   async function rest(record: RunRecord) {
     if (record.state !== 'running') return
     transition(record, { kind: 'pause', reason: 'pve' })
@@ -161,11 +161,11 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
   }
 
-  /** A run that waits for a person's decision never continues for another reason. */
+  /** A run that waits for a user's decision never continues for another reason. */
   const goesOn = ({ record, again }: Held) =>
     !stopping && !isOver(record) && (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
 
-  /** Readings that the parts of a larger run share, for each person with their own ticket. */
+  /** Readings that the child runs of a batch share, for each user with their own ticket. */
   function sharedOf(parent: number, { cluster, user, actor }: RunOwner): SharedGuests {
     const key = `${parent} ${user}`
     const known = shared.get(key)
@@ -193,7 +193,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
 
   function release(record: RunRecord) {
     held.delete(record.id)
-    // Kept while the larger run is active; a part that waits for a person may end long after it.
+    // The readings are kept while the batch is active; a child run that waits for a user may end long after it.
     const together = treeOf(record)
     if (held.has(together)) return
     deps.roots.drop(together)
@@ -209,7 +209,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       if (entry.again !== 'decided') entry.again = why
       return
     }
-    // This handles all earlier reasons; only later ones continue the run again.
+    // This pass handles all earlier wake-ups; only later ones advance the run again.
     entry.again = null
     entry.work = work(entry)
       .catch((error: unknown) => {
@@ -222,7 +222,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   function settled(entry: Held) {
     const { record, plan } = entry
     entry.work = null
-    // Another run has replaced this one under the same number.
+    // Another run has replaced this one under the same id.
     if (held.get(record.id) !== entry) return
     if (isOver(record)) release(record)
     else if (goesOn(entry)) return go(record, plan)
@@ -233,7 +233,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     deps.findCluster(record.cluster)?.publishRun(record)
   }
 
-  /** A run that waited for a person reserved nothing, so another one may have its subject now. */
+  /** A run that waited for a user held no locks, so another one may have its subject now. */
   const othersAtWork = ({ record, plan }: StoredRun): boolean =>
     [...held.values()].some((other) => isActive(other.record) && areInTheWay({ record, plan }, other))
 
@@ -253,7 +253,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     async overtake(stored, by) {
       const entry = held.get(stored.record.id)
       entry?.overtaken.abort(new Overtaken('another run took its place'))
-      // A copy, because the old loop may still change its record before it stops.
+      // The record is copied, because the old loop may still change it before it stops.
       const record = structuredClone(entry?.record ?? stored.record)
       transition(record, { kind: 'replace', problem: say('engine.overtaken', { id: by }), at: seconds(clock) })
       release(record)
@@ -268,7 +268,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     },
     async forget(cluster) {
       const ofCluster = () => [...held.values()].filter(({ record }) => record.cluster === cluster)
-      // A larger run may be about to start another part.
+      // A batch may be about to start another child run.
       for (let own = ofCluster(); own.length > 0; own = ofCluster()) {
         for (const { record, overtaken } of own) {
           overtaken.abort(new Overtaken('its cluster is not connected any more'))

@@ -7,7 +7,7 @@ import { taskEnd } from './wait-task.ts'
 type Waiter = {
   upid: string
   sinceMs: number
-  /** When its own node was last asked about it, or when it began to wait (monotonic clock). */
+  /** When the task's own node was last queried, or when the wait began (monotonic clock). */
   askedAloneAt: number
   api: () => PveApi
   cancelled: () => boolean
@@ -16,15 +16,23 @@ type Waiter = {
   fail(error: unknown): void
 }
 
-/** Up to this many tasks are read one by one; more share one list. Either way an end is noticed within two seconds. */
+/**
+ * Up to this many tasks are polled one by one; more share one list. Either way an end is noticed within two seconds.
+ */
 const fewWaiters = 2
 const fewMs = 1000
 const manyMs = 1500
-/** Single changes and clones mostly end soon, so a few tasks are read often at first, then less and less often. */
+/**
+ * Up to this many tasks are polled often at first, then less and less often, because single changes and clones mostly
+ * end soon.
+ */
 const handful = 8
 const soonestMs = 500
 const shareOfAge = 0.4
-/** The cluster's list shows tasks of a node that does not answer as running for as long as that lasts. */
+/**
+ * How often a task's own node is queried. The cluster's list shows the tasks of an unresponsive node as running for as
+ * long as that lasts.
+ */
 const askAloneEveryMs = 60_000
 
 export type WaitOptions = {
@@ -35,8 +43,8 @@ export type WaitOptions = {
 }
 
 /**
- * Waits for tasks to end. For many simultaneous runs, one request reads the cluster's own list, with the person's
- * ticket, because people may always see their own tasks.
+ * Waits for tasks to end. For many simultaneous runs, one request reads the cluster's own list, with the user's ticket,
+ * because users may always see their own tasks.
  */
 export type TaskWatch = {
   /** @throws PveAway when the node cannot be asked, or Steward stops. */

@@ -55,14 +55,14 @@ export async function findTask(api: PveApi, intent: Intent, now: number): Promis
 /** Some replies of PVE list a task's token separately from its user. */
 const ownerOf = (identity: string) => identity.split('!')[0]
 
-/** Several copies of one guest are tasks with the same type and number; only their logs differ. */
+/** Several copies of one guest are tasks with the same type and id; only their logs differ. */
 async function hasLogged(api: PveApi, upid: string, logs: string | undefined): Promise<boolean> {
   if (logs === undefined) return true
   const { data } = await api.call('taskLog', { node: parseUpid(upid)?.node ?? '', upid, limit: 20 })
   return data.some((line) => line.t.endsWith(logs))
 }
 
-/** How many seconds the node's clock is ahead; 0 without the right to read it (Sys.Audit). */
+/** How many seconds the node's clock is ahead; 0 without permission to read it (Sys.Audit). */
 async function aheadOf(api: PveApi, node: string, now: number): Promise<number> {
   try {
     return (await api.call('nodeTime', { node })).data.time - now

@@ -5,7 +5,7 @@ import { seconds, type Clock } from '../../../runtime/clock.ts'
 
 const shellMethod = 'SHELL'
 
-/** The sent call with hidden secrets. */
+/** A sent call as text, with its secrets hidden. */
 export function callText(act: PveAct): string {
   const { path, parameters } = toWire(act, () => '****')
   return `${act.method} ${path} ${new URLSearchParams(parameters).toString()}`.trim()

@@ -5,7 +5,7 @@ import type { RecordFromPlan } from '../../../data/store/tables/schedules.ts'
 import { overridesIn } from './override.ts'
 import type { Made } from './plans.ts'
 
-/** The parts of a run's record that its plan decides. */
+/** The fields of a run's record that come from its plan. */
 export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): { plan: StoredPlan; record: RecordFromPlan } {
   const { runbook, title, subject, checks, impact, steps } = plan
   const overrides = overridesIn(checks)

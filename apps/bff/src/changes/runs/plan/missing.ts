@@ -9,7 +9,7 @@ import { inItsZone } from './vnet-needs.ts'
 const inZones = ({ clusterView }: Actor, needs: readonly Permission[]): Permission[] =>
   needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
 
-/** The rights that a run's person lacks, each with the commands that add it without removing others. */
+/** The permissions that a run's actor lacks, each with the commands that grant it without removing others. */
 export async function missingOf(
   actor: Actor,
   needs: readonly Permission[],
@@ -23,10 +23,10 @@ export async function missingOf(
     const known = actor.cluster.userAccess.get(actor.user)?.rights ?? {}
     const found = await Promise.all(
       missing.map(async ({ path, privilege, or }) => {
-        // Rights through a pool are visible only if PVE is asked about this exact path.
+        // Permissions through a pool are visible only if PVE is asked about this exact path.
         const rights = shared ? null : (await api.call('accessPermissions', { path })).data[path]
         const held = rights ? new Set(Object.keys(rights)) : heldAt(known, path)
-        // The right was granted since the last reading, probably with the commands shown here.
+        // The permission was granted since the last reading, probably with the commands shown here.
         if (held.has(privilege) || (or !== undefined && held.has(or))) return []
         const lines = grantLines({ identity: actor.user, path, privilege, held, roles })
         return [{ path, privilege, command: lines.join('\n') }]
@@ -38,7 +38,7 @@ export async function missingOf(
   }
 }
 
-/** Whether PVE grants the person all these rights now. */
+/** Whether PVE grants the user all these permissions now. */
 export async function hasNow(actor: Actor, needs: readonly Permission[]): Promise<boolean> {
   const api = actor.cluster.api(actor.auth)
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
@@ -52,7 +52,7 @@ export async function hasNow(actor: Actor, needs: readonly Permission[]): Promis
   return held.every(Boolean)
 }
 
-/** The right that is missing according to PVE's refusal; the first one if PVE names alternatives. */
+/** The permission that is missing according to PVE's refusal; the first one if PVE names alternatives. */
 export function needIn({ message }: ReadRefused): Permission | null {
   const [, path, privilege] = /Permission check failed \((\/[^,\s]*), ([A-Za-z.]+)/.exec(message) ?? []
   return path === undefined || privilege === undefined ? null : { path, privilege }

@@ -4,7 +4,7 @@ import { isAdmin, type Actor } from '../actor.ts'
 import { asTrouble } from '../execute/errors.ts'
 import { hasNow } from './missing.ts'
 
-/** PVE is asked, because stored permissions may be a minute old. */
+/** Throws unless the actor may override checks. PVE is queried, because stored permissions may be a minute old. */
 export async function refuseOverride(actor: Actor): Promise<void> {
   const need = { path: '/', privilege: 'Sys.Modify' }
   const isAllowed =
@@ -27,7 +27,7 @@ export const overridesIn = (checks: readonly RunCheck[]): string[] => [
   ),
 ]
 
-/** Sets `mayOverride` if an override would lift everything that blocks the plan, or its blocked `parts`. */
+/** Sets `mayOverride` if an override would lift everything that blocks the plan, or its blocked child runs. */
 export function withOverrideKeys(plan: RunPlan, parts: readonly RunPlan[] = []): RunPlan {
   const blocked = parts.length > 0 ? parts.filter((part) => part.blocked) : [plan]
   const blocks = blocked.flatMap(({ checks }) => checks.filter(({ level }) => level === 'block'))

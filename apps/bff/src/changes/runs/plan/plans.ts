@@ -48,7 +48,7 @@ export type Made = {
   input: Json
   facts: Json
   holds: readonly RunLock[]
-  /** The person's user name in the other clusters that the run uses. */
+  /** The user's user name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
   /** The moment before the first reading for the plan. */
   since: Moment
@@ -87,7 +87,7 @@ export function createPlanner({
     return (node) => (proven.has(node) ? 'ssh' : 'hand')
   }
 
-  /** People who may not change the cluster do not get the key, not even sealed. */
+  /** Users who may not change the cluster do not get the key, not even encrypted. */
   async function withOwnKey({ cluster, user }: Actor, { ownKey }: Runbook, input: unknown): Promise<unknown> {
     const rights = cluster.userAccess.get(user)?.rights ?? {}
     if (ownKey === undefined || !may(rights, '/', 'Sys.Modify')) return input
@@ -101,7 +101,7 @@ export function createPlanner({
   }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
-  /** Adds the obstacles for this person at this moment. */
+  /** Adds what currently keeps this user from starting the plan. */
   async function finish(actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
     const { facts: _, needs, holds, identity, settled: __, ...shown } = made
     const missing = await missingIn(actor, needs, shared)
@@ -161,7 +161,7 @@ export function createPlanner({
     }
     const pve = createPveReader({ ...reader, shared, savedWith, changesOf })
     const { kind, id } = book.subject(parsed)
-    // A hidden guest looks missing to the person.
+    // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
     const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, hasSiblings }).catch(
@@ -174,7 +174,7 @@ export function createPlanner({
     return { plan, facts: made.facts, holds: made.holds, input: settled, elsewhere: users }
   }
 
-  /** A part whose objects do not exist yet is planned from a forecast. */
+  /** A child run whose objects do not exist yet is planned from a forecast. */
   async function planPart(
     actor: Actor,
     part: ChildRun,
@@ -254,7 +254,7 @@ const wayOf = ({ cluster, user, auth, clusterView }: Actor): Way => ({
   clusterView: () => clusterView,
 })
 
-/** Checks each right in the cluster where it is needed, with the person's own ticket there. */
+/** Checks each permission in the cluster where it is needed, with the user's own ticket there. */
 async function missingIn(
   actor: Actor,
   needs: readonly Permission[],
@@ -272,7 +272,7 @@ async function missingIn(
 }
 
 /**
- * If the plan needs data that may not be read, the right for it is reported as missing, like any other. Temporary
+ * If the plan needs data that the user may not read, that permission is reported as missing, like any other. Temporary
  * errors are left to the caller.
  */
 async function planUnread(
@@ -282,11 +282,11 @@ async function planUnread(
 ): Promise<BuiltPlan> {
   if (!(error instanceof ReadRefused)) throw error
   const need = needIn(error)
-  // PVE begins the text of every 403 like this; its other errors have nothing to do with permissions.
+  // PVE begins the message of every 403 like this; its other errors have nothing to do with permissions.
   const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
   if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
   const subject = book.subject(input)
-  // PVE's text may name other, hidden objects, so only the run's own subject is shown.
+  // PVE's message may name other, hidden objects, so only the run's own subject is shown.
   if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
     throw new AppError('pve-refused', 'PVE does not let you read all that this needs.')
   const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null

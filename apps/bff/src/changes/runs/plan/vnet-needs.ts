@@ -2,9 +2,9 @@ import type { Permission } from '@steward/runbooks'
 import { whole, type ReadingStore } from '../../../pve/readers/reading-store.ts'
 
 /**
- * Runbooks ask for every network of a card as if it were a bridge of the node. The permission for a VNet is in its own
- * zone (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). null: the name may be a VNet that Steward cannot
- * see, so only PVE can decide.
+ * Moves a permission on a VNet to its zone. Runbooks request every network of a card as if it were a bridge of the
+ * node, but PVE checks a VNet in its own zone (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). null: the
+ * name may be a VNet that Steward cannot see, so only PVE can decide.
  */
 export function inItsZone(
   need: Permission,

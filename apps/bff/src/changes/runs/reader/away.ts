@@ -6,7 +6,7 @@ import type { ClusterSide, FiledDisk, FiledGuest, GuestNow, NodeLife, ReplicaNow
 import type { ReaderView } from './look.ts'
 import { isReinstalled, type Address } from './reinstalled.ts'
 
-/** Longer than a running node needs, and short enough for a person who waits. */
+/** The timeout for probing a node: longer than a running node needs, and short enough for a waiting user. */
 const aliveMs = 5000
 
 /**
@@ -49,8 +49,8 @@ const isOn = ({ notAsked }: QuorumView): boolean =>
   notAsked === 'silent' || notAsked === 'no-file-system' || notAsked === 'no-daemon'
 
 /**
- * Only that node is asked. The HA manager shows whether it has quorum, because `/cluster/status` keeps its old answer
- * after `pvecm expected` (docs/pve-behaviour.md §6.4).
+ * The cluster as one node sees it; only that node is queried. The HA manager shows whether it has quorum, because
+ * `/cluster/status` keeps its old response after `pvecm expected` (docs/pve-behaviour.md §6.4).
  */
 export async function readSide(api: PveApi, node: string): Promise<ClusterSide | null> {
   const there = { via: node, timeoutMs: aliveMs, evenIfPaused: true }
@@ -62,7 +62,7 @@ export async function readSide(api: PveApi, node: string): Promise<ClusterSide |
     ])
     return {
       quorate: ha.data.some((row) => row.type === 'quorum' && row.quorate),
-      // PVE lists them in a different order each time, but a command for a person must not change.
+      // PVE lists the members in a different order each time, but a command for a user must not change.
       members: votes.data
         .map((row) => ({ node: row.node, votes: row.quorum_votes ?? 1 }))
         .toSorted((a, b) => (a.node < b.node ? -1 : 1)),
@@ -83,7 +83,7 @@ export type Filed = { name: string | null; disks: FiledDisk[] }
 
 /**
  * Names and disks of guests by VMID. Every node can read them from the cluster file system through backup jobs, even if
- * the guest's own node does not answer. Empty without the right to read the jobs.
+ * the guest's own node does not answer. Empty without permission to read the jobs.
  */
 export async function readFiledGuests(api: PveApi): Promise<Map<number, Filed>> {
   try {
@@ -148,7 +148,10 @@ export function ranBefore(row: GuestRow | undefined, startsAtBoot: boolean | und
   return row.rawState !== 'stopped' && row.rawState !== 'prelaunch'
 }
 
-/** PVE shows a guest as running for up to ten seconds after its end, and permanently if its node is lost meanwhile. */
+/**
+ * Tells whether guests were running, taking their tasks into account. PVE shows a guest as running for up to ten
+ * seconds after its end, and permanently if its node is lost meanwhile.
+ */
 export function ranReads(poller: ReaderView['poller']): (id: string) => boolean | null {
   const { guests, tasks } = poller.picture()
   // A stop on a former node is outdated, and the start on the lost node may be missing from the list.

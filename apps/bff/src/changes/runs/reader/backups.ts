@@ -6,21 +6,24 @@ import type { ReaderView } from './look.ts'
 type Deps = {
   api: () => PveApi
   clusterView: () => ReaderView
-  /** The cluster and the user: results are kept for both together. */
+  /** Identifies the cluster and the user, for whom results are cached together. */
   owner: object
   user: string
 }
 
-/** An archive never changes, and opening it takes the node a moment. */
+/** A cache of the configurations in backups. An archive never changes, and opening it takes the node a moment. */
 const known = new WeakMap<object, Map<string, ConfigValues>>()
 const mostKnown = 500
-/** If so many newer ones are from another guest, this guest's own backup is too old to rely on. */
+/**
+ * How many backups are compared. If this many newer ones are from another guest, this guest's own backup is too old to
+ * rely on.
+ */
 const mostCompared = 10
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
   const picture = () => clusterView().poller.picture()
 
-  /** null if PVE cannot or may not show it. */
+  /** The configuration in a backup; null if PVE cannot or may not show it. */
   async function config({ node, volid }: { node: string; volid: string }): Promise<ConfigValues | null> {
     const kept = known.get(owner) ?? new Map<string, ConfigValues>()
     known.set(owner, kept)
@@ -39,7 +42,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     }
   }
 
-  /** The newest first, and damaged ones last. */
+  /** A guest's backups, the newest first and damaged ones last. */
   async function listed(vmid: number, node: string | undefined): Promise<BackupNow[]> {
     const stores = [...picture().storages.values()].filter(
       (storage) => storage.node === node && storage.content.includes('backup') && storage.state === 'available',
@@ -67,7 +70,10 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
 
   return {
     config,
-    /** Another cluster on the same storage uses the same numbers, and so did a node before it joined. */
+    /**
+     * The guest's own newest backup. Another cluster on the same storage may use the same VMIDs, and so did a node
+     * before it joined.
+     */
     async newestOf(vmid: number, from?: string): Promise<BackupNow | null> {
       const node = from ?? picture().guests.get(String(vmid))?.node
       const own = clusterView().poller.gathered().facts.guestConfigs.read.get(String(vmid))?.value.values

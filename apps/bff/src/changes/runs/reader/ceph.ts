@@ -3,7 +3,7 @@ import type { CephNow, SafetyReader } from '@steward/runbooks'
 import { whole } from '../../../pve/readers/reading-store.ts'
 import { whenUnread, type Look } from './look.ts'
 
-/** Ceph was never installed on the node, or never set up. */
+/** Whether the error means that Ceph was never installed on the node, or never set up. */
 const isAbsent = (error: unknown): boolean =>
   error instanceof PveError && /binary not installed|configuration not (?:initialized|enabled)/.test(error.reason)
 
@@ -68,7 +68,9 @@ function errorsIn({ status, checks = {} }: CallReply<'cephStatus'>['health']): s
 const nodeOfBucket = (bucket: string, nodes: readonly string[]): string | undefined =>
   nodes.toSorted((a, b) => b.length - a.length).find((name) => bucket === name || bucket.startsWith(`${name}-`))
 
-/** Scrubbing, and moving data that has all its copies, do not count. */
+/**
+ * Whether a placement group's state is degraded. Scrubbing, and moving data that has all its replicas, do not count.
+ */
 function isDegraded(state: string): boolean {
   const words = state.split('+')
   return !words.includes('active') || words.includes('degraded') || words.includes('undersized')

@@ -17,7 +17,7 @@ export async function readMembership(api: PveApi): Promise<MembershipNow | null>
   if (!cluster) return null
   const nodes = (await api.call('clusterConfigNodes', {}, there)).data
   const known = await readCertified(api, there, status)
-  // PVE lists them in a different order each time.
+  // PVE lists the members in a different order each time.
   const members = nodes.toSorted((a, b) => (a.node < b.node ? -1 : 1))
   return {
     name: cluster.name,
@@ -42,7 +42,7 @@ export async function readMembership(api: PveApi): Promise<MembershipNow | null>
 type There = { via?: string; timeoutMs?: number; evenIfPaused?: boolean }
 type Status = CallReply<'clusterStatus'>
 
-/** Longer than a running node needs. */
+/** The timeout for querying a node, longer than a running node needs. */
 const aliveMs = 5000
 
 /**
@@ -146,7 +146,10 @@ const services = {
   ssh: { scheme: 'http', port: 22, away: /Can't connect/i },
 }
 
-/** Any answer, even a refusal, proves a connection (pve-manager: PVE/API2/Nodes.pm, query_url_metadata). */
+/**
+ * Whether a node can connect to an address. Any response, even a refusal, proves a connection (pve-manager:
+ * PVE/API2/Nodes.pm, query_url_metadata).
+ */
 export async function readReaches(
   api: PveApi,
   node: string,
@@ -174,7 +177,7 @@ export async function readQdevice(api: PveApi): Promise<QdeviceNow | null> {
 const placeKeys =
   'type path server export share portal target pool thinpool vgname datastore namespace volume monhost fs-name subdir'
 
-/** PVE returns empty lists if it could not check. */
+/** A node's repositories. PVE returns empty lists if it could not check them. */
 export async function readRepositories(api: PveApi, node: string) {
   const [{ data }, subscription] = await Promise.all([
     api.call('nodeAptRepositories', { node }),
@@ -209,7 +212,7 @@ export async function readBackupJobs(api: PveApi): Promise<BackupJobNow[]> {
     vmids: (job.vmid ?? '').split(',').filter(Boolean).map(Number),
     settings: Object.fromEntries(
       Object.entries(job)
-        // The next run changes by itself.
+        // The time of the next run is left out, because it changes by itself.
         .filter(([key, value]) => value !== undefined && key !== 'id' && key !== 'type' && key !== 'next-run')
         .map(([key, value]) => [key, typeof value === 'string' ? value : JSON.stringify(value)]),
     ),

@@ -41,7 +41,8 @@ export const clusterReader = (
   vmidRange: () => asked(vmids.vmidRange),
   async storedTags(tags) {
     if (tags === tags.toLowerCase()) return tags
-    // Without the right to read the options, PVE's default applies: lower case (pve-guest-common: src/PVE/GuestHelpers.pm).
+    // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:
+    // src/PVE/GuestHelpers.pm).
     const options = await asked(async () => (await api().call('clusterOptions', {})).data).catch(whenUnread)
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
@@ -60,7 +61,10 @@ export const clusterReader = (
   changesOf,
 })
 
-/** Judged from the views of all nodes. In a split each side has its own answer, so the asked node's counts. */
+/**
+ * Whether there is quorum, judged from the views of all nodes. In a split cluster each side has its own view, so that
+ * of the given node counts.
+ */
 function quorateOf({ state, views }: Quorum, node?: string): boolean | null {
   if (state === 'split') return views.find((view) => view.node === node)?.quorate ?? null
   return state === 'quorate' || state === 'single-node' ? true : state === 'lost' ? false : null

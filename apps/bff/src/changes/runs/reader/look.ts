@@ -8,11 +8,11 @@ import type { Clock } from '../../../runtime/clock.ts'
 import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
 
-/** The part of a cluster view that a run reads. */
+/** The subset of a cluster view that a run reads. */
 export type ReaderView = StuckView & {
   poller: Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'> &
     Partial<Pick<ClusterPoller, 'configsNow' | 'readNow'>>
-  /** Missing where no rules run. */
+  /** The diagnosis; empty where no rules run. */
   diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'findings'>>
   refresh?: () => void
 }
@@ -21,18 +21,18 @@ export type LookDeps = {
   cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'record'>>
   user: string
   clock: Clock
-  /** Uses the person's newest ticket; throws TicketGone without one. */
+  /** PVE's API with the user's newest ticket; throws TicketGone without one. */
   api: () => PveApi
   clusterView: () => ReaderView
-  /** Called with each guest that was asked for by itself. */
+  /** Called with each guest that was read individually. */
   onGuest?: (guest: GuestNow) => void
-  /** For the parts of a run of many, which look up guests together. */
+  /** The readings that the child runs of a batch share. */
   shared?: SharedGuests | undefined
-  /** Removes the run's secrets from PVE's texts. */
+  /** Removes the run's secrets from PVE's messages. */
   hide?: (text: string) => string
-  /** Missing where nothing can be asked over SSH. */
+  /** Read-only commands over SSH; left out where there is no SSH access. */
   shell?: ShellReads
-  /** Missing where only this cluster can be read. */
+  /** Connections to other clusters and nodes; left out where only this cluster can be read. */
   reach?: Reach
   entry?: PveReader['entry']
   outside: Outside
@@ -43,31 +43,31 @@ export type LookDeps = {
   changesOf?: PveReader['cluster']['changesOf']
 }
 
-/** Shared by the parts of the reader. */
+/** The context that all sections of a run's PVE reader share. */
 export type Look = Pick<LookDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
   /** Runs a read, and turns PVE's errors into those that the engine knows. */
   asked: <T>(read: () => Promise<T>) => Promise<T>
   picture: () => ReturnType<ClusterPoller['picture']>
-  /** See `readUnread`. */
+  /** The cluster state as read with the user's own ticket, while Steward has not polled any node yet. */
   unread: () => Promise<ReturnType<ClusterPoller['picture']> | null>
   may: PveReader['may']
 }
 
-/** In a run of hundreds, the parts must not send requests of their own. */
+/** Whether this is a child run of a very large batch, which must not send requests of its own. */
 export const isOneOfHundreds = ({ shared }: Look): boolean => shared !== undefined && !shared.isHandful
 
-/** For a reading that is useful but not required. */
+/** Turns the error of a read into null, for a reading that is useful but not required. */
 export function whenUnread(error: unknown): null {
   if (error instanceof ReadRefused || error instanceof PveAway) return null
   throw error
 }
 
-/** Treats what the person may not see as missing. */
+/** Treats what the user may not see as missing. */
 export function whenForbidden(error: unknown): null {
   if (error instanceof PveError && error.kind === 'forbidden') return null
   throw error
 }
-/** A connection to PVE, with the known state behind it. */
+/** A connection to PVE, together with the known state of its cluster. */
 export type Way = Pick<LookDeps, 'cluster' | 'user' | 'api' | 'clusterView' | 'entry'>
 
 /** Returns the connection for the target of a call or reading. */

@@ -127,7 +127,7 @@ async function readDevices(api: PveApi, node: string) {
   return devicesIn({ usb, pci, usbMappings, pciMappings })
 }
 
-/** null if the node, or the connection to it, does not answer. */
+/** A node's uptime; null if the node, or the connection to it, does not respond. */
 async function readUptime(api: PveApi, node: string): Promise<number | null> {
   try {
     return (await api.call('nodeStatus', { node }, { timeoutMs: 8000 })).data.uptime ?? null
@@ -138,7 +138,7 @@ async function readUptime(api: PveApi, node: string): Promise<number | null> {
   }
 }
 
-/** This call uses the services that may be dead. */
+/** Reads the state of a service. The call itself depends on services that may be down. */
 async function readService(api: PveApi, { node, service }: { node: string; service: string }): Promise<ServiceNow> {
   try {
     // The list of all services takes a busy node many seconds.

@@ -17,7 +17,7 @@ const withEffects = rules.flatMap((rule): Concerned[] =>
 /** The plan and its start follow each other within this time, and share one reading. */
 const freshMs = 20_000
 
-/** The open problems that concern an effect. The input of rules that could block it is read again first. */
+/** The open problems that concern an effect. The inputs of rules that could block it are read again first. */
 export async function readProblems(view: ReaderView, { target, checked, mayRead }: Asked): Promise<ProblemsNow> {
   const { diagnosis, poller } = view
   if (!diagnosis.outcomeForPlans) return { open: [], unchecked: [] }

@@ -15,7 +15,7 @@ import { storageReader } from './storage.ts'
 import { taskReader } from './tasks.ts'
 import { readUnread } from './unread.ts'
 
-/** Reads PVE for a run, at that moment and with the rights of the person whose run it is. */
+/** Reads PVE for a run, at that moment and with the permissions of the user whose run it is. */
 export function createPveReader({
   cluster,
   user,

@@ -4,8 +4,9 @@ import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
 export type Address = { host: string; port: number }
 
 /**
- * Each installation of PVE creates its own authority with a random id, and a node that joins gets the cluster's
- * (pve-cluster: src/PVE/Cluster/Setup.pm, gen_pveca_cert). Null for any other issuer.
+ * The id of the PVE certificate authority in an issuer. Each installation of PVE creates its own authority with a
+ * random id, and a node that joins gets the cluster's (pve-cluster: src/PVE/Cluster/Setup.pm, gen_pveca_cert). Null for
+ * any other issuer.
  */
 export const authorityIn = (issuer: string): string | null =>
   issuer.includes('O=PVE Cluster Manager CA') ? (/\bOU=([\w-]+)/.exec(issuer)?.[1] ?? null) : null

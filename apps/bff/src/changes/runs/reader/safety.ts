@@ -11,7 +11,7 @@ import { readUsage } from './storages-now.ts'
 
 export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
   const { api, asked, clusterView, shared } = look
-  // The parts of a larger run must not send requests of their own.
+  // The child runs of a batch must not send requests of their own.
   const isOneOfMany = shared !== undefined && !shared.isHandful
   const polled = () => clusterView().poller.gathered().facts
   const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(whenUnread)
@@ -65,7 +65,7 @@ const traitsOf = (row: {
   chained: Number(row['snapshot-as-volume-chain'] ?? 0) === 1,
 })
 
-/** By storage: only the storage's own settings say which thin pool it uses. */
+/** The metadata usage of thin pools, by storage. Only a storage's own settings say which thin pool it uses. */
 async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, number>> {
   const [{ data: storages }, { data: pools }] = await Promise.all([
     api.call('storageConfig', {}),
@@ -80,7 +80,7 @@ async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, 
   )
 }
 
-/** null if the votes of the members are not known. */
+/** Counts the cluster's votes; null if those of the members are not known. */
 async function countVotes(
   api: PveApi,
   { votes, qdevice }: ReturnType<ReaderView['facts']>['quorum'],

@@ -2,12 +2,12 @@ import type { Printed, ShellCommand } from '@steward/runbooks'
 import type { ChannelService } from '../../channel/service.ts'
 import { mayUseChannel } from '../actor.ts'
 
-/** The output of listed commands on a node; null if it has no SSH access or did not answer. */
+/** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */
 export type ShellReads = (command: ShellCommand, node?: string) => Promise<Printed | null>
 
 type Asked = { channel: Pick<ChannelService, 'ask' | 'provenNodes'>; cluster: string; user: string }
 
-/** For people who may use the channel. Without a given node, the first one that answers is used. */
+/** Read-only commands for users who may use SSH access. Without a given node, the first one that responds is used. */
 export const shellReads =
   ({ channel, cluster, user }: Asked): ShellReads =>
   async (command, node) => {

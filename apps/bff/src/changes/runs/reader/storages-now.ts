@@ -9,13 +9,13 @@ type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'picture'> 
 /** PVE checks each storage for this answer, and a dead one delays it. */
 const answersWithinMs = 8000
 
-/** A node's storages as the person may see them. */
+/** A node's storages as the user may see them. */
 export async function readStoragesNow({ view, poller }: Sight, node: string, api: PveApi): Promise<StorageWithUsage[]> {
   const rows = [...poller.picture().storages.values()].filter(
     // Storages that PVE hides from the user are left out.
     (row) => row.node === node && view.access.row.storages(row) !== null,
   )
-  // In the first minutes this is not known yet, but a plan must check the free space.
+  // In the first minutes after a start the usage is not known yet, but a plan must check the free space.
   const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
   const isUnsure = rows.some((row) => isNew(row) || (row.state === 'available' && !row.unknown && row.free === null))
   const usage = isUnsure ? await readUsage(api, node) : new Map<string, Usage>()
@@ -32,7 +32,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
 
 type Usage = { free: number; filled: number | null }
 
-/** The usage of a node's storages at this moment; none if PVE does not answer in time. */
+/** The usage of a node's storages right now; none if PVE does not answer in time. */
 export async function readUsage(api: PveApi, node: string): Promise<Map<string, Usage>> {
   const answer = await api
     .call('nodeStorage', { node, enabled: true }, { timeoutMs: answersWithinMs })

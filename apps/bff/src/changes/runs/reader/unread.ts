@@ -6,7 +6,7 @@ type Picture = ReturnType<Look['picture']>
 const keptMs = 5_000
 
 /**
- * The cluster as the person's own ticket shows it, while Steward has read none of its nodes: right after its start, or
+ * The cluster as the user's own ticket shows it, while Steward has read none of its nodes: right after its start, or
  * because PVE refuses its token. null at all other times. Without it, a plan would say that the nodes do not exist.
  */
 export function readUnread({ api, asked, clock, picture }: Pick<Look, 'api' | 'asked' | 'clock' | 'picture'>) {

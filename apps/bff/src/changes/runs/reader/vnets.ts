@@ -3,7 +3,7 @@ import { whole } from '../../../pve/readers/reading-store.ts'
 import type { Look } from './look.ts'
 
 /**
- * The VNets that the person may see, as interfaces of a node. One is `missing` if its zone does not include the node, or
+ * The VNets that the user may see, as interfaces of a node. One is `missing` if its zone does not include the node, or
  * if it has not been applied yet. A cluster without VNets is not asked.
  */
 export async function readVnets(

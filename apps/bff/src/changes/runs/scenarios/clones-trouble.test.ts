@@ -143,7 +143,7 @@ test('if a node fails during many copies, the rest waits, and interrupted copies
     }
     await world.root.call('decideRun', { params: { cluster: 'cluster', run: String(part) }, body: { what: 'retry' } })
     expect(await world.settled(part)).toMatchObject({ state: 'succeeded' })
-    // A person who still has this offer open cannot remove a guest that is complete by now.
+    // A user who still has this offer open cannot remove a guest that is complete by now.
     expect(await world.plan('guest-delete', { vmid: Number(subject.id), halfMade: true })).toMatchObject({
       blocked: true,
     })

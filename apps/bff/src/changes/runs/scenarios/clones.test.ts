@@ -79,7 +79,7 @@ test('an address that another device uses is named, and numbers that a run will 
   const { id } = await world.start('guest-clones', input)
   const beside = await later('192.168.1.140/24')
   expect(Number(beside.steps[0]?.id)).toBeGreaterThan(Number(before.steps[0]?.id) + 1)
-  // Two people use the same range: the second one waits, or is refused once the first has saved its addresses.
+  // Two users use the same range: the second one waits, or is refused once the first has saved its addresses.
   const { busyWith, checks: against } = await later('192.168.1.125/24')
   const isTaken = against.some((check) => check.id === 'address' && check.level === 'block')
   expect(busyWith === id || isTaken).toBe(true)

@@ -10,7 +10,7 @@ const member = (name: string, address: string) => ({ name, votes: 1, links: { '0
 const others = [member('pve10', '10.0.0.10'), member('pve3', '10.0.0.3')]
 
 type Steps = ReturnType<NonNullable<ReturnType<typeof findRunbook>>['steps']>
-/** The command that a person runs, without its files. */
+/** The command that a user runs, without its files. */
 function editOf(steps: Steps | undefined): string {
   const act = steps?.[0]?.act
   const lines = act?.kind === 'person' ? (act.commands[0]?.lines ?? []) : []

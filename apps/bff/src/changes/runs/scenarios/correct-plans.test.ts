@@ -3,11 +3,11 @@ import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf, type Browser } from '../../../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from '../testing/world.ts'
 
-/** Plans and offers are correct, also for people from whom PVE hides a part. */
+/** Plans and offers are correct, also for users from whom PVE hides some objects. */
 let world: RunWorld
 afterEach(() => world.end())
 
-/** A person with all rights on one guest and none elsewhere. */
+/** A user with all permissions on one guest and none elsewhere. */
 async function ownerOf(vmid: number): Promise<Browser> {
   const args = { path: `/vms/${vmid}`, users: 'nobody@pve', roles: 'PVEVMAdmin' }
   await callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args })

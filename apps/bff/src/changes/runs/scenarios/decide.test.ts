@@ -79,7 +79,7 @@ test('taking over a run that waits for a user sends nothing', async () => {
   for (let round = 0; round < 3; round += 1) await passTime(world, 10)
   expect(await world.read(id)).toMatchObject({ state: 'needs-attention', user: 'lena@pve' })
   expect(await stopsOf(vmid)).toBe(0)
-  // The same run does send the stop once she asks for it, so the executor was able to.
+  // The same run does send the stop once the user asks for it, so the executor was able to.
   await decide(id, 'retry', lena)
   await world.settled(id)
   expect(await stopsOf(vmid)).toBe(1)
@@ -109,7 +109,7 @@ test("a read-only user cannot decide about others' runs, and PVE is asked at tha
   for (const what of ['take-over', 'give-up', 'cancel'] as const)
     expect((await auditor.refusal('decideRun', { params: at(id), body: { what } })).code).toBe('run-decision-late')
 
-  // PVE already knows rights that were just withdrawn, and Steward does not.
+  // PVE already knows permissions that were just withdrawn, and Steward does not.
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'lena@pve')
   expect((await lena.call('readRun', { params: at(id) })).may.takeOver).toBe(true)

@@ -193,7 +193,7 @@ describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi (skipped: run too
 
 const hasAnsible = spawnSync('ansible-playbook', ['--version']).status === 0
 describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible (skipped: ansible-core is not installed)', () => {
-  // Debian's modules behave differently in a second run from the ones that people use, so small ones replace them.
+  // Debian's modules behave differently in a second run from the ones that users use, so small ones replace them.
   const ours = join(import.meta.dirname, '../../../../../../packages/runbooks/src/export/testing')
   const more = { ...password, ANSIBLE_COLLECTIONS_PATH: ours, LC_ALL: 'C.UTF-8' }
   const play = (file: string) => exports.run('ansible-playbook', file, more)

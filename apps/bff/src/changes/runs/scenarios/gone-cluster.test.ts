@@ -36,7 +36,7 @@ test('a change of several guests is paused while another scenario is shown, and 
     const found = await read()
     return found.runs.every(({ state }) => state !== 'running' && state !== 'paused') && found
   }, 'the change to be taken up again')
-  // In the restarted world PVE does not know the task: a person must check, and no step counts as done.
+  // In the restarted world PVE does not know the task: a user must check, and no step counts as done.
   expect(run).toMatchObject({ id, state: 'partly' })
   expect(run.runs.find(({ subject }) => subject.id === '103')?.state).toBe('needs-attention')
   await steward.end()

@@ -128,7 +128,7 @@ test('after a restart, sent calls are followed without a sign-in, and nothing mo
   await world.restart()
   const terminal = await world.root.refusal('readRun', { params: { ...params, run: String(id) } })
   expect(terminal.code).toBe('signed-out')
-  // Another person checks: the run's own person has no ticket, and the run still ends.
+  // Another user checks: the run's own user has no ticket, and the run still ends.
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
   const run = await eventually(async () => {

@@ -43,10 +43,10 @@ test('an undo asks before it overwrites a later change, and changes nothing unti
     may: { undoAnyway: true, giveUp: true, retry: false },
   })
   expect(await configOf(vmid)).toMatchObject({ memory: '512' })
-  // After keeping the change, the person can still undo it later, and is asked again.
+  // After keeping the change, the user can still undo it later, and is asked again.
   expect(await decide(id, 'give-up', (run) => !asks(run))).toMatchObject({ state: 'succeeded', may: { undo: true } })
   await decide(id, 'undo', asks)
-  // The person agreed to replace this value, not a later one.
+  // The user agreed to replace this value, not a later one.
   await byHand(vmid, { memory: '700' })
   expect((await decide(id, 'undo-anyway', asks)).changedSince).toMatchObject([{ now: '700' }])
   expect(await decide(id, 'undo-anyway', (run) => run.state === 'undone')).toMatchObject({ changedSince: [] })

@@ -30,13 +30,17 @@ export type CleanUps = {
 
 const leaving = runbooks.filter((book) => 'cleanUp' in book).map(({ id }) => id)
 const cleaning = runbooks.filter((book) => 'isNeedless' in book).map(({ id }) => id)
-/** Later, a change that was confirmed so long ago would be a surprise. */
+/**
+ * How long after its time a clean-up is still scheduled. Any later, a change that was confirmed so long ago would be a
+ * surprise.
+ */
 const lateSec = 30 * 86_400
 const againMs = 60_000
 
 /**
  * Missing clean-ups are found by comparing ended runs with the schedules, so none is lost if Steward stops right after
- * a run. It is scheduled once the run's user is signed in again (docs/dev/decisions/0022-clean-ups-are-schedules.md).
+ * a run. A clean-up is scheduled once the run's user is signed in again
+ * (docs/dev/decisions/0022-clean-ups-are-schedules.md).
  */
 export function createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials }: Deps): CleanUps {
   let dueAtMs = 0

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { fromPlan } from '../plan/from-plan.ts'
 import type { Made } from '../plan/plans.ts'
 
-/** `passes`: the obstacle goes away by itself, like the lock of a running backup. */
+/** A reason why a schedule cannot start. `passes`: it goes away by itself, like the lock of a running backup. */
 type Obstacle = Pick<RunCheck, 'says' | 'passes'>
 
 /** The reason why a schedule must not start the plan that was made now, or null. */

@@ -6,7 +6,7 @@ import type { Made } from '../plan/plans.ts'
 
 const { farthestSec, longestWindowSec } = scheduleLimits
 
-/** Throws for an invalid window, and for a change that needs its user or a statement about the present moment. */
+/** Throws for an invalid window, and for a change that needs its user or a declaration about the current moment. */
 export function assertSchedulable(
   { plan, input, facts }: Made,
   { from, until }: { from: number; until: number },

@@ -8,7 +8,7 @@ import type { RunStore } from '../../../data/store/tables/runs.ts'
 /** Rule input: the scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {
   check(): Promise<void>
-  /** The same object while nothing has changed. */
+  /** The rule input for a cluster. It is the same object as long as nothing has changed. */
   of(cluster: string): OwnInput['plannedChanges']
 }
 

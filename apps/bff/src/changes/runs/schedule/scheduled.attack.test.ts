@@ -44,7 +44,7 @@ test('the sign-in for a planned run is sealed on disk, and useless to other user
     problem: { key: 'planned.signed-out' },
   })
   expect(await read(tonight)).toMatchObject({ state: 'paused', pausedFor: 'time' })
-  // Another person neither sees that sign-in nor can start the waiting run.
+  // Another user neither sees that sign-in nor can start the waiting run.
   const other = world.steward.browser()
   await other.signIn(cluster, 'auditor@pve')
   expect((await other.call('listSessions')).map(({ run }) => run)).toEqual([null])

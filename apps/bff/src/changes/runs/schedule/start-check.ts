@@ -34,7 +34,9 @@ type Deps = {
   makePlan: Planner
 }
 
-/** Planning costs several requests, and an obstacle usually lasts for minutes. */
+/**
+ * How long to wait before planning again. Planning costs several requests, and an obstacle usually lasts for minutes.
+ */
 const replanMs = 60_000
 /** A clean-up waits this long for guests that are locked, for example by their backup. Then it skips them. */
 const lockedGuestsWaitSec = 6 * 3600

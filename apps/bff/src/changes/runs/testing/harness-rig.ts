@@ -38,15 +38,15 @@ export type Case = {
   joins?: string
   /** The check that refuses the steps a second time, if that is correct after the first. */
   refusesTwice?: string
-  /** The event that stands for a person's command in a shell. */
+  /** The event that stands for a user's command in a shell. */
   byHand?: { type: string; [key: string]: unknown }
   /** The output of reading commands there, before and after the one that changes something. */
   prints?: { before: string; after: string }
   /** Commands run over SSH on the simulated nodes; the world is slower, as they take real time. */
   ssh?: true
-  /** An undone run does not bring the prepared changes back. */
+  /** An undone run does not restore the prepared changes. */
   losesPrepared?: true
-  /** The event that stands for a shell command over the node's channel. */
+  /** The event that stands for a shell command over SSH. */
   bySsh?: { type: string; [key: string]: unknown }
 }
 
@@ -254,7 +254,7 @@ export type Dump = {
   nodes: { name: string; power: unknown; maintenance: unknown; network: unknown }[]
 }
 
-/** The parts of the world that a run may change, without those that change by themselves. */
+/** The state of the world that a run may change, without the values that change by themselves. */
 export async function worldText(simulator: Simulator): Promise<string> {
   const { guests, nodes } = await simulator.ask<Dump>('/world')
   return JSON.stringify({

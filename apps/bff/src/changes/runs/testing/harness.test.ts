@@ -106,7 +106,7 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
       for (let save = 1; save <= whole.saves; save += 1) {
         const killed = await tryRun(simulator, one, { killAfterSave: save })
         const told = `killed after save ${save}: ${JSON.stringify(killed.record)}`
-        // A step that must not be sent twice may end by asking a person, but never with a second attempt.
+        // A step that must not be sent twice may end by asking a user, but never with a second attempt.
         if (killed.record.state === 'needs-attention') expect(killed.record.problem, told).not.toBeNull()
         else expect(killed.record.state, told).toBe('succeeded')
         expect(killed.tasks, told).toBeLessThanOrEqual(whole.tasks)

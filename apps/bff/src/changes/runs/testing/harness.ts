@@ -60,7 +60,7 @@ export async function tryRun(simulator: Simulator, one: Case, trial: Trial = {})
   return outcome
 }
 
-/** Plans the same change again after each wait (seconds). Returns the part of each plan that must not change. */
+/** Plans the same change again after each wait (seconds). Returns the fields of each plan that must not change. */
 export async function planAgain(simulator: Simulator, one: Case, waits: readonly number[]): Promise<string[]> {
   const rig = await openRig(simulator, one)
   const { book, input, pve } = await openCase(rig, one)

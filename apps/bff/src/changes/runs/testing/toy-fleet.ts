@@ -51,7 +51,7 @@ const toyFirst = defineRunbook<{ vmid: number }, { node: string }>({
 })
 
 const CloneInput = z.object({ source: later('vmid', Vmid), vmid: Vmid })
-/** Copies the VM that another part has created. */
+/** Copies the VM that another child run has created. */
 const toyClone = defineRunbook<z.infer<typeof CloneInput>, { node: string }>({
   ...nothing,
   id: 'toy-clone',

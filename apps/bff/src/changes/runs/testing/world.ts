@@ -23,10 +23,12 @@ export type RunWorld = {
   plan(runbook: string, input: unknown, browser?: Browser): Promise<RunPlan>
   start(runbook: string, input: unknown, more?: object): Promise<{ plan: RunPlan; id: number }>
   read(id: number): Promise<RunReply>
-  /** Waits until the run has ended or needs a person. */
+  /** Waits until the run has ended or needs a user. */
   settled(id: number): Promise<RunReply>
   run(runbook: string, input: unknown, more?: object): Promise<RunReply>
-  /** Restarts Steward with the same data, without any signed-in person. Jumps of its clock are undone unless one is given. */
+  /**
+   * Restarts Steward with the same data, without any signed-in user. Jumps of its clock are undone unless one is given.
+   */
   restart(clock?: TestClock): Promise<void>
   end(): Promise<void>
 }
@@ -42,7 +44,7 @@ const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../channel/ste
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
   connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
 
-/** `description` is the `world` of a world file. */
+/** Opens a world from a description, which is the `world` of a world file. */
 export async function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
   // These simulators are not shared with scenarios, which would keep the version.
   const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])

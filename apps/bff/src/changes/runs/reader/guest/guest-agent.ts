@@ -35,7 +35,7 @@ async function askAgent(api: PveApi, { kind, node, vmid, status }: GuestNow): Pr
     return 'answers'
   } catch (error) {
     if (isSilent(error)) return 'silent'
-    // Without the right to ask the agent, nothing is known about it.
+    // Without permission to ask the agent, nothing is known about it.
     if (error instanceof PveError && error.kind === 'forbidden') return null
     throw error
   }

@@ -7,7 +7,7 @@ type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 /** A guest's configuration with its pending changes. */
 export const readConfig = async (api: PveApi, guest: Place): Promise<ConfigNow> => (await readWhole(api, guest)).config
 
-/** The configuration of the next start. A container's `lxc.mount.entry` has one entry a line. */
+/** The configuration of the next start. A container's `lxc.mount.entry` has one entry per line. */
 export async function readNextLines(api: PveApi, guest: Place): Promise<ConfigValues> {
   const { config, raw } = await readWhole(api, guest)
   const entries = raw.flatMap(([key, value = '']) => (key === 'lxc.mount.entry' ? [value] : []))

@@ -14,10 +14,10 @@ export const guestAt =
     return guest
   }
 
-/** Looks where the guest was last seen, and if it is no longer there, wherever PVE lists it now. */
+/** Finds a guest on the node where it was last seen, or else wherever PVE lists it now. */
 export async function findGuest({ api, picture }: Look, readAt: GuestAt, vmid: number): Promise<GuestNow | null> {
   const row = picture().guests.get(String(vmid))
-  // It may have been moved away from a node that cannot be asked.
+  // The guest may have been moved away from a node that cannot be queried.
   const isAsked = row !== undefined && picture().nodes.get(row.node)?.state !== 'offline'
   const first = isAsked ? await readAt(row).catch(whenAway) : null
   if (first) return first
@@ -27,7 +27,10 @@ export async function findGuest({ api, picture }: Look, readAt: GuestAt, vmid: n
   return readAt({ kind: now.type, node: now.node, vmid }).catch(whenAway)
 }
 
-/** PVE answers 500 with this text for a guest that is not on that node (docs/pve-behaviour.md §1.4). */
+/**
+ * Returns null for the error (status 500) with which PVE reports that a guest is not on that node
+ * (docs/pve-behaviour.md §1.4).
+ */
 export function whenAway(error: unknown): null {
   if (error instanceof PveError && /Configuration file .* does not exist/.test(error.reason)) return null
   throw error

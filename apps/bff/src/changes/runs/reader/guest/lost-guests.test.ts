@@ -58,7 +58,7 @@ test('a guest that was stopped seconds before its node was lost was off, althoug
   expect(ran(task('qmstart', 10), task('qmstop', 20))).toBe(false)
   expect(ran(task('qmstop', 10), task('qmstart', 20))).toBe(true)
   expect(ran()).toBe(true)
-  // It was moved and started since, and the tasks of its present node were lost with it.
+  // The guest was moved and started since, and the tasks of its current node were lost with it.
   expect(ran(task('qmstop', 20, 'chestnut'))).toBe(true)
 })
 

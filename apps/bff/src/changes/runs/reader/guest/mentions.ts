@@ -21,7 +21,7 @@ export async function readMentions(api: PveApi, node: string): Promise<NodeMenti
     .map(({ storage, nodes }) => ({ id: storage, nodes: namesIn(nodes).toSorted() }))
   const going = new Set(own.filter(({ nodes }) => nodes.length === 1).map(({ id }) => id))
   const orphans = backups.data.filter((job) => job.storage !== undefined && going.has(job.storage))
-  // PVE lists them in a different order each time, but a plan must not change.
+  // PVE lists the entries in a different order each time, but a plan must not change.
   return {
     replications: jobs.data
       .filter((job) => job.target === node || there.has(job.guest))

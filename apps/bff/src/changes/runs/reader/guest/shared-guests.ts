@@ -3,11 +3,11 @@ import type { GuestNow, LiveTask } from '@steward/runbooks'
 import type { Clock } from '../../../../runtime/clock.ts'
 import { readRoles, type Roles } from '../../../../users/access/grants.ts'
 
-/** Readings that the parts of a larger run share. */
+/** Readings that the child runs of a batch share. */
 export type SharedGuests = {
-  /** null: each guest is read separately. */
+  /** Finds a guest in the shared list; null if each guest is read separately. */
   guest: ((vmid: number) => Promise<GuestNow | null>) | null
-  /** There are so few parts that each one is checked as thoroughly as a single run. */
+  /** Whether the batch is small enough for each child run to be checked as thoroughly as a single run. */
   isHandful?: boolean
   /** Running tasks of all nodes, from the cluster's list. */
   runningTasks(): Promise<readonly LiveTask[]>
@@ -18,7 +18,7 @@ const lifeMs = 5000
 
 /**
  * Reads `/cluster/resources` and `/cluster/tasks` every five seconds instead of calls for each guest and check. The
- * first lags behind a task by up to ten seconds (docs/pve-behaviour.md §7.1), so proofs from it take a little longer.
+ * first lags behind a task by up to ten seconds (docs/pve-behaviour.md §7.1), so verification takes a little longer.
  */
 export function createSharedGuests(api: () => PveApi, clock: Clock): SharedGuests {
   const guests = shared(clock, () => readGuests(api()))
@@ -27,7 +27,7 @@ export function createSharedGuests(api: () => PveApi, clock: Clock): SharedGuest
   return { guest: async (vmid) => (await guests()).get(vmid) ?? null, runningTasks: tasks, roles }
 }
 
-/** One reading for all requests within its lifetime; a failed one is not kept. */
+/** Caches one reading for all requests within its lifetime. A failed one is not cached. */
 function shared<T>(clock: Clock, read: () => Promise<T>): () => Promise<T> {
   let held: { atMs: number; value: Promise<T> } | null = null
   return async () => {

@@ -17,7 +17,7 @@ const surelyLookedMs = 3000
 
 const isMissing = (reason: string, volid: string): boolean =>
   /no format$|does not exist|Failed to find logical volume|No such file or directory/.test(reason.trim()) ||
-  // PVE 8 gives no other reason, also for folders without a size.
+  // PVE 8 gives no other reason, also for directories without a size.
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
 export function startReads(look: Look): StartReads {
@@ -27,7 +27,7 @@ export function startReads(look: Look): StartReads {
     atNextStart: async (guest) => (isOneOfMany ? null : asked(() => readNextLines(api(), guest))),
     async bridges(node) {
       if (isOneOfMany) return null
-      // PVE leaves out bridges that the person may neither see nor use.
+      // PVE leaves out bridges that the user may neither see nor use.
       const seesAll = ['SDN.Audit', 'SDN.Use'].some((right) => may('/sdn/zones/localnetwork', right))
       const known = clusterView().poller.gathered().facts.nodeNetwork.read.get(node)?.value
       const answer = seesAll
@@ -41,11 +41,11 @@ export function startReads(look: Look): StartReads {
     async pciDevices(node) {
       const all = { node, 'pci-class-blacklist': '' }
       const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(whenUntold)
-      // Every machine has some.
+      // Every machine has PCI devices, so an empty list means that they could not be read.
       return answer?.data.length ? answer.data.map(({ id }) => id) : null
     },
     async hasMapping(node, { kind, mapping }) {
-      // PVE leaves out the others (pve-manager: PVE/API2/Cluster/Mapping/PCI.pm).
+      // PVE leaves out mappings that the user may neither see nor use (pve-manager: PVE/API2/Cluster/Mapping/PCI.pm).
       if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${kind}/${mapping}`, right))) return null
       const answer = await api()
         .call(`${kind}Mappings`, { 'check-node': node }, { timeoutMs: answersWithinMs })

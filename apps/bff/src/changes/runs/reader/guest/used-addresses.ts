@@ -6,7 +6,7 @@ import type { ReaderView } from '../look.ts'
 
 type Deps = { api: () => PveApi; view: ReaderView; entry: PveReader['entry'] }
 
-/** The present configurations, or the last readings if there is no poller. */
+/** The current configurations, or the last readings if there is no poller. */
 export const configsNow = async ({ poller }: ReaderView): Promise<GuestConfigs> =>
   (await poller.configsNow?.()) ?? poller.gathered().facts.guestConfigs.read
 
@@ -45,7 +45,10 @@ function addressesIn(values: ConfigValues): string[] {
 
 type OfNode = { name: string; addresses: readonly (string | null | undefined)[]; gateways?: OfNode['addresses'] }
 
-/** From the cluster's status, its corosync links, and the last readings of the interfaces, which would cost a call each. */
+/**
+ * The nodes' addresses, from the cluster's status, its corosync links, and the last poll of the interfaces, which would
+ * otherwise cost a call each.
+ */
 async function addressesOfNodes({ api, view }: Deps): Promise<{ used: UsedAddress[]; unread: string[] }> {
   const nodes = [...view.poller.picture().nodes.values()]
   const networks = view.poller.gathered().facts.nodeNetwork.read
@@ -88,8 +91,8 @@ const known = (texts: OfNode['addresses']) =>
 const isLocalOnly = (address: string): boolean => /^(127\.|0:0:0:0:0:0:0:1$|fe[89ab])/.test(address)
 
 /**
- * null without members, as on a single node, or without the right to see a node's network. The other sources still
- * count.
+ * The rows of a list; null without members, as on a single node, or without permission to see a node's network. The
+ * other sources still count.
  */
 async function unlessRefused<Row>(asked: Promise<{ data: readonly Row[] }>): Promise<readonly Row[] | null> {
   try {

@@ -23,7 +23,10 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
     return set ? { lower: set.lower ?? usual.lower, upper: set.upper ?? usual.upper } : null
   }
 
-  /** A guest that has just been created is missing in the last reading, and its run no longer reserves the number. */
+  /**
+   * Reads the VMIDs in use again. A guest that has just been created is missing from the last poll, and its run no
+   * longer locks the VMID.
+   */
   async function guestsNow(): Promise<Set<string>> {
     const { data } = await api().call('clusterResources', { type: 'vm' })
     return new Set(data.flatMap(({ vmid }) => (vmid === undefined ? [] : [String(vmid)])))
@@ -44,7 +47,7 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
       if (first !== undefined || (count === 1 && from === begun)) return found
       const { lower, upper } = (await vmidRange()) ?? usual
       if (from + count <= upper) return found
-      // So many consecutive numbers are not free, so single free ones are used.
+      // There are not enough consecutive free VMIDs, so single free ones are used.
       const left = Array.from({ length: upper - lower }, (_, at) => lower + at).filter((vmid) => !isTaken(vmid))
       if (left.length >= count) return left.slice(0, count)
       throw new ReadRefused(`unable to get any free VMID in range [${lower}, ${upper}]`)

@@ -11,7 +11,7 @@ const bothLinks = twoVotes.map(({ name, links }, at) => ({
   links: { ...links, '1': `10.10.10.1${at + 1}` },
 }))
 type Linked = { name: string; votes: number; links: Readonly<Record<string, string>> }
-/** In PVE's format. */
+/** A corosync.conf in PVE's format. */
 const corosyncConf = (version: number, members: readonly Linked[]) =>
   [
     'nodelist {',

@@ -3,7 +3,7 @@ import type { Case } from '../harness-rig.ts'
 /** Snapshots, backups and clones. */
 export const copyCases: readonly Case[] = [
   { runbook: 'guest-snapshot', scenario: 'healthy', input: { vmid: 101, name: 'before-upgrade', memory: true } },
-  // As a part of a save point.
+  // A snapshot that belongs to a save point.
   {
     runbook: 'guest-snapshot',
     scenario: 'home-lab',

@@ -72,7 +72,7 @@ export const guestCases: readonly Case[] = [
       password: 'correct horse',
       upgrade: false,
     },
-    // The present password cannot be read, so the changed configuration causes a refusal.
+    // The current password cannot be read, so the changed configuration causes a refusal.
     refusesTwice: 'config.changed',
   },
   { runbook: 'guest-delete', scenario: 'stale-locks', input: { vmid: 103 } },

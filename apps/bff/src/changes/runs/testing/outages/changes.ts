@@ -22,7 +22,7 @@ export async function drawGuestChange(lab: Lab, draw: Draw): Promise<RunPlan> {
   })
 }
 
-/** PVE lists them in any order, but a seed has to draw the same change each time. */
+/** PVE lists rows in any order, but a seed has to draw the same change each time. */
 const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
@@ -44,7 +44,10 @@ const nodeChanges: readonly NodeChange[] = [
   },
 ]
 
-/** A reboot, an update, a change of the network or of corosync.conf, or a join, after what it needs has been prepared. */
+/**
+ * Draws a change to a node. A reboot, an update, a change of the network or of corosync.conf, or a join, after what it
+ * needs has been prepared.
+ */
 export async function drawNodeChange(lab: Lab, draw: Draw): Promise<RunPlan> {
   const { nodes } = await lab.truth()
   // If the only other member dies, no cluster is left to repair.

@@ -31,7 +31,7 @@ export type Lab = RunWorld & {
   /** Waits until the plan is possible, and carries it out. */
   carryOut(wish: Wish): Promise<RunReply>
   stateOf(node: string): Promise<string | undefined>
-  /** The join of a node at its present certificate. */
+  /** The join of a node at its current certificate. */
   joinOf(node: string): Promise<Wish>
 }
 

@@ -79,22 +79,22 @@ export function planJoin(lab: Lab, node: string): Promise<Wish> {
 /** A run waits 20 minutes for a node that it has rebooted. */
 const longestWaitSec = 1500
 
-/** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
+/** Decides about a run that waits for a decision: retries it if its node is back, and otherwise aborts it. */
 export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
   const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
     let second = 0
     await lab.within(longestWaitSec, async () => {
-      // Simulated seconds pass faster than Steward lets one browser ask.
+      // Simulated seconds pass faster than Steward lets one browser send requests.
       second += 1
       if (second % 4 !== 1) return false
       const now = await lab.read(run)
-      // It asks for a command by hand because its node was away.
+      // The run waits for a manual command because its node was offline.
       for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
         if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
-      // A rolling update asks through the part that holds up the others.
-      // A part cannot be taken up while its siblings are running.
+      // A rolling update waits for a decision on the child run that blocks the others. That one cannot be continued
+      // while its siblings are running.
       if (now.runs.every(({ state }) => state !== 'running'))
         for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)

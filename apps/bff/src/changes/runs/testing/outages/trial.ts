@@ -86,7 +86,7 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const isLocal = (volid: string) => storages.some((one) => !one.shared && volid.startsWith(`${one.id}:`))
   // HA also moves a guest whose only disks are gone with its node.
   const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
-  // The plan has warned that the target lacks its bridge, and the way back is gone with the node that had it.
+  // The plan has warned that the target lacks the guest's bridge, and the node that had it is gone.
   const lacksBridge = (vmid: number) =>
     !isBack && plan.checks.some((check) => check.says.key === 'card.no-bridge' && check.id.startsWith(`${vmid}/`))
   const saved = ran.filter(
@@ -219,7 +219,7 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
         // A later offer may remove what blocks this one, such as a lock.
         if (!plan || plan.blocked || plan.busyWith !== null) continue
         tried.add(JSON.stringify([node, offer]))
-        // Its task may end by itself meanwhile, and then the plan is refused.
+        // The guest's task may end by itself meanwhile, and then the plan is refused.
         const started = await lab.begin(plan).catch(() => null)
         if (started !== null)
           await lab.until(`the end of ${offer.runbook}`, async () => hasStopped(await lab.read(started)))

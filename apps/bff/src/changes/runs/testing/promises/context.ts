@@ -7,12 +7,12 @@ import type { Clock } from '../../../../runtime/clock.ts'
 import { hurriedClock, wayFor, worldText, type Rig } from '../harness-rig.ts'
 import type { RandomWorld } from './worlds.ts'
 
-/** A person in a random world, with the rows on their pages. */
+/** A user in a random world, with the rows on their pages. */
 export type TestContext = { rig: Rig; user: string; rows: Rows; source: Source }
 export type Rows = { guests: GuestRow[]; nodes: NodeRow[]; storages: StorageRow[] }
 
 export type Visit = {
-  /** Reads the cluster again, as Steward does before a person presses the next button. */
+  /** Reads the cluster again, as Steward does before a user presses the next button. */
   look(): Promise<TestContext>
   leave(): Promise<void>
 }
@@ -61,7 +61,7 @@ export async function enter(simulator: Simulator, user: string): Promise<Visit> 
   }
 }
 
-/** PVE lists them in another order each time, which would change what a seed draws. */
+/** PVE lists rows in another order each time, which would change what a seed draws. */
 const byId = (a: { id: string }, b: { id: string }): number => (a.id < b.id ? -1 : 1)
 
 async function signInto(transport: PveTransport, user: string): Promise<Signed> {

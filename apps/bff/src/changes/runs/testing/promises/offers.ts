@@ -136,7 +136,7 @@ export const nodeWishes = (node: string, draw: Draw, world: World): Wish[] => [
   ),
 ]
 
-/** null if this world offers nothing suitable, or if the form finds an error. */
+/** A random change for this runbook; null if the world offers nothing suitable, or if the form finds an error. */
 export function wishFor(runbook: string, draw: Draw, world: World): Wish | null {
   try {
     const button = buttons[runbook]
@@ -174,7 +174,7 @@ function filled(form: RunForm, draw: Draw, world: World): Wish | null {
     const suggested = suggestIn(form, about(), { written: new Set(), before: new Map() }).get(field.name)?.value
     if (suggested !== undefined) typed[field.name] = suggested
     const isEmpty = typed[field.name] === undefined || typed[field.name] === ''
-    // Most people leave most fields unchanged.
+    // Most users leave most fields unchanged.
     if ((isEmpty && !field.optional) || draw.chance(field.rare ? 0.15 : 0.35)) {
       const value = choose(field, draw, { world, about: about() })
       if (value !== undefined) typed[field.name] = value

@@ -3,7 +3,7 @@ import { openCase } from '../harness-rig.ts'
 import type { TestContext } from './context.ts'
 import type { Wish } from './offers.ts'
 
-/** Plans a change without carrying it out; null if the person may not read what the plan needs. */
+/** Plans a change without carrying it out; null if the user may not read what the plan needs. */
 export async function planOnly({ rig }: TestContext, wish: Wish): Promise<BuiltPlan | null> {
   const book = findRunbook(wish.runbook)
   if (!book) throw new Error(`no runbook ${wish.runbook}`)

@@ -59,7 +59,7 @@ export async function tryWorld(
 
 type Outcome = { kind: BrokenPromise['kind']; broken: string[] }
 
-/** Refuses one write: the run must end as it began, or say what a person has to do. */
+/** Refuses one write: the run must end as it began, or say what a user has to do. */
 async function breakOff({ rig }: TestContext, one: Wish, at: number): Promise<string[]> {
   const { record, world } = await play(rig, { ...one, scenario: '' }, { fault: { at, how: 'refused' } })
   if (record.state === 'succeeded') return []
@@ -91,7 +91,7 @@ async function tryWish(
   try {
     plan = await makePlan(book, input, pve)
   } catch (error) {
-    // Data that the person may not read is reported as a missing right.
+    // Data that the user may not read is reported as a missing permission.
     if (error instanceof ReadRefused) return { kind: 'red', broken: [] }
     throw error
   }
@@ -110,7 +110,7 @@ async function tryWish(
     const after = await rig.simulator.ask<Truth>('/world')
     if (record.state === 'succeeded') return { kind: 'green', broken: brokenPromises(plan, record, before, after) }
     const failed = record.steps.find(({ state }) => state !== 'done' && state !== 'waiting')
-    // The plan said that a person must act, and a test may fail.
+    // The plan said that a user must act, and a test may fail.
     if (record.pausedFor === 'person' || record.problem?.key === 'template.test-failed')
       return { kind: 'green', broken: [] }
     const warned = [...parentChecks, ...plan.checks].flatMap(({ level, says }) =>
@@ -170,7 +170,7 @@ const ours = new Set([
 
 const worded = ({ key, params = {} }: Said): string => `${key} ${JSON.stringify(params)}`
 
-/** A run with many parts is tested by its first part. The user has seen the checks of the whole run. */
+/** A batch is tested by its first child run. The user has seen the checks of the whole batch. */
 async function singleOf(
   place: TestContext,
   wish: Wish,

@@ -2,8 +2,9 @@ import type { Draw } from './draw.ts'
 import { oddNames, renamed } from './names.ts'
 
 /**
- * Random clusters like those of real people: storages of several types and contents, guests with snapshots, devices,
- * HA, replication, ZFS, Ceph, a backup server, VNets, bonds, several network cards and addresses, templates with linked clones, and a person with some rights.
+ * Random clusters like those of real users: storages of several types and contents, guests with snapshots, devices, HA,
+ * replication, ZFS, Ceph, a backup server, VNets, bonds, several network cards and addresses, templates with linked
+ * clones, and a user with some permissions.
  */
 export type RandomWorld = {
   pve: string
@@ -281,7 +282,7 @@ function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly Random
   }
 }
 
-/** With a backup of each VM. It may be disabled, as by people whose server sleeps by day. */
+/** With a backup of each VM. It may be disabled, as by users whose server sleeps by day. */
 const backupServer = (draw: Draw, guests: readonly RandomGuest[]): RandomStorage => ({
   id: 'serverone',
   type: 'pbs',
@@ -316,7 +317,7 @@ function replications(draw: Draw, guests: readonly RandomGuest[], nodes: readonl
   })
 }
 
-/** On all nodes; at times with an OSD that is down. */
+/** Ceph on all nodes, at times with an OSD that is down. */
 const ceph = (draw: Draw, nodes: readonly string[]) => ({
   health: 'HEALTH_OK',
   hosts: nodes.map((node, at) => ({ node, osds: 2, monitor: true, osdsDown: at === 0 && draw.chance(0.25) ? 1 : 0 })),
