@@ -178,10 +178,18 @@ export async function createServices(deps: AppDeps) {
     },
   })
   const signIn = createSignIn({ clock, registry, sessions, log })
+  const versionKeeper = createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() })
   const demo: Demo | null =
     config.demoControlUrl === null
       ? null
-      : createDemo(config.demoControlUrl, { registry, sessions, clock, database, forgetRuns: (id) => runs.forget(id) })
+      : createDemo(config.demoControlUrl, {
+          registry,
+          sessions,
+          clock,
+          database,
+          forgetRuns: (id) => runs.forget(id),
+          saveVersions: () => versionKeeper.round(),
+        })
   await demo?.start()
   const door = createSetupDoor(
     () => registry.first() !== null,
@@ -194,7 +202,6 @@ export async function createServices(deps: AppDeps) {
   const jar = cookies(certificate !== null || config.trustedProxy.length > 0)
   const { privateHosts } = config
   const scripts = createScriptTokens(clock)
-  const versionKeeper = createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() })
   followRuns({ log, runs, registry, service, channel, versionKeeper })
   return {
     ...deps,

@@ -77,9 +77,14 @@ type Deps = {
   database: Database
   /** Ends and removes the runs of a lab that has been reset. */
   forgetRuns: (cluster: string) => Promise<void>
+  /** Stores the settings that have been read so far, to which the demo's past is attached. */
+  saveVersions: () => Promise<void>
 }
 
-export function createDemo(controlUrl: string, { registry, sessions, clock, database, forgetRuns }: Deps): Demo {
+export function createDemo(
+  controlUrl: string,
+  { registry, sessions, clock, database, forgetRuns, saveVersions }: Deps,
+): Demo {
   let world: World | null = null
 
   async function send(path: string, body?: unknown): Promise<unknown> {
@@ -136,6 +141,7 @@ export function createDemo(controlUrl: string, { registry, sessions, clock, data
 
   async function addPast(entered: World) {
     for (let tries = 0; tries < 240 && world === entered; tries += 1) {
+      await saveVersions()
       if (await writeDemoChanges(database, homeLab, clock)) return registry.find(homeLab)?.publishChange('versions')
       await setTimeout(500, undefined, { ref: false })
     }

@@ -27,7 +27,7 @@ import { headOf, leadsOf } from './run-head.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { RunGuests } from './RunGuests.tsx'
 import { RunLog } from './RunLog.tsx'
-import { RunRail } from './RunRail.tsx'
+import { RunRail, stepsInRow } from './RunRail.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
 import { WaitsFor } from './WaitsFor.tsx'
@@ -74,14 +74,15 @@ function Shown({ run }: { run: RunReply }) {
   const t = useT()
   const isMany = run.children !== null
   const task = stepWithTask(run)
+  const waitsFirst = run.asks !== undefined || run.steps.length > stepsInRow
   return (
     <>
       <RunCrumbs subject={run.subject} id={run.id} parent={run.parent} />
       <RunHead run={run} />
-      {/* Seconds count there: on a phone, the button has to be seen at once. */}
-      {run.asks && <WaitsFor run={run} />}
+      {/* A question with a deadline, or a command, must not be pushed off the screen by the steps. */}
+      {waitsFirst && <WaitsFor run={run} />}
       {!isMany && run.steps.length > 1 && <RunRail run={run} />}
-      {!run.asks && <WaitsFor run={run} />}
+      {!waitsFirst && <WaitsFor run={run} />}
       {run.runbook === 'guest-power' && !isOver(run) && <ForceStop guest={run.subject.id} />}
       {run.guests && <RunGuests guests={run.guests} />}
       {run.state !== 'succeeded' && <Decision run={run} />}

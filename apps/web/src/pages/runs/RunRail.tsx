@@ -5,7 +5,8 @@ import { useSpeech } from '../../messages/index.ts'
 import { type RailLook, railOf, sayRun, standingOf } from '../../runs/index.ts'
 import { cx, Icon } from '../../ui/index.ts'
 
-const inRowAtMost = 9
+/** More steps than this are listed vertically. */
+export const stepsInRow = 9
 const gradient = '@max-xl:[--to:180deg] @xl:[--to:90deg]'
 /** The line from one step to the next: broken where the run is paused, half drawn at the current step. */
 const ways: Record<RailLook, string> = {
@@ -35,7 +36,7 @@ export function RunRail({ run }: { run: RunReply }) {
     return formatDuration(until - step.startedAt, locale, true)
   }
   return (
-    <div className={cx('@container', run.steps.length > inRowAtMost && 'max-w-140')}>
+    <div className={cx('@container', run.steps.length > stepsInRow && 'max-w-140')}>
       <ol className="grid pb-7 text-sm leading-[1.35] @xl:auto-cols-[minmax(0,1fr)] @xl:grid-flow-col">
         {run.steps.map((step, index) => {
           const look = looks[index] ?? 'wait'

@@ -48,7 +48,7 @@ export function NodeTable({ nodes, found, choice }: Props) {
           ))}
         </p>
       )}
-      <ManualInstallNote nodes={lines.flatMap(({ node, estimate }) => (estimate ? node.name : []))} />
+      <ManualInstallNote nodes={lines.flatMap(({ node, count }) => (count ? node.name : []))} />
     </div>
   )
 }
