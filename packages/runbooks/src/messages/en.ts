@@ -1,15 +1,11 @@
 import { backup } from './en/backup.ts'
-import { backupJob } from './en/backup-job.ts'
 import { clone } from './en/clone.ts'
 import { cluster } from './en/cluster.ts'
 import { config } from './en/config.ts'
-import { convert } from './en/convert.ts'
-import { device } from './en/device.ts'
 import { engine } from './en/engine.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { fixes } from './en/fixes.ts'
-import { forceStop } from './en/force-stop.ts'
 import { hardware } from './en/hardware.ts'
 import { imported } from './en/import.ts'
 import { lock } from './en/lock.ts'
@@ -24,7 +20,6 @@ import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
 import { revert } from './en/revert.ts'
 import { safety } from './en/safety.ts'
-import { savePointTexts } from './en/save-point.ts'
 import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
 import { storage } from './en/storage.ts'
@@ -38,10 +33,8 @@ export const en = {
     ...engine,
     ...clone,
     ...cluster,
-    ...convert,
     ...many,
     ...power,
-    ...forceStop,
     ...lock,
     ...removal,
     ...config,
@@ -57,11 +50,8 @@ export const en = {
     ...exported,
     ...imported,
     ...safety,
-    ...savePointTexts,
     ...storage,
     ...hardware,
-    ...device,
-    ...backupJob,
     ...notify,
     ...newGuest,
     ...template,

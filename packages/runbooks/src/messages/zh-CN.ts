@@ -1,15 +1,11 @@
 import { backup } from './zh-CN/backup.ts'
-import { backupJob } from './zh-CN/backup-job.ts'
 import { clone } from './zh-CN/clone.ts'
 import { cluster } from './zh-CN/cluster.ts'
 import { config } from './zh-CN/config.ts'
-import { convert } from './zh-CN/convert.ts'
-import { device } from './zh-CN/device.ts'
 import { engine } from './zh-CN/engine.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { fixes } from './zh-CN/fixes.ts'
-import { forceStop } from './zh-CN/force-stop.ts'
 import { hardware } from './zh-CN/hardware.ts'
 import { imported } from './zh-CN/import.ts'
 import { lock } from './zh-CN/lock.ts'
@@ -24,7 +20,6 @@ import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
 import { revert } from './zh-CN/revert.ts'
 import { safety } from './zh-CN/safety.ts'
-import { savePointTexts } from './zh-CN/save-point.ts'
 import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
 import { storage } from './zh-CN/storage.ts'
@@ -37,10 +32,8 @@ export const zhCN = {
     ...engine,
     ...clone,
     ...cluster,
-    ...convert,
     ...many,
     ...power,
-    ...forceStop,
     ...lock,
     ...removal,
     ...config,
@@ -56,11 +49,8 @@ export const zhCN = {
     ...exported,
     ...imported,
     ...safety,
-    ...savePointTexts,
     ...storage,
     ...hardware,
-    ...device,
-    ...backupJob,
     ...notify,
     ...newGuest,
     ...template,

@@ -1,3 +1,4 @@
+/** Backups, and PVE's scheduled backup jobs. */
 export const backup = {
   'check.backup': 'Last visible backup: {{day}} on {{storage}}',
   'check.no-backup': 'Steward finds no backup of it',
@@ -32,4 +33,33 @@ export const backup = {
   'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
   'backup.suspends':
     'This container cannot have snapshots. PVE pauses it briefly instead, and needs space for an uncompressed copy.',
+
+  'job.form': 'Create backup job',
+  'job.title': 'Create a backup job on {{storage}}',
+  'job.step': 'Create the job',
+  'job.which': 'Guests',
+  'job.all': 'All guests',
+  'job.all-why': 'Also those that are created later',
+  'job.some': 'Selected guests',
+  'job.storage': 'Storage for backups',
+  'job.days': 'Day',
+  'job.daily': 'Every day',
+  'job.weekly': 'Every Sunday',
+  'job.time': 'Time',
+  'job.time-why': 'At night the guests notice it least',
+  'job.time-rule': 'A time such as 02:30',
+  'job.recent': 'Daily backups to keep',
+  'job.recent-why': 'Older ones are deleted by PVE after each backup',
+  'job.keep-weekly': 'Weekly backups to keep',
+  'job.keep-monthly': 'Monthly backups to keep',
+  'job.costs':
+    'On this storage, the job deletes backups of these guests beyond the numbers that you chose to keep, also manual ones. Protected ones stay.',
+  'job.storage-ok': 'Storage {{storage}} is enabled for backups',
+  'job.not-everywhere': '{{nodes}} cannot reach storage {{storage}}: guests there are not backed up',
+  'job.more-partial': 'Total of guests whose backups will lack a disk or a directory: {{count}}',
+  'job.same': 'Job {{id}} does the same already',
+  'job.missing': 'The job is not in PVE’s list',
+  'job.changed-since': 'The backup job was changed in the meantime. Undo removes it, with these changes.',
+  'job.undo': 'Delete the job. Backups it made stay.',
+  'job.still': 'The job still exists',
 } as const

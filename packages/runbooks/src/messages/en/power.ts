@@ -1,4 +1,4 @@
-/** Power actions, and checks that many runs share. */
+/** Power actions including force stop, and checks that many runs share. */
 export const power = {
   'check.guest-missing': 'Guest not found or no permission',
   'check.guest-running': '{{name}} is running on {{node}}',
@@ -113,4 +113,33 @@ export const power = {
   'power.storage-disabled':
     'Storage {{storage}} ({{key}}) is disabled on {{node}}. Enable it, or remove {{key}}, then retry.',
   'power.incoming': 'The VM waits for its memory from a migration. If that has ended, stop the VM, then start it.',
+
+  'offer.any': 'Fix',
+  'offer.rescue-start': 'Force stop and start {{name}}',
+  'offer.ha-started': 'Clear HA error and start {{name}}',
+  'offer.ha-stopped': 'Clear HA error and keep {{name}} stopped',
+  'rescue.title': 'Force stop {{name}}',
+  'rescue.no-task': 'No shutdown or reboot is running. Use Stop instead.',
+  'rescue.waits': 'Task {{type}} of {{user}} is waiting for the guest and blocks other requests',
+  'rescue.other-task': 'Task {{type}} of {{user}} is also running and must end first',
+  'rescue.qemu-answers': 'The QEMU process responds and can be stopped directly',
+  'rescue.qemu-frozen':
+    'The QEMU process does not respond. PVE waits for it before it kills it, which can take about 90 seconds.',
+  'rescue.one-call': 'PVE aborts the shutdown and stops the guest in one call',
+  'rescue.two-calls': 'The waiting task is stopped first, then the guest',
+  'rescue.by-ha': 'Managed by HA: the waiting task is stopped first, then HA stops the guest',
+  'rescue.own': 'The waiting task is yours, so you can stop it',
+  'rescue.costs': 'The same as a power failure. File systems may be checked at the next boot.',
+  'rescue.step-look': 'Check the waiting task and the guest',
+  'rescue.step-overrule': 'Abort the shutdown and stop {{name}}',
+  'rescue.step-end-task': 'Stop the waiting task',
+  'rescue.step-off': 'Confirm that {{name}} is stopped',
+  'rescue.step-agent': 'Wait for the guest agent',
+  'rescue.undo': 'An aborted shutdown cannot be resumed',
+  'rescue.started-anew': 'The guest has been started again since the plan was made',
+  'rescue.still-waits': 'The waiting task is still running',
+  'rescue.not-off': 'The guest is not stopped yet',
+  'rescue.started-again': 'The guest is running, HA or a running reboot may have started it again',
+  'rescue.agent-silent': 'Guest agent not running yet, the guest may still be booting',
+  'rescue.next-agent': 'Enable guest agent on {{name}} for clean shutdowns',
 } as const
