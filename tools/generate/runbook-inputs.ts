@@ -1,4 +1,4 @@
-import { findRunbook, manyId, runbooks } from '@steward/runbooks'
+import { findRunbook, batchRunbookId, runbooks } from '@steward/runbooks'
 import { z } from 'zod'
 
 type Schema = z.core.JSONSchema._JSONSchema
@@ -41,7 +41,7 @@ function objectTypeOf({ properties, required = [], additionalProperties }: z.cor
  * circular, because runbooks refer to each other.
  */
 export function runbookInputs(): string {
-  const ids = [...runbooks.map(({ id }) => id), manyId].toSorted()
+  const ids = [...runbooks.map(({ id }) => id), batchRunbookId].toSorted()
   const inputOf = (id: string) =>
     typeOf(z.toJSONSchema(findRunbook(id)?.input ?? z.unknown(), { io: 'input', unrepresentable: 'any' }))
   return [

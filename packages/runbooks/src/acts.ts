@@ -130,7 +130,7 @@ export function toWire(
 }
 
 export function complete(text: Text): string {
-  if (typeof text !== 'string') throw new TypeError('a call is not complete: something that it needs is not known')
+  if (typeof text !== 'string') throw new TypeError('a call still has an unresolved reference')
   return text
 }
 

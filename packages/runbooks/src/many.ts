@@ -4,7 +4,7 @@ import { defineRunbook } from './define-runbook.ts'
 import { say } from './say.ts'
 
 /** The input of a batch: each entry becomes a child run, with a limit for each node. */
-const ManyInput = z.object({
+const BatchInput = z.object({
   runs: z
     .array(z.object({ runbook: z.string().max(60), input: z.unknown() }))
     .min(1)
@@ -12,18 +12,18 @@ const ManyInput = z.object({
   /** How many child runs may run at a time on one node; the others wait. */
   perNode: z.number().int().min(1).max(16).default(4),
 })
-type ManyInput = z.infer<typeof ManyInput>
+type BatchInput = z.infer<typeof BatchInput>
 
-export const manyId = 'many'
+export const batchRunbookId = 'many'
 
 /** A batch of actions that were selected in a list: the same one for each object, or any combination. */
-export const many = defineRunbook<ManyInput, null>({
-  id: manyId,
-  input: ManyInput,
+export const adHocBatch = defineRunbook<BatchInput, null>({
+  id: batchRunbookId,
+  input: BatchInput,
   // The planner builds the subject's id from the child runs that are possible.
-  subject: () => ({ kind: 'bulk', id: manyId }),
+  subject: () => ({ kind: 'bulk', id: batchRunbookId }),
   read: async () => null,
-  title: manyTitle,
+  title: batchTitle,
   checks: () => [],
   steps: () => [],
   // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
@@ -32,7 +32,7 @@ export const many = defineRunbook<ManyInput, null>({
   permissions: [],
 })
 
-const isBackup = ({ runbook }: ManyInput['runs'][number]) => runbook === 'guest-backup'
+const isBackup = ({ runbook }: BatchInput['runs'][number]) => runbook === 'guest-backup'
 
 const actionTitles = {
   start: (count: number) => say('many.title-start', { count }),
@@ -47,7 +47,7 @@ const actionTitles = {
 } as const
 
 /** Names the action if all child runs have the same one. */
-function manyTitle({ runs }: ManyInput): Said {
+function batchTitle({ runs }: BatchInput): Said {
   const actions = new Set(runs.map(({ runbook, input }) => (runbook === 'guest-power' ? actionOf(input) : runbook)))
   const [only] = actions
   const title = actions.size === 1 && only !== undefined && isTitled(only) ? actionTitles[only] : null

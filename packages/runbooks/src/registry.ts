@@ -40,7 +40,7 @@ import { guestDeviceAdd, guestDeviceRemove } from './hardware/device.ts'
 import { guestDiskMove } from './hardware/move-disk.ts'
 import { guestNetwork, guestNetworkRemove } from './hardware/network.ts'
 import { guestDiskAttach, guestDiskDelete, guestDiskDetach } from './hardware/remove-disk.ts'
-import { many } from './many.ts'
+import { adHocBatch } from './many.ts'
 import { networkApply, networkDiscard } from './network/apply.ts'
 import { networkEdit, networkRemove } from './network/change.ts'
 import { networkBond, networkBridge, networkVlan } from './network/create.ts'
@@ -190,7 +190,7 @@ export const runbooks: readonly Runbook[] = [
   qdeviceRemove,
 ]
 
-const byId = new Map<string, Runbook>([...runbooks, many].map((book) => [book.id, book]))
+const byId = new Map<string, Runbook>([...runbooks, adHocBatch].map((book) => [book.id, book]))
 export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
 
 /** Whether a run changes votes or members. These are rarely polled, so they are read again after such a run. */

@@ -1,11 +1,11 @@
 import { buildOpenApi, type OpenApiDocument } from '@steward/contracts/openapi'
-import { findRunbook, manyId, runbooks } from '@steward/runbooks'
+import { findRunbook, batchRunbookId, runbooks } from '@steward/runbooks'
 import { version } from '../version.ts'
 import type { Cookies } from './plugins/cookies.ts'
 
 /** Builds this server's OpenAPI document. Import this module on demand: it loads the schemas of all responses. */
 export function describeApi(basePath: string, cookies: Cookies): OpenApiDocument {
-  const books = [...runbooks, findRunbook(manyId) ?? []].flat()
+  const books = [...runbooks, findRunbook(batchRunbookId) ?? []].flat()
   const runbookInputs = Object.fromEntries(books.map(({ id, input }) => [id, input]))
   return buildOpenApi({ version, basePath, cookies: cookies.names, runbookInputs })
 }

@@ -35,10 +35,10 @@ function planOf(command: ShellCommand, more: Partial<Step> = {}) {
 const guard = () => Promise.resolve(null)
 
 test('a risky command is planned only with a check right before it', async () => {
-  await expect(planOf({ name: 'pvecm-expected', votes: 1 })).rejects.toThrow('without a proof')
+  await expect(planOf({ name: 'pvecm-expected', votes: 1 })).rejects.toThrow('without a guard')
 })
 
-test('a risky command needs a typed confirmation, over the channel and by hand', async () => {
+test('a risky command needs a typed confirmation, over SSH and by hand', async () => {
   const plan = await planOf({ name: 'pvecm-expected', votes: 1 }, { guard })
   expect(plan.confirm).toBe('pvecm expected 1')
   expect(plan.steps[0]?.act).toMatchObject({ command: 'pvecm expected 1', by: 'ssh' })

@@ -16,16 +16,16 @@ import { backupMode, type GuestsToMove, type MovingGuest, refusedBy, usableOn } 
 type MoveOut = { node: string; at: Target; known: Known; hasJoined: boolean }
 
 /** Shuts all guests down, backs them up, and removes them only when every one has a backup. */
-export function moveOutSteps({ passengers, storage }: GuestsToMove, moveOut: MoveOut): Step[] {
+export function moveOutSteps({ passengers: movingGuests, storage }: GuestsToMove, moveOut: MoveOut): Step[] {
   if (storage === null) return []
   const { node, at } = moveOut
   return [
-    ...passengers.flatMap(({ guest }) => [
+    ...movingGuests.flatMap(({ guest }) => [
       ...(guest.status === 'stopped' ? [] : [beforeJoining(shutdownStep(guest), moveOut)]),
       beforeJoining(backupStep(guest, storage), moveOut),
     ]),
     // The disks of linked clones depend on those of their template.
-    ...passengers
+    ...movingGuests
       .toSorted((a, b) => Number(a.guest.template) - Number(b.guest.template))
       .map((moving) => {
         const remove = beforeJoining(removeStep(moving, storage, moveOut), moveOut)
@@ -81,8 +81,8 @@ async function refusedNow(pve: PveReader, { guest, storages, pool }: MovingGuest
 }
 
 /** Restores the guests on the same node, which is now a member. */
-export const moveInSteps = ({ passengers, storage }: GuestsToMove): Step[] =>
-  passengers.flatMap((moving) => {
+export const moveInSteps = ({ passengers: movingGuests, storage }: GuestsToMove): Step[] =>
+  movingGuests.flatMap((moving) => {
     const { guest } = moving
     const branch = idOf('guest', guest)
     return [

@@ -76,7 +76,7 @@ type Sides = { joining: PveReader; cluster: PveReader; node: string; taken: read
 
 export async function readGuestsToMove({ joining, cluster, node, taken }: Sides): Promise<GuestsToMove> {
   const guests = await joining.node.guests(node)
-  const passengers: MovingGuest[] = []
+  const movingGuests: MovingGuest[] = []
   const free = await freeFor(guests, cluster, taken)
   const [there, here] = [await joining.storage.settings(), await cluster.storage.settings()]
   const usable = usableOn(here, node)
@@ -87,7 +87,7 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
     const disks = parseDisks(values)
     const pool = await joining.guest.pool(guest.vmid)
     const folders = disks.flatMap(({ role, volume }) => (role === 'mount' && volume.startsWith('/') ? [volume] : []))
-    passengers.push({
+    movingGuests.push({
       guest: { ...guest },
       vmid: free.get(guest.vmid) ?? guest.vmid,
       storages: storagesOf(values),
@@ -116,7 +116,7 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
     .filter((one) => one.content.includes('backup') && takesBackups.has(one.storage) && freeOn(one) >= 0)
     .toSorted((a, b) => Number(freeOn(b) >= needed) - Number(freeOn(a) >= needed) || (a.storage < b.storage ? -1 : 1))
   return {
-    passengers,
+    passengers: movingGuests,
     storage: best?.storage ?? null,
     kept: kept.map(({ storage }) => storage),
     room: best ? { needed, free: freeOn(best) } : null,
@@ -154,7 +154,10 @@ async function freeFor(
   return new Map(taken.map((vmid, index) => [vmid, free[index] ?? vmid]))
 }
 
-export function guestsToMoveChecks({ passengers, storage, kept, room }: GuestsToMove, node: string): RunCheck[] {
+export function guestsToMoveChecks(
+  { passengers: movingGuests, storage, kept, room }: GuestsToMove,
+  node: string,
+): RunCheck[] {
   return [
     storage === null
       ? block('backups', say('bring.no-storage', { node }))
@@ -162,7 +165,7 @@ export function guestsToMoveChecks({ passengers, storage, kept, room }: GuestsTo
     ...(storage !== null && room && room.free < room.needed
       ? [warn('room', say('bring.room', { storage, free: toGib(room.free), needed: toGib(room.needed) }))]
       : []),
-    ...passengers.flatMap((moving) => {
+    ...movingGuests.flatMap((moving) => {
       const { guest, vmid, storages, refused, unsaved, snapshots, isProtected, folders, pool, hinders } = moving
       const { vmid: old, name, lock } = guest
       const missing = storages.filter((id) => !kept.includes(id))

@@ -89,15 +89,15 @@ const listOf = (vmids: readonly number[]): string =>
     .join(', ') + (vmids.length > 8 ? ' …' : '')
 
 /** PVE counts each configuration in /etc/pve/nodes (pve-cluster: src/PVE/Cluster/Setup.pm, assert_joinable). */
-function guestChecks({ name: node, guests, filed, luggage }: Joining): RunCheck[] {
+function guestChecks({ name: node, guests, filed, luggage: guestsToMove }: Joining): RunCheck[] {
   const former = filed.length === 0 ? [] : [block('filed', say('join.filed', { node, vmids: listOf(filed) }))]
   if (guests.length === 0) return former.length > 0 ? former : [ok('guests', say('join.no-guests', { node }))]
   const params = { node, count: guests.length, names: namesOf(guests) }
   return [
     ...former,
-    ...(luggage === null
+    ...(guestsToMove === null
       ? [block('guests', say('join.guests', params))]
-      : [warn('guests', say('join.brings', params)), ...guestsToMoveChecks(luggage, node)]),
+      : [warn('guests', say('join.brings', params)), ...guestsToMoveChecks(guestsToMove, node)]),
   ]
 }
 

@@ -14,14 +14,14 @@ import { Input, readOther, unconnectedOf, type JoinInput } from './join-input.ts
 import { linksFor, readJoin, upgradeJoin, type Joining, type JoinReadings } from './join-readings.ts'
 
 /** Each joining node with the readings for its turn, in which the nodes before it are already members. */
-function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; facts: JoinReadings }[] {
+function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; readings: JoinReadings }[] {
   const members = [...readings.members]
   const inputs = [input, ...input.others.map((other) => ({ ...input, ...readOther(other) }))]
   return [readings, ...readings.others].map((arrival, index) => {
     const own: JoinReadings = { ...readings, ...arrival, members: [...members] }
     const { joining } = arrival
     if (joining) members.push(memberOf(joining, own))
-    return { input: inputs[index] ?? input, facts: own }
+    return { input: inputs[index] ?? input, readings: own }
   })
 }
 
@@ -78,13 +78,13 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   checks: (input, readings) => [
     ...clusterChecks(readings),
     ...arrivalsOf(input, readings).flatMap((arrival, index) =>
-      arrivalChecks(arrival.input, arrival.facts).map((check) =>
+      arrivalChecks(arrival.input, arrival.readings).map((check) =>
         index === 0 ? check : { ...check, id: `${check.id}-${index + 1}` },
       ),
     ),
   ],
   steps: (input, readings, known) =>
-    arrivalsOf(input, readings).flatMap((arrival) => joinSteps(arrival.input, arrival.facts, known)),
+    arrivalsOf(input, readings).flatMap((arrival) => joinSteps(arrival.input, arrival.readings, known)),
   impact: ({ address }, readings) => ({
     downtime: [readings, ...readings.others].some(({ joining }) =>
       joining?.luggage?.passengers.some(({ guest }) => guest.status !== 'stopped'),
@@ -137,12 +137,14 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step
   if (!joining || !peer) return []
   const { name: node } = joining
   const links = linksFor(joining, readings).flatMap(({ number, own }) => (own ? [[`link${number}`, own.address]] : []))
-  const { luggage } = joining
+  const { luggage: guestsToMove } = joining
   const seers = members.filter(({ online }) => online)
   const joinId = `join-${node}`
   const hasJoined = isKnown(known, output(joinId, 'name'))
   return [
-    ...(luggage ? moveOutSteps(luggage, { node, at: { stranger: unconnectedOf(input) }, known, hasJoined }) : []),
+    ...(guestsToMove
+      ? moveOutSteps(guestsToMove, { node, at: { stranger: unconnectedOf(input) }, known, hasJoined })
+      : []),
     {
       id: joinId,
       title: say('join.step', { node, cluster: cluster ?? '' }),
@@ -183,7 +185,7 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step
       waitSec: 120,
       undo: 'nothing-to-undo',
     },
-    ...(luggage ? moveInSteps(luggage) : []),
+    ...(guestsToMove ? moveInSteps(guestsToMove) : []),
   ]
 }
 

@@ -24,7 +24,7 @@ type Readings = {
   host: string | null
 }
 
-async function readFacts(pve: PveReader): Promise<Readings> {
+async function readQdeviceState(pve: PveReader): Promise<Readings> {
   const now = await pve.cluster.membership()
   return {
     cluster: now?.name ?? null,
@@ -60,7 +60,7 @@ export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'qdevice.setup-form' },
   subject: () => membershipLock,
-  read: (_, pve) => readFacts(pve),
+  read: (_, pve) => readQdeviceState(pve),
   title: ({ address }) => say('qdevice.setup-title', { address }),
   checks: (input, readings) => [
     ...memberChecks(readings),
@@ -83,7 +83,7 @@ export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
   id: 'qdevice-remove',
   input: z.strictObject({}),
   subject: () => membershipLock,
-  read: (_, pve) => readFacts(pve),
+  read: (_, pve) => readQdeviceState(pve),
   title: () => say('qdevice.remove-title'),
   checks: (_, readings) => [
     ...memberChecks(readings),

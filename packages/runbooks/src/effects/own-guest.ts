@@ -7,9 +7,9 @@ import { optionWords, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from './effect.ts'
 
-type Part = Pick<Step, 'act' | 'effects'>
+type EffectSource = Pick<Step, 'act' | 'effects'>
 type Planned = {
-  steps: readonly Part[]
+  steps: readonly EffectSource[]
   /** Effects of the whole run. */
   effects: readonly Effect[]
   /** Whether the run is one of several child runs of a batch. */
@@ -25,16 +25,17 @@ const isStop = (effect: Effect): effect is Stop =>
  * again within the same call.
  */
 export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, pve: PveReader): Promise<RunCheck[]> {
-  const parts = [...steps, { act: null, effects }]
-  for (const [index, part] of parts.entries()) {
-    const stop = await ownStopIn(part, pve)
+  const sources = [...steps, { act: null, effects }]
+  for (const [index, source] of sources.entries()) {
+    const stop = await ownStopIn(source, pve)
     if (!stop) continue
     const { vmid, name, kind, node } = stop.guest
     const after = stop.kind === 'stops-guest' ? stop.after : undefined
     const startsAgain =
       after === 'restarts' ||
-      (part.effects ?? []).some((one) => one.kind === 'starts-guest' && one.guest?.vmid === vmid)
-    const isUnfinished = after === 'more-steps' || hasSiblings || parts.slice(index + 1).some(({ act }) => act !== null)
+      (source.effects ?? []).some((one) => one.kind === 'starts-guest' && one.guest?.vmid === vmid)
+    const isUnfinished =
+      after === 'more-steps' || hasSiblings || sources.slice(index + 1).some(({ act }) => act !== null)
     if (!startsAgain && isUnfinished) return [refusal(steps, { name, node })]
     const command = `${kind === 'qemu' ? 'qm' : 'pct'} ${after === 'paused' ? 'resume' : 'start'} ${vmid}`
     return [
@@ -49,7 +50,7 @@ export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, p
   return []
 }
 
-async function ownStopIn({ act, effects = [] }: Part, pve: PveReader): Promise<Stop | undefined> {
+async function ownStopIn({ act, effects = [] }: EffectSource, pve: PveReader): Promise<Stop | undefined> {
   const stops = effects.filter(isStop)
   if (stops.length === 0) return undefined
   // A node that is about to join has its own connection, and its own VMIDs.
@@ -63,7 +64,7 @@ async function rollbackWarning({ guest, name }: RollsBackSnapshot, pve: PveReade
   return warn('self-rollback', say('check.self-rollback', { name: guest.name, moment: momentOf(takenAt) }))
 }
 
-function refusal(steps: readonly Part[], params: { name: string; node: string }): RunCheck {
+function refusal(steps: readonly EffectSource[], params: { name: string; node: string }): RunCheck {
   const commands = steps.flatMap(({ act }) => (act === null ? [] : [commandOf(act)]))
   return commands.length === 0 || commands.includes(null)
     ? block('self', say('check.self-refused', params))

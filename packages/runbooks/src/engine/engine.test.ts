@@ -141,7 +141,7 @@ describe('cancelling a run that creates something', () => {
     expect(await told(making({ harmless: true }), wait, more)).toMatchObject({ ends: 'waiting', made: 'removes' })
   })
 
-  test('in a run of many parts: finishes those that have begun and skips the others', async () => {
+  test('in a batch: finishes the child runs that have begun and skips the others', async () => {
     open(step(1, { guard: async () => (transition(toy.run, { kind: 'parent-cancelled' }), null) }))
     expect((await toy.go()).state).toBe('cancelled')
     expect(toy.sent).toEqual([])
@@ -440,7 +440,7 @@ describe('a task', () => {
   })
 })
 
-describe('a step for a person', () => {
+describe('a manual step', () => {
   test('waits for its effect, and nothing is sent', async () => {
     open(step(1))
     toy.answers = [() => ({ kind: 'by-hand' })]

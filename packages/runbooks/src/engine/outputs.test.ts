@@ -100,7 +100,7 @@ describe('a plan', () => {
   })
 
   test('is refused if a step needs an output that no earlier step has', async () => {
-    await expect(plan(toyStep(world, 1, { act: create }), allocate)).rejects.toThrow('no step before it finds')
+    await expect(plan(toyStep(world, 1, { act: create }), allocate)).rejects.toThrow('no earlier step produces')
   })
 
   test('does not mistake typed text for a reference', () => {

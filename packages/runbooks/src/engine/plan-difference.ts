@@ -5,15 +5,15 @@ import type { Step } from '../step.ts'
 import type { Json } from '../text.ts'
 import { comparableSteps, identityOf } from './plan.ts'
 
-type Planning = { input: unknown; facts: Json }
+type Planning = { input: unknown; readings: Json }
 
 /**
  * How a new plan differs from a confirmed one; null if it does the same. Both are built by the current code, because a
  * stored hash also depends on the release that computed it.
  */
 export function planDifference(book: Runbook, confirmed: Planning, now: Planning): Said | null {
-  const before = comparableSteps(book, confirmed.input, confirmed.facts)
-  const after = comparableSteps(book, now.input, now.facts)
+  const before = comparableSteps(book, confirmed.input, confirmed.readings)
+  const after = comparableSteps(book, now.input, now.readings)
   const added = after.find(({ id }) => !before.some((step) => step.id === id))
   if (added) return say('planned.step-added', { number: after.indexOf(added) + 1 })
   for (const [index, step] of before.entries()) {

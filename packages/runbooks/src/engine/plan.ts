@@ -15,9 +15,9 @@ import { isSecret, type Json } from '../text.ts'
 import { knownTo } from './record.ts'
 
 export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
-  facts: Json
+  readings: Json
   /** All objects that the run locks, its subject first. */
-  holds: readonly RunLock[]
+  locks: readonly RunLock[]
   needs: readonly Permission[]
   /** The input with the choices that were made for it. */
   settled: unknown
@@ -46,7 +46,7 @@ export async function makePlan(
   const own = planOf(book, input, readings, { wayOf })
   if (own.blocked) return own
   const steps = book.steps(input, readings, knownTo({ steps: [] }))
-  const declared = effectsOf(book, { input, facts: readings }, steps)
+  const declared = effectsOf(book, { input, readings }, steps)
   const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
   const safety = await checkEffects(declared, pve, { repairs, overrides })
   safety.checks.push(
@@ -64,7 +64,7 @@ function withoutOwnSave({ saves = [], ...plan }: BuiltPlan, pve: PveReader): Bui
 
 const effectsOf = (
   book: Runbook,
-  { input, facts: readings }: { input: unknown; facts: Json },
+  { input, readings }: { input: unknown; readings: Json },
   steps: readonly Step[],
 ): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, readings) ?? [])]
 
@@ -86,7 +86,7 @@ const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: Safety): Buil
 type Making = {
   wayOf?: WayOf
   /** The ids of the other child runs in the same batch, whose outputs this run may use. */
-  parts?: readonly string[]
+  siblings?: readonly string[]
   /** Whether a safety check of the run's effects blocks the plan. */
   isBlocked?: boolean
 }
@@ -99,16 +99,16 @@ export function planOf(
   book: Runbook,
   input: unknown,
   readings: Json,
-  { wayOf = byHand, parts = [], isBlocked = false }: Making = {},
+  { wayOf = byHand, siblings = [], isBlocked = false }: Making = {},
 ): BuiltPlan {
   const checks = book.checks(input, readings)
   const settled = book.resolveInput?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, readings, knownTo({ steps: [] }))
-  refuseUnknown(steps, parts)
+  refuseUnknown(steps, siblings)
   refuseMisplacedAlways(steps)
   const rollback = blocked ? null : book.automaticRollback?.(input, readings)
-  const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
+  const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, siblings)
   const planned = toSteps(steps)
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
   const impact = book.impact(input, readings)
@@ -126,9 +126,9 @@ export function planOf(
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
-    ...listed(blocked ? [] : effectsOf(book, { input, facts: readings }, steps)),
-    facts: readings,
-    holds: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
+    ...listed(blocked ? [] : effectsOf(book, { input, readings }, steps)),
+    readings,
+    locks: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: permissionsForPlan(book, input, readings),
     settled,
     identity: identityOf([
@@ -156,10 +156,10 @@ export const comparableSteps = (book: Runbook, input: unknown, readings: Json): 
   book.steps(input, isDated(readings) ? undated(readings) : readings, knownTo({ steps: [] }))
 
 /** The subject is locked exclusively, unless the runbook defines another lock for it. */
-const withSubject = (subject: RunSubject, holds: readonly RunLock[]): readonly RunLock[] =>
-  holds.some(({ kind, id, cluster }) => kind === subject.kind && id === subject.id && cluster === undefined)
-    ? holds
-    : [subject, ...holds]
+const withSubject = (subject: RunSubject, locks: readonly RunLock[]): readonly RunLock[] =>
+  locks.some(({ kind, id, cluster }) => kind === subject.kind && id === subject.id && cluster === undefined)
+    ? locks
+    : [subject, ...locks]
 
 /**
  * A plan for a subject that could not be read without a permission: it names the purpose and the missing permission,
@@ -181,8 +181,8 @@ export function planWithout(
     declares: null,
     needsRoot: false,
     blocked: true,
-    facts: null,
-    holds: [],
+    readings: null,
+    locks: [],
     needs: [...permissionsBeforeReading(book, input), need],
     settled: input,
     identity: identityOf([book.id, input, need]),
@@ -193,8 +193,8 @@ export function planWithout(
  * Serializes the values that identify a plan. The ids of secrets are left out, because a secret gets a new one when it
  * is typed again.
  */
-export const identityOf = (parts: readonly unknown[]): string =>
-  JSON.stringify(parts, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
+export const identityOf = (values: readonly unknown[]): string =>
+  JSON.stringify(values, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
 
 /**
  * A risky shell command needs a typed confirmation, and a check right before it, whether Steward or a user runs it. A
@@ -203,20 +203,23 @@ export const identityOf = (parts: readonly unknown[]): string =>
 function riskyConfirm(steps: readonly Step[]): string | null {
   const risky = steps.filter((step) => isRisky(step.act))
   const unproven = risky.find((step) => step.guard === undefined)
-  if (unproven) throw new Error(`the step ${unproven.id} runs a risky command without a proof`)
+  if (unproven) throw new Error(`the step ${unproven.id} runs a risky command without a guard`)
   const [act] = risky.map((step) => step.act)
   return act?.kind === 'shell' ? (commandText(act.command).split('\n')[0] ?? null) : null
 }
 
 /** An act that refers to an output which no earlier step has is a bug in its runbook, and is refused. */
-function refuseUnknown(steps: readonly Step[], parts: readonly string[]): void {
+function refuseUnknown(steps: readonly Step[], siblings: readonly string[]): void {
   const found = new Set<string>()
   for (const { id, act, outputs = {} } of steps) {
     const missing = refsOf(act).find(
       (ref) =>
-        !isSecret(ref) && ref.usual === undefined && !parts.includes(ref.of) && !found.has(`${ref.of} ${ref.output}`),
+        !isSecret(ref) &&
+        ref.usual === undefined &&
+        !siblings.includes(ref.of) &&
+        !found.has(`${ref.of} ${ref.output}`),
     )
-    if (missing) throw new Error(`the step ${id} needs what no step before it finds`)
+    if (missing) throw new Error(`the step ${id} uses an output that no earlier step produces`)
     for (const name of Object.keys(outputs)) found.add(`${id} ${name}`)
   }
 }
@@ -230,9 +233,9 @@ function refuseMisplacedAlways(steps: readonly Step[]): void {
 export function toPlannedSteps(
   steps: readonly Step[],
   wayOf: (step: Step) => WayOf = () => byHand,
-  parts: readonly string[] = [],
+  siblings: readonly string[] = [],
 ): PlannedStep[] {
-  const numberOf = (id: string) => steps.findIndex((step) => step.id === id) + 1 || -1 - parts.indexOf(id)
+  const numberOf = (id: string) => steps.findIndex((step) => step.id === id) + 1 || -1 - siblings.indexOf(id)
   // If one permanent step remains in the end, those before it remain too.
   const stays = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
   return steps.map((step) => ({

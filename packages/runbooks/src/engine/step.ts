@@ -174,14 +174,14 @@ async function sendAgain(doing: Doing, end: TaskEndNow): Promise<StepResult | nu
 async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (record.accepted) return null
-  if (record.byHand) return waitForPerson(doing)
+  if (record.byHand) return waitForUser(doing)
   // A run that waits for PVE comes here on every poll, which is not worth a log line.
   if (run.state === 'running') await ports.note(run, { step: record.id, kind: 'state', text: 'picked-up' })
   return settleDoubt(doing, { act, once: step.neverRepeat })
 }
 
 /** A user runs the command; the step continues when its effect shows. */
-async function waitForPerson(doing: Doing): Promise<StepResult | null> {
+async function waitForUser(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return { kind: 'cancelled' }
   const isDone = async () => (await step.verify(ports.proof, record.before)) === null

@@ -16,14 +16,14 @@ import {
 } from './readings.ts'
 
 /** The name of a new interface, and its settings. */
-type Made = { name: string; type: string; to: Settings }
+type NewInterface = { name: string; type: string; to: Settings }
 
 /** Creates an interface of one type. Like all network changes in PVE, it stays pending until it is applied. */
 function creating<Input extends { node: string }>(given: {
   id: string
   input: z.ZodType<Input>
   form: RunKey
-  make: (input: Input) => Made
+  make: (input: Input) => NewInterface
 }): Runbook {
   const { id, input: schema, form, make } = given
   return defineRunbook<Input, NetworkReadings>({

@@ -126,7 +126,7 @@ test('a change that does not affect the connection to the node needs no typed co
   expect(networkApply.confirm?.({ node }, now)).toBeNull()
 })
 
-test('an automatic address is not put back as none, and not lost without a word', () => {
+test('an automatic address is neither reverted to none nor lost without a warning', () => {
   const judge = (lines: Record<string, string | null>, rows = usual) =>
     against(networkRevert.checks({ node, lines, replaced: {} }, network({}, rows)))
   const bridge = { iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }

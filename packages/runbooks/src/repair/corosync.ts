@@ -113,15 +113,15 @@ const others = (members: MembershipNow['members']) => members.filter(({ online }
 function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: MembershipNow['members']): Step[] {
   const content = editCorosync(text, members)
   if (content === null) return []
-  const holds = async (pve: PveReader, local: boolean) =>
+  const hasNewText = async (pve: PveReader, local: boolean) =>
     (await pve.node.printed({ name: 'corosync-read', local }, local ? node : at))?.output.trim() === content.trim()
   const write = (id: string, local: boolean, act: Step['act'], title: Said): Step => ({
     id,
     title,
     act,
-    isAlreadyDone: (pve) => holds(pve, local),
+    isAlreadyDone: (pve) => hasNewText(pve, local),
     guard: async (pve) => ((await isOnlineForOthers(pve, node)) ? say('off.back', { node }) : null),
-    verify: async (pve) => ((await holds(pve, local)) ? null : say('corosync.not-yet')),
+    verify: async (pve) => ((await hasNewText(pve, local)) ? null : say('corosync.not-yet')),
     undo: { notPossible: say('corosync.undo') },
   })
   return [
@@ -142,7 +142,7 @@ function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: Memb
       id: 'restart',
       title: say('service.step', { service: 'corosync' }),
       act: { kind: 'shell', node, command: { name: 'service-restart', service: 'corosync' } },
-      guard: async (pve) => ((await holds(pve, true)) ? null : say('corosync.changed')),
+      guard: async (pve) => ((await hasNewText(pve, true)) ? null : say('corosync.changed')),
     },
   ]
 }

@@ -102,7 +102,7 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
   checks: checksOf,
   steps: () => [],
-  batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => partsFor(name, one)) }),
+  batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => childRunsFor(name, one)) }),
   impact: (_, { able, at }) => ({
     downtime: able.some(({ runs }) => runs) ? 'restart' : 'none',
     data: 'lost',
@@ -161,7 +161,7 @@ const lossesOf = ({ newer, runs, ran }: Able): Remark[] => [
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
 ]
 
-function partsFor(name: string, { vmid, facts: readings, runs, ran, newer }: Able): ChildRun[] {
+function childRunsFor(name: string, { vmid, facts: readings, runs, ran, newer }: Able): ChildRun[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`

@@ -21,7 +21,7 @@ const rebootIn = (readings: Json): Json | undefined => Object(readings).reboot
  * checks of the reboot are part of the same plan, so nothing is written if the guest cannot reboot.
  */
 export function withReboot(book: Runbook): Runbook {
-  if (!(book.input instanceof z.ZodObject)) throw new TypeError(`the input of ${book.id} is no object`)
+  if (!(book.input instanceof z.ZodObject)) throw new TypeError(`the input of ${book.id} is not an object`)
   if (Math.max(readingsVersionOf(book), readingsVersionOf(guestPower)) > version)
     throw new TypeError(
       `withReboot needs a new version of its readings, because those of ${book.id} or guest-power have one`,

@@ -27,7 +27,7 @@ type Readings = {
 
 const ofInput = ({ node: at, volid }: z.infer<typeof Input>) => {
   const place = placeOf(at, volid) ?? diskOf(volid)
-  if (!place) throw new TypeError('the schema lets no other volume pass')
+  if (!place) throw new TypeError('the schema accepts no other kind of volume')
   const { storage, file } = place
   return { node: at, volid, storage, file, ...('vmid' in place && { vmid: place.vmid }) }
 }

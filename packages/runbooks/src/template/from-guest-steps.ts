@@ -23,7 +23,7 @@ import {
 } from './cleaning.ts'
 import type { FromGuestReadings, Input } from './from-guest-readings.ts'
 
-type Making = { input: Input; facts: FromGuestReadings; known: Known; byHand: boolean }
+type Making = { input: Input; readings: FromGuestReadings; known: Known; byHand: boolean }
 
 /** The future template: the guest itself, or a clone whose VMID is assigned during the run. */
 type Subject = {
@@ -42,7 +42,7 @@ export const packagesOf = ({ vim, git, docker, packages = '' }: Input): Packages
 })
 
 export function stepsOf(making: Making): Step[] {
-  const { input, facts: readings, known, byHand } = making
+  const { input, readings, known, byHand } = making
   const source = present(readings)
   const { node, vmid, status } = source
   const isCopy = input.way === 'copy'
@@ -251,7 +251,7 @@ const shutdownStep = (subject: Subject): Step => ({
   undo: subject.isCopy ? 'nothing-to-undo' : { notPossible: say('power.undo-shutdown') },
 })
 
-const insideByHand = (subject: Subject, { input, facts: readings }: Making): Step => {
+const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
   const packages = packagesOf(input)
   const ostype = readings.config['ostype'] ?? ''
   const system = isWindows(ostype) ? 'windows' : 'linux'
@@ -284,7 +284,7 @@ const convertStep = (subject: Subject): Step => ({
 })
 
 /** Replaces the source's notes by a description of how the template was made. */
-function notesStep({ node, name, vmid, to }: Subject, { facts: readings }: Making): Step {
+function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Step {
   const source = present(readings)
   const description = replaceNotes(readings.config['description'] ?? '', {
     template: name,

@@ -44,7 +44,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
   stored: withDefaults(2, { number: null }),
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, titleParams(vmid, source)),
   checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
-  steps: (input, readings, known) => stepsOf({ input, facts: readings, known, byHand: isByHand(input, readings) }),
+  steps: (input, readings, known) => stepsOf({ input, readings, known, byHand: isByHand(input, readings) }),
   effects: effectsOf,
   impact: ({ way }) =>
     way === 'copy'

@@ -24,7 +24,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   input: Input,
   form: { title: 'update.form' },
   subject: () => ({ kind: 'cluster', id: 'packages' }),
-  read: readFacts,
+  read: readClusterUpdate,
   title: (_, { nodes }) => say('update.title', { count: nodes.length }),
   checks: checksOf,
   steps: () => [],
@@ -44,7 +44,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   alternatives: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
 })
 
-async function readFacts(_: Input, pve: PveReader): Promise<Readings> {
+async function readClusterUpdate(_: Input, pve: PveReader): Promise<Readings> {
   const all = await pve.cluster.nodes()
   const online = all.filter((node) => node.online)
   const read = await Promise.all(

@@ -18,9 +18,9 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   form: { title: 'update.form-node' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readUpdate,
-  resolveInput: (input, { passengers }) => ({
+  resolveInput: (input, { passengers: movingGuests }) => ({
     ...input,
-    targets: targetsOf(passengers.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
+    targets: targetsOf(movingGuests.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
   }),
   stored: {
     version: 2,
@@ -33,21 +33,21 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   title: ({ node }) => say('update.title-node', { node }),
   checks: checksOf,
   steps: updateSteps,
-  impact: (_, { passengers }) => {
-    const stops = passengers.some(({ guest, target }) => target === null || guest.kind === 'lxc')
+  impact: (_, { passengers: movingGuests }) => {
+    const stops = movingGuests.some(({ guest, target }) => target === null || guest.kind === 'lxc')
     return { downtime: stops ? 'restart' : 'maybe', data: 'none', says: say('update.costs') }
   },
   // PVE does not migrate all local disks that have snapshots, so a save point could make such a guest stay.
-  savePointGuests: (_, { passengers }) =>
-    passengers.flatMap(({ guest, target, allowed }) =>
+  savePointGuests: (_, { passengers: movingGuests }) =>
+    movingGuests.flatMap(({ guest, target, allowed }) =>
       target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
     ),
   confirm: ({ node }) => node,
   permissions: [
     { privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true },
-    ({ node }, { passengers }) => [
+    ({ node }, { passengers: movingGuests }) => [
       { path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' },
-      ...passengers.map(({ guest: { vmid }, target }) => ({
+      ...movingGuests.map(({ guest: { vmid }, target }) => ({
         path: `/vms/${vmid}`,
         privilege: target === null ? 'VM.PowerMgmt' : 'VM.Migrate',
       })),
@@ -77,7 +77,7 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
   const left = running.filter((guest) => !managed.includes(guest))
   const moves = away === 'migrate' ? await findMoves(left, others, pve, targets) : []
   const targetOf = (guest: GuestNow) => moves.find(({ vmid }) => vmid === guest.vmid)?.target ?? null
-  const passengers = await Promise.all(
+  const movingGuests = await Promise.all(
     left
       .filter((guest) => guest !== own || targetOf(guest) !== null)
       .map(async (guest) => {
@@ -92,7 +92,7 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
     updates,
     reboot,
     ssh: online && (await pve.node.printed({ name: 'packages-state' }, name)) !== null,
-    passengers,
+    passengers: movingGuests,
     managed,
     pinned: managed.length > 0 ? staying.map(({ vmid }) => vmid) : [],
     own: own !== null && targetOf(own) === null && !managed.includes(own) ? own : null,
@@ -104,13 +104,13 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
 }
 
 function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunCheck[] {
-  const { online, quorate, updates, reboot, ssh, passengers, managed, tasks } = readings
+  const { online, quorate, updates, reboot, ssh, passengers: movingGuests, managed, tasks } = readings
   if (!online) return [block('node', say('node-power.away', { node }))]
   if (updates.length === 0 && reboot === false) return [block('packages', say('update.none', { node }))]
-  const staying = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
+  const staying = movingGuests.filter(({ target }) => target === null).map(({ guest }) => guest)
   const pinned = staying.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const stopping = staying.filter((guest) => !pinned.includes(guest))
-  const moving = [...passengers.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
+  const moving = [...movingGuests.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
   return [
     quorum({ quorate }),
     updates.length > 0

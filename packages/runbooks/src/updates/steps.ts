@@ -20,9 +20,9 @@ const healthySec = 900
 
 /** The steps of a node's update. Only the installed packages show whether the node has to reboot. */
 export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): Step[] {
-  const { passengers, managed, ssh } = readings
-  const moving = passengers.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
-  const stopping = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
+  const { passengers: movingGuests, managed, ssh } = readings
+  const moving = movingGuests.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
+  const stopping = movingGuests.filter(({ target }) => target === null).map(({ guest }) => guest)
   // In maintenance mode, HA would try to migrate these guests again and again.
   const pinned = stopping.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const boots = rebootWanted(node)

@@ -89,9 +89,9 @@ export async function createRuns(deps: Deps) {
     findCluster,
     authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
-    startPart: (parent, part, shared) =>
-      service.startPart(credentials.actorOf(parent), {
-        ...part,
+    startChild: (parent, child, shared) =>
+      service.startChild(credentials.actorOf(parent), {
+        ...child,
         shared,
         parent: parent.id,
         override: parent.overrides,
@@ -157,7 +157,7 @@ export async function createRuns(deps: Deps) {
     removedGuests: createRemovedGuests({
       clock,
       store,
-      facts: clusterStore(database),
+      settings: clusterStore(database),
       pictureOf: (cluster) => findCluster(cluster)?.terminalView()?.poller.picture() ?? null,
     }),
     async forget(cluster: string) {

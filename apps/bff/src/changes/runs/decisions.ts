@@ -79,7 +79,9 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
     retry: stuck && own && !ahead && !record.since,
     undo:
       own &&
-      (stuck ? hasChangesToUndo(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
+      (stuck
+        ? hasChangesToUndo(record) && canUndoAnyStep(record)
+        : record.state === 'succeeded' && canUndoCompletedStep(record)),
     undoAnyway: own && stuck && Boolean(record.since),
     giveUp: stuck && able,
     takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
@@ -90,17 +92,17 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
 }
 
 /** Whether a completed step can still be undone. */
-function hasWayBack(record: RunRecord): boolean {
+function canUndoCompletedStep(record: RunRecord): boolean {
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
   const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
   // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
   const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
   const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
-  return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
+  return !isLasting && canUndoAnyStep(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
 }
 
 /** Whether at least one step that reached PVE can be undone. */
-function hasAnyWayBack(
+function canUndoAnyStep(
   record: RunRecord,
   steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? [],
 ): boolean {

@@ -19,7 +19,7 @@ export type RemovedGuests = {
 type Deps = {
   clock: Clock
   store: Pick<RunStore, 'ofRunbooks'>
-  facts: Pick<ClusterStore, 'setting' | 'saveSetting'>
+  settings: Pick<ClusterStore, 'setting' | 'saveSetting'>
   /** The cluster state; null until the cluster has been read. */
   pictureOf: (cluster: string) => ReturnType<ClusterPoller['picture']> | null
 }
@@ -35,7 +35,7 @@ const certainSec = 60
 const setting = 'guests-back'
 const Keys = z.array(z.string())
 
-export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): RemovedGuests {
+export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps): RemovedGuests {
   const none: OwnInput['removedGuests'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
   const found = new Map<string, OwnInput['removedGuests']>()
   let removed: readonly Removed[] | null = null
@@ -70,7 +70,7 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
   async function keepBack(keys: readonly string[]) {
     if (keys.length === 0) return
     for (const key of keys) back?.add(key)
-    await facts.saveSetting(setting, JSON.stringify([...(back ?? [])]))
+    await settings.saveSetting(setting, JSON.stringify([...(back ?? [])]))
   }
 
   return {
@@ -79,7 +79,7 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
       removed = null
     },
     async look() {
-      back ??= new Set(Keys.parse(JSON.parse((await facts.setting(setting)) ?? '[]')))
+      back ??= new Set(Keys.parse(JSON.parse((await settings.setting(setting)) ?? '[]')))
       removed ??= await readRemoved()
       const now = new Map<string, Removed['guest'][]>()
       const seenBack: string[] = []

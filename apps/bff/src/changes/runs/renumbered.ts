@@ -17,10 +17,10 @@ const Guest = z.object({ vmid: z.number(), guest: z.object({ vmid: z.number() })
 const Arrival = z.object({
   joining: z.object({ name: z.string(), luggage: z.object({ passengers: z.array(Guest) }).nullable() }).nullable(),
 })
-const Facts = Arrival.extend({ others: z.array(Arrival) })
+const Readings = Arrival.extend({ others: z.array(Arrival) })
 
-function renumberedBy({ facts, steps }: Pick<RunRecord, 'facts' | 'steps'>): Renumbered[] {
-  const { data } = Facts.safeParse(facts)
+function renumberedBy({ facts: readings, steps }: Pick<RunRecord, 'facts' | 'steps'>): Renumbered[] {
+  const { data } = Readings.safeParse(readings)
   return (data ? [data, ...data.others] : []).flatMap(({ joining }) => {
     const at = steps.find(({ id, proven }) => proven && id === `join-${joining?.name}`)?.endedAt ?? null
     if (!joining?.luggage || at === null) return []

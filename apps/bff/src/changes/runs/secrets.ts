@@ -59,7 +59,7 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
       const found = secretsIn(input)
       if (await store.has(owner, idsIn(input))) return
       const fields = Object.fromEntries(found.map(({ path }) => [path.join('.'), 'type it again']))
-      throw new AppError('bad-input', 'A password that was typed for this is not kept any more. Type it again.', {
+      throw new AppError('bad-input', 'A password that was entered for this change has expired. Enter it again.', {
         reason: { key: 'password-expired' },
         fields,
       })
@@ -75,7 +75,7 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
       return {
         textOf({ secret, id }) {
           const text = texts.get(id)
-          if (text === undefined) throw new Error(`${secret} is not kept any more`)
+          if (text === undefined) throw new Error(`${secret} is no longer stored`)
           return text
         },
         hide: (text) => longestFirst.reduce((shown, form) => shown.replaceAll(form, '••••'), text),

@@ -23,7 +23,7 @@ import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
 import { fromPlan } from './plan/from-plan.ts'
 import { hasNow } from './plan/missing.ts'
-import type { Made, Planner, PlanRequest } from './plan/plans.ts'
+import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { previewOf } from './schedule/next-run.ts'
 import { assertSchedulable } from './schedule/schedulable.ts'
@@ -47,7 +47,7 @@ export type RunService = {
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(actor: Actor, start: Start): Promise<{ id: number }>
   /** Starts one child run of a batch, which is checked again but not shown. */
-  startPart(actor: Actor, part: ChildStart): Promise<{ id: number }>
+  startChild(actor: Actor, child: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
   scheduleCleanUp(actor: Actor, cleanUp: PlanRequest & { at: number; follows: number }): Promise<void>
   list(viewer: Viewer): Promise<RunRow[]>
@@ -74,14 +74,14 @@ export function createRunService(deps: Deps): RunService {
   const { clock, store, executor, roots, tokens, scheduler, scheduled, makePlan } = deps
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(actor: Actor, wanted: PlanRequest): Promise<Made> {
+  async function planNow(actor: Actor, wanted: PlanRequest): Promise<PreparedPlan> {
     const made = await makePlan(actor, wanted).catch(throwUnavailable)
-    const other = await store.touchedBy(actor.cluster.record.id, made.holds, made.since)
+    const other = await store.touchedBy(actor.cluster.record.id, made.locks, made.since)
     return other === null ? made : makePlan(actor, wanted).catch(throwUnavailable)
   }
 
   type From = { key: string; parent: number | null; root?: TicketAuth | undefined }
-  async function begin(actor: Actor, made: Made, { root, ...from }: From): Promise<{ id: number }> {
+  async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
     const { plan } = fromPlan(made)
     const record = newRecord(actor, made, { ...from, at: seconds(clock) })
     // A child run uses the readings of its batch, and the batch's own changes since then.
@@ -101,11 +101,11 @@ export function createRunService(deps: Deps): RunService {
     return { id: created.id }
   }
 
-  const replaces = ({ plan }: Made, { record }: StoredRun): boolean =>
+  const replaces = ({ plan }: PreparedPlan, { record }: StoredRun): boolean =>
     findRunbook(plan.runbook)?.replaces?.includes(record.runbook) ?? false
 
   /** A run that waits for a decision about the same problem is replaced by this one. */
-  async function endReplaced({ cluster }: Actor, by: number, made: Made): Promise<void> {
+  async function endReplaced({ cluster }: Actor, by: number, made: PreparedPlan): Promise<void> {
     for (const other of await store.waitingOn(cluster.record.id, made.plan.subject))
       if (replaces(made, other)) await executor.overtake(other, by)
   }
@@ -114,7 +114,7 @@ export function createRunService(deps: Deps): RunService {
    * Forcing a guest off replaces the shutdown that hangs: that run is ended, and its task is the one to end. Returns
    * the id for the new run.
    */
-  async function makeRoom({ cluster }: Actor, id: number, made: Made): Promise<number | null> {
+  async function makeRoom({ cluster }: Actor, id: number, made: PreparedPlan): Promise<number | null> {
     const other = await store.find(cluster.record.id, id)
     if (!other || !replaces(made, other)) return null
     const reserved = await store.reserveId()
@@ -126,9 +126,9 @@ export function createRunService(deps: Deps): RunService {
    * Child runs that have begun are finished, because an incomplete guest is useless. Each can still be cancelled
    * separately.
    */
-  async function leaveOutParts(parent: number): Promise<void> {
-    for (const part of await store.childrenOf(parent)) {
-      const { record, plan } = executor.own(part)
+  async function leaveOutChildren(parent: number): Promise<void> {
+    for (const child of await store.childrenOf(parent)) {
+      const { record, plan } = executor.own(child)
       if (isOver(record) || record.state === 'needs-attention') continue
       transition(record, { kind: 'parent-cancelled' })
       await store.save(record)
@@ -185,7 +185,7 @@ export function createRunService(deps: Deps): RunService {
     transition(record, event)
     await store.save(record)
     await logDecision(actor, record.id, what)
-    if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutParts(record.id)
+    if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutChildren(record.id)
     if (isOver(record)) await executor.close(record, plan)
     else executor.go(record, plan)
     actor.cluster.publishRun(record)
@@ -210,7 +210,7 @@ export function createRunService(deps: Deps): RunService {
       await tokens.keep(actor)
       return begin(actor, made, { key, parent: null, root })
     },
-    async startPart(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
+    async startChild(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
       const made = await makePlan(actor, wanted, { ...shared, guest: null })
       if (made.plan.blocked) throw new AppError('run-blocked', whyBlocked(made.plan))
@@ -223,7 +223,7 @@ export function createRunService(deps: Deps): RunService {
     },
     async scheduleCleanUp(actor, { at, follows, ...wanted }) {
       const made = await planNow(actor, wanted)
-      if (findRunbook(wanted.runbook)?.isNeedless?.(made.input, made.facts)) return
+      if (findRunbook(wanted.runbook)?.isNeedless?.(made.input, made.readings)) return
       // A clean-up has no latest start. A check that fails now does not matter, because it is planned again at its time.
       await scheduled.create(actor, made, { key: `after:${follows}`, window: { from: at, until: null }, follows })
     },
@@ -254,7 +254,7 @@ export function createRunService(deps: Deps): RunService {
 
 function newRecord(
   actor: Actor,
-  made: Made,
+  made: PreparedPlan,
   { key, parent, at }: { key: string; parent: number | null; at: number },
 ): Omit<RunRecord, 'id'> {
   return {
@@ -269,7 +269,7 @@ function newRecord(
 }
 
 /** Throws if a child run that was planned from a forecast would now send other calls than the plan showed. */
-function refuseOtherForm({ plan, input }: Made, forecast: Json): void {
+function refuseOtherForm({ plan, input }: PreparedPlan, forecast: Json): void {
   const book = findRunbook(plan.runbook)
   const shown = book ? planOf(book, input, forecast).steps : []
   const sent = ({ act }: PlannedStep) => (act.kind === 'shell' ? { ...act, by: null } : act)

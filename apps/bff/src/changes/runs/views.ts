@@ -8,7 +8,7 @@ import {
   isScheduled,
   isOver,
   knownTo,
-  manyId,
+  batchRunbookId,
   mayHaveChanged,
   newStep,
   say,
@@ -32,9 +32,9 @@ import { whereaboutsOf } from './whereabouts.ts'
 export async function toRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
   const againAt =
     record.state === 'running' ? record.steps.find((step) => step.againAt !== undefined)?.againAt : undefined
-  const fanOut = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
-  const parts = fanOut && (await store.childrenOf(record.id))
-  const over = parts?.filter((part) => isOver(part.record)) ?? []
+  const batch = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
+  const children = batch && (await store.childrenOf(record.id))
+  const over = children?.filter((child) => isOver(child.record)) ?? []
   return {
     id: record.id,
     runbook: record.runbook,
@@ -50,11 +50,11 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
     stepsTotal: record.steps.length,
     told: record.state === 'succeeded' ? (record.steps.at(-1)?.problem ?? null) : (record.left ?? problemOf(record)),
     parent: record.parent,
-    children: parts && {
-      total: fanOut?.runs.length ?? 0,
+    children: children && {
+      total: batch?.runs.length ?? 0,
       ended: over.length,
-      failed: parts.filter(({ record: part }) =>
-        isOver(part) ? part.state !== 'succeeded' : record.state === 'partly' && part.state === 'needs-attention',
+      failed: children.filter(({ record: child }) =>
+        isOver(child) ? child.state !== 'succeeded' : record.state === 'partly' && child.state === 'needs-attention',
       ).length,
     },
     planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
@@ -99,13 +99,13 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
   }))
   const may = decisionsFor(record, viewer)
   const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStep(id)
-  const parts = book?.batch ? await store.childrenOf(record.id) : []
-  const whereabouts = whereaboutsOf(record, parts, viewer)
+  const children = book?.batch ? await store.childrenOf(record.id) : []
+  const whereabouts = whereaboutsOf(record, children, viewer)
   const offers = [
     ...(whereabouts?.next ?? []),
-    ...againOf(record, parts),
+    ...againOf(record, children),
     ...(nextOf(record) ?? []),
-    ...wayBackOf(record),
+    ...revertRunOf(record),
   ]
   return {
     ...(await toRow(stored, store)),
@@ -128,7 +128,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
     ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
-    runs: await Promise.all(parts.map((part) => toRow(part, store))),
+    runs: await Promise.all(children.map((child) => toRow(child, store))),
     next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
       ...next,
       input: fillInput(next.input, (of) => heldOf(of).outputs),
@@ -163,16 +163,16 @@ const toFound = (outputs: StepOutputs): RunStepView['found'] =>
  * Offers the child runs that were refused or failed before any change as one new run. Child runs with secrets, which no
  * longer exist, and child runs that depend on others are left out.
  */
-function againOf(record: RunRecord, parts: readonly StoredRun[]): NextRun[] {
+function againOf(record: RunRecord, children: readonly StoredRun[]): NextRun[] {
   const { runs: all = [], together } = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? {}
   // Child runs that had to start together cannot be retried, because their moment has passed.
   if (together) return []
-  const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
+  const kept = new Set(children.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
   const missing = record.state === 'partly' ? all.filter((_, at) => !kept.has(at)) : []
   if (missing.length === 0 || missing.some(({ after, input }) => after || hasSecrets(input))) return []
   const runs = missing.map(({ runbook, input }) => ({ runbook, input }))
   // The child runs are retried one at a time, because they may have failed by blocking each other.
-  return [{ runbook: manyId, input: { runs, perNode: 1 }, title: say('many.again', { count: runs.length }) }]
+  return [{ runbook: batchRunbookId, input: { runs, perNode: 1 }, title: say('many.again', { count: runs.length }) }]
 }
 
 /** Possible next actions, depending on the result. */
@@ -194,7 +194,7 @@ function nextOf(record: RunRecord) {
 }
 
 /** The run that reverts this one. It is not offered while this run may still write. */
-function wayBackOf(record: RunRecord): NextRun[] {
+function revertRunOf(record: RunRecord): NextRun[] {
   const isStill = isOver(record) || record.state === 'needs-attention'
   const back = findRunbook(record.runbook)?.revertRun?.(record.input, record.facts)
   // A user's command is not counted as a write.

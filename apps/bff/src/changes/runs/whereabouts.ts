@@ -22,15 +22,15 @@ const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
  */
 export function whereaboutsOf(
   record: RunRecord,
-  parts: readonly StoredRun[],
+  children: readonly StoredRun[],
   { clusterView }: Viewer,
 ): Whereabouts | null {
   if (!stopped.has(record.state)) return null
-  const records = [record, ...parts.map((part) => part.record)]
-  const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
+  const records = [record, ...children.map((child) => child.record)]
+  const named = records.flatMap(({ input, facts: readings }) => [...guestsIn(input), ...guestsIn(readings)])
   const { guests, nodes, tasks, memory } = clusterView.poller.picture()
   // A guest that a child run creates is only named as its subject.
-  const subjects = parts.flatMap(({ plan: { subject } }) => (subject.kind === 'guest' ? Number(subject.id) : []))
+  const subjects = children.flatMap(({ plan: { subject } }) => (subject.kind === 'guest' ? Number(subject.id) : []))
   const rows = [...new Set([...named.map(({ vmid }) => vmid), ...subjects])].flatMap((vmid) => {
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []

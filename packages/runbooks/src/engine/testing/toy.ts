@@ -79,7 +79,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const book = {
     id: 'toy',
-    steps: (_input: unknown, _facts: unknown, known: Known) => make(known),
+    steps: (_input: unknown, _readings: unknown, known: Known) => make(known),
     automaticRollback: () => toy.rollback,
   } as unknown as Runbook
   let saved = ''

@@ -50,7 +50,7 @@ export async function readAddresses(
   }
 }
 
-export function addressChecks({ used, strangers, unread }: AddressReadings): RunCheck[] {
+export function addressChecks({ used, strangers: unknownHosts, unread }: AddressReadings): RunCheck[] {
   const ofGuests = new Set(used.flatMap((one) => ('vmid' in one ? [`${one.address} (${one.vmid})`] : [])))
   const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
   return [
@@ -68,8 +68,8 @@ export function addressChecks({ used, strangers, unread }: AddressReadings): Run
       ),
     ),
     ...(unread.length > 0 ? [warn('nodes', say('clone.address-unread', { nodes: unread.join(', ') }))] : []),
-    ...(strangers.length > 0
-      ? [warn('in-use', say('clone.address-answers', { addresses: strangers.join(', ') }))]
+    ...(unknownHosts.length > 0
+      ? [warn('in-use', say('clone.address-answers', { addresses: unknownHosts.join(', ') }))]
       : []),
   ]
 }

@@ -141,7 +141,7 @@ export function volumeChecks(
       ? [block('replicated', say('migrate.replicated', { nodes: readings.replicatedTo.join(', ') }))]
       : []),
     ...readings.volumes.flatMap((one) =>
-      volumeCheck(guest, one, { facts: readings, replicated: readings.replicatedTo.includes(target) }),
+      volumeCheck(guest, one, { readings, replicated: readings.replicatedTo.includes(target) }),
     ),
   ]
 }
@@ -164,7 +164,7 @@ function placeCheck(
 function volumeCheck(
   guest: GuestNow,
   one: LocalDisk,
-  { facts: readings, replicated }: { facts: VolumeReadings; replicated: boolean },
+  { readings, replicated }: { readings: VolumeReadings; replicated: boolean },
 ): RunCheck[] {
   const { volid } = one
   if (one.cloudInit || one.memory) return []

@@ -150,8 +150,8 @@ const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
 /** Accepts only the task that the plan has shown: a later one may be a new attempt by another user. */
 async function changedSince(pve: PveReader, guest: GuestNow, waiting: LiveTask): Promise<Said | null> {
   const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(guest.vmid))
-  const stranger = tasks.find((task) => task.upid !== waiting.upid && !/proxy|shell/.test(task.type))
-  if (stranger) return say('rescue.other-task', { type: stranger.type, user: stranger.user })
+  const otherTask = tasks.find((task) => task.upid !== waiting.upid && !/proxy|shell/.test(task.type))
+  if (otherTask) return say('rescue.other-task', { type: otherTask.type, user: otherTask.user })
   return startedAnew(pve, guest)
 }
 

@@ -28,7 +28,7 @@ export async function readGuest(vmid: number, pve: PveReader): Promise<GuestRead
 
 /** Returns the guest of the readings, for use in steps. The checks have found it: a plan without it has no steps. */
 export function present({ guest }: GuestReadings): GuestNow {
-  if (!guest) throw new TypeError('steps of a run for a guest that is not there')
+  if (!guest) throw new TypeError('steps were requested for a guest that does not exist')
   return guest
 }
 

@@ -2,10 +2,10 @@ import { uncheckedRequest } from '@steward/contracts'
 import { transition, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../http/app-error.ts'
-import { executeMany } from './batch.ts'
-import type { ManyDeps } from './batch-deps.ts'
+import { executeBatch } from './batch.ts'
+import type { BatchDeps } from './batch-deps.ts'
 
-test('a part that is cancelled while it is being planned is left out and does not count as a failure', async () => {
+test('a child run that is cancelled while it is being planned is left out and does not count as a failure', async () => {
   // The record only has the fields that a batch needs.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const record = { id: 1, cluster: 'home', user: 'root@pam', state: 'running', pausedFor: null } as RunRecord
@@ -19,7 +19,7 @@ test('a part that is cancelled while it is being planned is left out and does no
       note: async (_: number, __: number, ___: string, { text }: { text: string }) => notes.push(text),
     },
     findCluster: () => cluster,
-    async startPart() {
+    async startChild() {
       transition(record, { kind: 'cancel' })
       throw new AppError('run-blocked', 'The run that it belongs to was cancelled.')
     },
@@ -31,7 +31,7 @@ test('a part that is cancelled while it is being planned is left out and does no
     lanes: ['ash'],
   }))
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  await executeMany(record, { runs, atOnce: 4 }, deps as unknown as ManyDeps)
+  await executeBatch(record, { runs, atOnce: 4 }, deps as unknown as BatchDeps)
   expect(notes).toEqual(['cancelled'])
   expect(record.problem).toMatchObject({ key: 'many.cancelled', params: { done: 0, left: 3 } })
 })

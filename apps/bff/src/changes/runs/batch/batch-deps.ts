@@ -4,13 +4,13 @@ import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 
-export type ManyDeps = {
+export type BatchDeps = {
   clock: Clock
   log: Log
   store: RunStore
   findCluster(id: string): Cluster | null
   /** Starts one child run; throws if it is refused. */
-  startPart(record: RunRecord, part: StartedChild): Promise<{ id: number }>
+  startChild(record: RunRecord, child: StartedChild): Promise<{ id: number }>
   stopping(): boolean
 }
 

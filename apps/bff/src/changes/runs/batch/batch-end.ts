@@ -1,13 +1,13 @@
 import { findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/runs.ts'
 import { seconds } from '../../../runtime/clock.ts'
-import type { ManyDeps } from './batch-deps.ts'
+import type { BatchDeps } from './batch-deps.ts'
 
-type Ended = { record: RunRecord; parts: readonly StoredRun[]; total: number }
+type Ended = { record: RunRecord; children: readonly StoredRun[]; total: number }
 
 /** The result of a batch, or its state while the user decides about some of its child runs. */
-function verdictOf({ record, parts, total }: Ended): { state: StopState; problem: RunRecord['problem'] } {
-  const states = parts.map((part) => part.record)
+function verdictOf({ record, children, total }: Ended): { state: StopState; problem: RunRecord['problem'] } {
+  const states = children.map((child) => child.record)
   const done = states.filter(({ state }) => state === 'succeeded').length
   if (done === total) return { state: 'succeeded', problem: null }
   if (states.length === total && states.every(({ state }) => state === 'undone'))
@@ -39,7 +39,7 @@ function setResult(ended: Ended, at: number): void {
   transition(ended.record, { kind: 'stop', state, at })
 }
 
-export async function finishMany(ended: Ended, deps: ManyDeps) {
+export async function finishBatch(ended: Ended, deps: BatchDeps) {
   const { record } = ended
   const { clock, store } = deps
   const at = seconds(clock)
@@ -50,13 +50,13 @@ export async function finishMany(ended: Ended, deps: ManyDeps) {
 }
 
 /** Recomputes the result of a batch after the user has continued one of its child runs. */
-export async function countAgain(part: RunRecord, { store, findCluster }: Pick<ManyDeps, 'store' | 'findCluster'>) {
-  const parent = part.parent === null ? null : await store.find(part.cluster, part.parent)
+export async function countAgain(child: RunRecord, { store, findCluster }: Pick<BatchDeps, 'store' | 'findCluster'>) {
+  const parent = child.parent === null ? null : await store.find(child.cluster, child.parent)
   if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return
   const { record } = parent
   const total = findRunbook(record.runbook)?.batch?.(record.input, record.facts).runs.length
   if (total === undefined) return
-  setResult({ record, parts: await store.childrenOf(record.id), total }, record.endedAt ?? record.startedAt)
+  setResult({ record, children: await store.childrenOf(record.id), total }, record.endedAt ?? record.startedAt)
   await store.save(record)
   findCluster(record.cluster)?.publishRun(record)
 }

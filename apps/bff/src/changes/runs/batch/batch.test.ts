@@ -87,8 +87,8 @@ test('starting 500 guests respects the limit of four per node and the request bu
     const row = (await world.root.call('listRuns', { params })).find((one) => one.id === id)
     return row?.endedAt === null ? null : (row ?? null)
   })
-  const failed = (await world.read(id)).runs.filter((part) => part.state !== 'succeeded').map((part) => part.id)
-  const why = await Promise.all(failed.slice(0, 3).map(async (part) => (await world.read(part)).log))
+  const failed = (await world.read(id)).runs.filter((child) => child.state !== 'succeeded').map((child) => child.id)
+  const why = await Promise.all(failed.slice(0, 3).map(async (child) => (await world.read(child)).log))
   expect(run, JSON.stringify(why)).toMatchObject({
     state: 'succeeded',
     children: { total: bulk, ended: bulk, failed: 0 },

@@ -3,7 +3,7 @@ import type { PausedFor, PlannedAct, PlannedStep, PlannedText, RunCheck, RunPlan
 import {
   fillInput,
   isOver,
-  manyId,
+  batchRunbookId,
   PveAway,
   say,
   TicketGone,
@@ -21,8 +21,8 @@ import type { RunStore, StoredRun } from '../../../data/store/tables/runs.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { seconds } from '../../../runtime/clock.ts'
-import type { ManyDeps } from './batch-deps.ts'
-import { finishMany } from './batch-end.ts'
+import type { BatchDeps } from './batch-deps.ts'
+import { finishBatch } from './batch-end.ts'
 
 const turnMs = 500
 /** In a batch of up to this many child runs, each reads PVE by itself, as a single run does. */
@@ -35,80 +35,81 @@ const quickTurnMs = 100
  * The requests that one child run needs: its write, and two checks of the result. Everything else is read once for the
  * whole batch.
  */
-const requestsOfPart = 3
+const requestsPerChild = 3
 
 /** The plan of one child run, as shown in the plan of its batch. */
-export type ChildPlan = { part: ChildRun; plan: RunPlan }
+export type ChildPlan = { child: ChildRun; plan: RunPlan }
 /** The batch's own runbook, plan, input and readings, apart from those of its child runs. */
-type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: number }
+type Whole = { book: Runbook; own: RunPlan; input: Json; readings: Json; atOnce: number }
 
 /**
  * Combines the plans of child runs into the plan of their batch. Possible ones are listed. Impossible ones are named
  * and left out, or in a wizard block the whole batch.
  */
-export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly ChildPlan[]) {
-  const isLoose = book.id === manyId
-  const able = parts.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
+export function planBatch({ book, own, input, readings, atOnce }: Whole, children: readonly ChildPlan[]) {
+  const isLoose = book.id === batchRunbookId
+  const able = children.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
   // A wizard may have several child runs for one guest.
   const countOf = (some: readonly ChildPlan[]) =>
     isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
-  const unable = parts.filter((part) => !able.includes(part))
-  const counts = { can: countOf(parts) - countOf(unable), count: countOf(parts), perNode: atOnce }
+  const unable = children.filter((child) => !able.includes(child))
+  const counts = { can: countOf(children) - countOf(unable), count: countOf(children), perNode: atOnce }
   const [first] = able
   // The user may have to declare something, such as that a node is off. All child runs must share one declaration, or
   // they cannot be started together.
   const declared = isLoose ? able.filter(({ plan }) => plan.declares !== null) : []
   const words = [...new Set(declared.flatMap(({ plan }) => plan.confirm ?? []))]
-  const blocked = first === undefined || (!isLoose && able.length < parts.length) || words.length > 1
+  const blocked = first === undefined || (!isLoose && able.length < children.length) || words.length > 1
   const changed = able.filter(({ plan }) => !plan.checks.some(({ says }) => sameAlready.has(says.key)))
   const same = able.length - changed.length
   const canBeChanged =
     isLoose && same > 0
       ? say('many.can-some', { ...counts, can: changed.length, same, ...sameContext(able, same) })
       : say(isLoose ? (atOnce === 1 ? 'many.can-singly' : 'many.can') : 'many.can-wizard', counts)
-  const isHeld = parts.length > 0 && parts.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
+  const isHeld = children.length > 0 && children.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
   const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
   const checks: RunCheck[] = [
     ...own.checks,
     blocked
       ? { id: 'many', level: 'block', says: first && words.length < 2 ? canBeChanged : noneCan }
       : { id: 'many', level: 'ok', says: canBeChanged },
-    ...parts.flatMap(({ plan }) => troubles(plan)),
+    ...children.flatMap(({ plan }) => troubles(plan)),
   ]
   const hash = createHash('sha256')
-    .update(JSON.stringify([book.id, atOnce, able.map((part) => part.plan.hash)]))
+    .update(JSON.stringify([book.id, atOnce, able.map((child) => child.plan.hash)]))
     .digest('hex')
     .slice(0, 32)
   const kept = isLoose ? asRuns(able, atOnce) : input
   // In a large batch, the data comes from a list that may be ten seconds old, so child runs that look done are checked
   // again.
-  const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
-  const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
-  const rollback = able.find((part) => part.plan.rollback)?.plan.rollback
-  const impacts = able.map((part) => part.plan.impact)
-  const effects = [own, ...able.map((part) => part.plan)].flatMap((one) => one.effects ?? [])
+  const promised = isLoose && changed.length > 0 && children.length <= handful ? changed : able
+  const saves = blocked ? [] : [...new Set(able.flatMap((child) => child.plan.saves ?? []))]
+  const rollback = able.find((child) => child.plan.rollback)?.plan.rollback
+  const impacts = able.map((child) => child.plan.impact)
+  const effects = [own, ...able.map((child) => child.plan)].flatMap((one) => one.effects ?? [])
   const plan: RunPlan = {
     runbook: book.id,
     input: isLoose
       ? {
-          runs: parts.map(({ part, plan: { input: given } }) => ({ runbook: part.runbook, input: given })),
+          runs: children.map(({ child, plan: { input: given } }) => ({ runbook: child.runbook, input: given })),
           perNode: atOnce,
         }
       : input,
     subject: isLoose ? { kind: 'bulk', id: hash } : book.subject(input),
     // The title does not count child runs that are left out or need no change.
-    title: book.title(isLoose && first ? asRuns(promised, atOnce) : input, facts),
+    title: book.title(isLoose && first ? asRuns(promised, atOnce) : input, readings),
     checks,
     steps: stepsOf(promised, { withLooks: !isLoose }),
     impact: isLoose
       ? worstImpact(own.impact, ...impacts)
       : { ...worstImpact(own.impact, ...impacts), ...(own.impact.says && { says: own.impact.says }) },
-    confirm: own.confirm ?? words[0] ?? (able.some((part) => part.plan.confirm !== null) ? String(able.length) : null),
+    confirm:
+      own.confirm ?? words[0] ?? (able.some((child) => child.plan.confirm !== null) ? String(able.length) : null),
     declares: own.declares ?? declared[0]?.plan.declares ?? null,
-    needsRoot: able.some((part) => part.plan.needsRoot),
-    missing: distinct([...own.missing, ...parts.flatMap((part) => part.plan.missing)]),
+    needsRoot: able.some((child) => child.plan.needsRoot),
+    missing: distinct([...own.missing, ...children.flatMap((child) => child.plan.missing)]),
     blocked,
-    busyWith: isLoose ? null : ([own, ...parts.map((part) => part.plan)].find(isBusy)?.busyWith ?? null),
+    busyWith: isLoose ? null : ([own, ...children.map((child) => child.plan)].find(isBusy)?.busyWith ?? null),
     ...(rollback && { rollback }),
     ...(saves.length > 0 && { saves }),
     ...(effects.length > 0 && { effects: [...new Map(effects.map((one) => [`${one.kind} ${one.id}`, one])).values()] }),
@@ -117,8 +118,8 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   return { plan, kept }
 }
 
-const asRuns = (parts: readonly ChildPlan[], perNode: number) => ({
-  runs: parts.map(({ part, plan }) => ({ runbook: part.runbook, input: toJson(plan.input) })),
+const asRuns = (children: readonly ChildPlan[], perNode: number) => ({
+  runs: children.map(({ child, plan }) => ({ runbook: child.runbook, input: toJson(plan.input) })),
   perNode,
 })
 
@@ -126,8 +127,8 @@ const asRuns = (parts: readonly ChildPlan[], perNode: number) => ({
 const sameAlready: ReadonlySet<string> = new Set(['power.on-already', 'power.off-already'])
 
 /** Selects the sentence that names the state of the guests that need no change. */
-function sameContext(parts: readonly ChildPlan[], same: number): { context?: string } {
-  const keys = new Set(parts.flatMap(({ plan }) => plan.checks.map(({ says }) => says.key)))
+function sameContext(children: readonly ChildPlan[], same: number): { context?: string } {
+  const keys = new Set(children.flatMap(({ plan }) => plan.checks.map(({ says }) => says.key)))
   const [isOff, isOn] = [keys.has('power.off-already'), keys.has('power.on-already')]
   return isOff === isOn ? {} : { context: `${isOff ? 'off' : 'on'}${same === 1 ? 'Single' : ''}` }
 }
@@ -139,10 +140,10 @@ const toJson = (value: unknown): Json => JSON.parse(JSON.stringify(value ?? null
  * All calls of the child runs in one list. A child run is shown by its first step. Steps that only check are listed in
  * a wizard, whose runs count them, but not for hundreds of guests.
  */
-function stepsOf(parts: readonly ChildPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
+function stepsOf(children: readonly ChildPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
   const steps: PlannedStep[] = []
   const starts: number[] = []
-  for (const { plan } of parts) {
+  for (const { plan } of children) {
     const start = steps.length + 1
     starts.push(start)
     const places = new Map<number, number>()
@@ -165,8 +166,8 @@ function renumbered(act: PlannedAct, numberOf: (step: number) => number): Planne
   const text = (given: PlannedText): PlannedText =>
     typeof given === 'string'
       ? given
-      : given.map((part) =>
-          typeof part === 'object' && 'output' in part ? { ...part, step: numberOf(part.step) } : part,
+      : given.map((child) =>
+          typeof child === 'object' && 'output' in child ? { ...child, step: numberOf(child.step) } : child,
         )
   return {
     ...act,
@@ -194,23 +195,23 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
 const distinct = (missing: RunPlan['missing']) => [...new Map(missing.map((one) => [one.command, one])).values()]
 
 /** Runs a batch: starts its child runs in order, with a limit in each lane, until each has ended. */
-export async function executeMany(record: RunRecord, fanOut: Batch, deps: ManyDeps): Promise<void> {
-  const { runs } = fanOut
+export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchDeps): Promise<void> {
+  const { runs } = batch
   const { clock, store } = deps
   const failedToStart = new Set<number>()
   let heldUpBy: PausedFor | null = null
   while (!deps.stopping()) {
-    const parts = await store.childrenOf(record.id)
-    const begun = new Set(parts.map((part) => childIndexOf(part)))
+    const children = await store.childrenOf(record.id)
+    const begun = new Set(children.map((child) => childIndexOf(child)))
     const waiting = runs.flatMap((_, at) => (begun.has(at) || failedToStart.has(at) || record.cancelling ? [] : [at]))
-    const working = parts.filter((part) => !isOver(part.record))
-    if (waiting.length === 0 && working.every((part) => part.record.state === 'needs-attention'))
-      return finishMany({ record, parts, total: runs.length }, deps)
+    const working = children.filter((child) => !isOver(child.record))
+    if (waiting.length === 0 && working.every((child) => child.record.state === 'needs-attention'))
+      return finishBatch({ record, children, total: runs.length }, deps)
     const cluster = deps.findCluster(record.cluster)
     if (!cluster) return
     await showPause(record, { cluster, store, pausedFor: cluster.freeze ? 'freeze' : heldUpBy })
     heldUpBy =
-      (await startSome({ record, fanOut, parts, waiting, working, cluster, failedToStart }, deps)) ??
+      (await startSome({ record, batch, children, waiting, working, cluster, failedToStart }, deps)) ??
       commonPause(working)
     await clock.sleep(runs.length > handful ? turnMs : quickTurnMs)
   }
@@ -237,8 +238,8 @@ function commonPause(working: readonly StoredRun[]): PausedFor | null {
 
 type Turn = {
   record: RunRecord
-  fanOut: Batch
-  parts: readonly StoredRun[]
+  batch: Batch
+  children: readonly StoredRun[]
   waiting: readonly number[]
   working: readonly StoredRun[]
   cluster: Cluster
@@ -246,34 +247,36 @@ type Turn = {
 }
 
 /** Starts the child runs that may run now; returns what keeps the next one from starting. */
-async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> {
-  const { record, fanOut, parts, waiting, working, cluster, failedToStart } = turn
-  const { runs, atOnce, together } = fanOut
+async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null> {
+  const { record, batch, children, waiting, working, cluster, failedToStart } = turn
+  const { runs, atOnce, together } = batch
   const poller = cluster.clusterView(record.user)?.poller
   const lanesOf = (run: ChildRun | undefined) =>
     run?.lanes ?? [`node/${poller?.picture().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
   const busy = new Map<string, number>()
   // A child run that waits for a user may do so for days, and uses no resources meanwhile.
-  const busyNow = working.filter((part) => part.record.state !== 'needs-attention')
-  for (const part of busyNow) for (const lane of lanesOf(runs[childIndexOf(part)])) count(busy, lane)
+  const busyNow = working.filter((child) => child.record.state !== 'needs-attention')
+  for (const child of busyNow) for (const lane of lanesOf(runs[childIndexOf(child)])) count(busy, lane)
   if (together) return startTogether({ ...turn, withinSec: together.withinSec }, deps)
   // Active child runs still have to send requests, which come before new child runs.
-  let room = cluster.room() - sum(working.map(({ record: part }) => requestsOfPart - Number(part.steps.some(wasSent))))
+  let room =
+    cluster.room() - sum(working.map(({ record: child }) => requestsPerChild - Number(child.steps.some(wasSent))))
   for (const at of waiting) {
     const run = runs[at]
     if (!run) continue
     const until = record.planned?.until ?? null
     if (until !== null && seconds(deps.clock) > until) {
-      await refuse(turn, deps, { at, words: 'left out: the latest start that was planned has passed' })
+      await refuse(turn, deps, { at, words: 'skipped: the latest scheduled start has passed' })
       continue
     }
-    const before = standingOf(run, { runs, parts, failedToStart })
-    if (before === 'lost') await refuse(turn, deps, { at, words: 'left out: what it comes after did not succeed' })
+    const before = standingOf(run, { runs, children, failedToStart })
+    if (before === 'lost')
+      await refuse(turn, deps, { at, words: 'skipped: a child run that it depends on did not succeed' })
     const lanes = lanesOf(run)
     if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
     // A few child runs count like single clicks of a user; only a large batch has to wait for the request budget.
-    if (runs.length > handful && room < requestsOfPart) return null
-    room -= requestsOfPart
+    if (runs.length > handful && room < requestsPerChild) return null
+    room -= requestsPerChild
     const result = await startOne(turn, deps, { at, run })
     if (result === 'begun') for (const lane of lanes) count(busy, lane)
     else if (result !== 'refused') return result === 'cancelled' ? null : result
@@ -285,22 +288,22 @@ type Starting = { at: number; run: ChildRun; onPlanned?: () => Promise<void> }
 
 async function startOne(
   turn: Turn,
-  deps: ManyDeps,
+  deps: BatchDeps,
   { at, run, onPlanned }: Starting,
 ): Promise<'begun' | 'refused' | 'cancelled' | PausedFor> {
-  const { record, fanOut, parts } = turn
-  const found = (of: string) => outputsOf(parts.find((part) => nameOf(fanOut.runs, childIndexOf(part)) === of))
+  const { record, batch, children } = turn
+  const found = (of: string) => outputsOf(children.find((child) => nameOf(batch.runs, childIndexOf(child)) === of))
   const input = fillInput(run.input, found)
   const forecast = run.forecast === undefined ? {} : { forecast: toJson(fillInput(run.forecast, found)) }
   try {
-    const part = {
+    const child = {
       runbook: run.runbook,
       input,
       ...forecast,
       key: keyOf(record.id, at),
       ...(onPlanned && { onPlanned }),
     }
-    await deps.startPart(record, part)
+    await deps.startChild(record, child)
     return 'begun'
   } catch (error) {
     if (error instanceof TicketGone) return 'sign-in'
@@ -313,23 +316,23 @@ async function startOne(
 }
 
 async function refuse(
-  { record, fanOut, failedToStart }: Turn,
-  deps: ManyDeps,
+  { record, batch, failedToStart }: Turn,
+  deps: BatchDeps,
   { at, words }: { at: number; words: string },
 ): Promise<void> {
   failedToStart.add(at)
-  const line = { step: nameOf(fanOut.runs, at), kind: 'answer' as const, text: words }
+  const line = { step: nameOf(batch.runs, at), kind: 'answer' as const, text: words }
   await deps.store.note(record.id, seconds(deps.clock), record.user, line)
 }
 
 /** Plans the child runs and then starts them at the same moment, or leaves them out once that moment has passed. */
-async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps): Promise<PausedFor | null> {
-  const { record, fanOut, waiting, withinSec } = turn
+async function startTogether(turn: Turn & { withinSec: number }, deps: BatchDeps): Promise<PausedFor | null> {
+  const { record, batch, waiting, withinSec } = turn
   if (seconds(deps.clock) > record.startedAt + withinSec) {
-    for (const at of waiting) await refuse(turn, deps, { at, words: 'left out: the others began too long ago' })
+    for (const at of waiting) await refuse(turn, deps, { at, words: 'skipped: the others started too long ago' })
     return null
   }
-  const next = waiting.slice(0, handful).flatMap((at) => (fanOut.runs[at] ? [{ at, run: fanOut.runs[at] }] : []))
+  const next = waiting.slice(0, handful).flatMap((at) => (batch.runs[at] ? [{ at, run: batch.runs[at] }] : []))
   const all = Promise.withResolvers<void>()
   let open = next.length
   const arrive = () => void ((open -= 1) === 0 && all.resolve())
@@ -352,16 +355,16 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps)
 
 const nameOf = (runs: readonly ChildRun[], at: number): string =>
   runs[at]?.id ?? (subjectOf(runs[at]?.input) || String(at))
-const outputsOf = (part: StoredRun | undefined): StepOutputs =>
-  Object.assign({}, ...(part?.record.steps ?? []).map((step) => step.outputs))
+const outputsOf = (child: StoredRun | undefined): StepOutputs =>
+  Object.assign({}, ...(child?.record.steps ?? []).map((step) => step.outputs))
 
-type Standing = { runs: readonly ChildRun[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
+type Standing = { runs: readonly ChildRun[]; children: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
 
 /** The state of the child runs that must come first. One that waits for a user's decision may still succeed. */
-function standingOf({ after = [] }: ChildRun, { runs, parts, failedToStart }: Standing): 'done' | 'open' | 'lost' {
+function standingOf({ after = [] }: ChildRun, { runs, children, failedToStart }: Standing): 'done' | 'open' | 'lost' {
   const each = after.map((name) => {
     const at = runs.findIndex((_, index) => nameOf(runs, index) === name)
-    const state = parts.find((part) => childIndexOf(part) === at)?.record
+    const state = children.find((child) => childIndexOf(child) === at)?.record
     if (state?.state === 'succeeded') return 'done'
     // The node may never return, and the run would keep its subject from the repair.
     const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
@@ -378,6 +381,6 @@ const count = (counts: Map<string, number>, key: string) => void counts.set(key,
  */
 const keyOf = (parent: number, at: number) => `part:${parent}-${at}`
 /** The position of a child run in its batch. */
-export const childIndexOf = (part: StoredRun): number => Number(part.record.key.split('-').at(-1))
+export const childIndexOf = (child: StoredRun): number => Number(child.record.key.split('-').at(-1))
 const subjectOf = (input: unknown): string =>
   typeof input === 'object' && input !== null && 'vmid' in input ? String(input.vmid) : ''

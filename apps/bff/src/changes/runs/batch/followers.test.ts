@@ -32,14 +32,14 @@ test('the reading account follows only sent calls, and only where nothing is hid
   expect(await follows({ '/': { 'VM.Audit': 0, 'Sys.Audit': 0, 'Datastore.Audit': 0 } })).toBe(false)
 })
 
-test('another token is checked for its own rights', async () => {
+test('another token is checked for its own permissions', async () => {
   const followerOf = createFollowers(clock)
   expect(await followerOf(runAt('doing'), clusterWith(whole))).not.toBeNull()
   expect(await followerOf(runAt('doing'), clusterWith({ '/': { 'Sys.Audit': 1 } }, 'two'))).toBeNull()
   expect(await followerOf(runAt('doing'), clusterWith(whole, null))).toBeNull()
 })
 
-test('data that only the person may read waits for them', async () => {
+test('data that only the user may read waits for them', async () => {
   const api = await createFollowers(clock)(runAt('doing'), clusterWith(whole))
   await expect(api?.call('clusterTasks', {})).rejects.toBeInstanceOf(TicketGone)
 })

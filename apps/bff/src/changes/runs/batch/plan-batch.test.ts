@@ -1,8 +1,8 @@
 import { uncheckedRequest } from '@steward/contracts'
 import type { RunPlan } from '@steward/contracts'
-import { findRunbook, manyId, say } from '@steward/runbooks'
+import { findRunbook, batchRunbookId, say } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { planMany } from './batch.ts'
+import { planBatch } from './batch.ts'
 
 const planOf = (vmid: number, against: Partial<RunPlan>): RunPlan => ({
   runbook: 'guest-power',
@@ -23,16 +23,16 @@ const planOf = (vmid: number, against: Partial<RunPlan>): RunPlan => ({
 })
 
 test('a plan for many guests distinguishes guests that other runs use from those that a check refuses', () => {
-  const book = findRunbook(manyId)
+  const book = findRunbook(batchRunbookId)
   if (!book) throw new Error('no runbook of many')
   const judged = (...against: Partial<RunPlan>[]) => {
-    const parts = against.map((one, at) => {
+    const children = against.map((one, at) => {
       const plan = planOf(100 + at, one)
-      return { plan, part: { ...uncheckedRequest(plan), lanes: [] } }
+      return { plan, child: { ...uncheckedRequest(plan), lanes: [] } }
     })
     const input = { runs: [], perNode: 4 }
-    const whole = { book, own: planOf(0, {}), input, facts: null, atOnce: 4 }
-    return planMany(whole, parts).plan.checks.find(({ id }) => id === 'many')
+    const whole = { book, own: planOf(0, {}), input, readings: null, atOnce: 4 }
+    return planBatch(whole, children).plan.checks.find(({ id }) => id === 'many')
   }
   expect(judged({ busyWith: 7 }, { busyWith: 7 })).toMatchObject({ level: 'block', says: { key: 'many.busy' } })
   expect(judged({ busyWith: 7 }, { blocked: true })).toMatchObject({ level: 'block', says: { key: 'many.none-can' } })
@@ -40,8 +40,9 @@ test('a plan for many guests distinguishes guests that other runs use from those
 })
 
 test('backups of one node are made one by one, as PVE always does', () => {
-  const fanOut = (...books: string[]) =>
-    findRunbook(manyId)?.batch?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null).atOnce
-  expect(fanOut('guest-backup', 'guest-backup')).toBe(1)
-  expect(fanOut('guest-backup', 'guest-power')).toBe(4)
+  const batch = (...books: string[]) =>
+    findRunbook(batchRunbookId)?.batch?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null)
+      .atOnce
+  expect(batch('guest-backup', 'guest-backup')).toBe(1)
+  expect(batch('guest-backup', 'guest-power')).toBe(4)
 })

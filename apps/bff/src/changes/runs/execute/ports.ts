@@ -154,17 +154,17 @@ type Ways = ReturnType<typeof waysOf>
 /** The connections and accounts with which PVE is read and changed. */
 function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }: Taken) {
   const tree = treeOf(record)
-  const personal = () => deps.apiOf(record, tree)
+  const userApi = () => deps.apiOf(record, tree)
   const isSignedIn = () => deps.authOf(record, tree) !== null
-  const own = wayInto(cluster, record.user, () => (follower && !isSignedIn() ? follower : personal()))
+  const own = wayInto(cluster, record.user, () => (follower && !isSignedIn() ? follower : userApi()))
   const reach = createReach({
-    own: wayInto(cluster, record.user, personal),
+    own: wayInto(cluster, record.user, userApi),
     secrets,
     directConnections: deps.directConnections,
     address: record.address,
     into(id) {
       const [there, user] = [deps.findCluster(id), record.elsewhere[id]]
-      if (!there || user === undefined) throw new ReadRefused('a cluster that it goes to is not connected any more')
+      if (!there || user === undefined) throw new ReadRefused('a cluster that the run uses is no longer connected')
       return wayInto(there, user, () => deps.apiOf({ cluster: id, user, actor: record.actor }, tree))
     },
   })
@@ -182,7 +182,7 @@ function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }:
     async forWriting(act: PveAct): Promise<PveApi> {
       const at = targetOf(act)
       if (at) return (await apiAt(at))()
-      if (!act.asRoot || record.user === 'root@pam') return personal()
+      if (!act.asRoot || record.user === 'root@pam') return userApi()
       const root = deps.roots.of(tree, record.user)
       if (!root) throw new TicketGone('the ticket of root@pam has ended')
       return cluster.api(root)

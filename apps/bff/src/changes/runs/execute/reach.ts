@@ -29,7 +29,7 @@ export function wayInto(cluster: Cluster, user: string, api: () => PveApi): Way 
     entry: entry?.fingerprint ? { address: entry.host, port: entry.port, fingerprint: entry.fingerprint } : null,
     clusterView() {
       const clusterView = cluster.clusterView(user)
-      if (!clusterView) throw new TicketGone('this cluster is read with each person’s own sign-in')
+      if (!clusterView) throw new TicketGone('this cluster is read with each user’s own sign-in')
       return clusterView
     },
   }
@@ -65,7 +65,7 @@ const onlyVia = (api: PveApi, via: string): PveApi => ({
 
 /** Nodes that are in no connected cluster: signed in to for one run, with tickets only in memory. */
 export type DirectConnections = {
-  reach(stranger: UnconnectedPve, secrets: OpenSecrets, address: string): Promise<Way>
+  reach(unconnected: UnconnectedPve, secrets: OpenSecrets, address: string): Promise<Way>
   /** Closes connections that were not used for a while. */
   prune(): Promise<void>
   close(): Promise<void>
@@ -144,19 +144,19 @@ export function createDirectConnections(clock: Clock): DirectConnections {
   }
 
   return {
-    async reach(stranger, secrets, from) {
-      const key = JSON.stringify(stranger)
+    async reach(unconnected, secrets, from) {
+      const key = JSON.stringify(unconnected)
       const now = clock.monotonic()
       let one = held.get(key)
       if (!one || now - one.signedInAtMs > ticketMs) {
-        const opened = await open(stranger, secrets, from)
+        const opened = await open(unconnected, secrets, from)
         await one?.transport.close()
         one = { ...opened, signedInAtMs: now, usedAtMs: now, rights: null, view: null, viewAtMs: 0 }
         held.set(key, one)
       }
       one.usedAtMs = now
       if (!one.view || now - one.viewAtMs > viewMs)
-        Object.assign(one, { view: look(one, stranger.user), viewAtMs: now })
+        Object.assign(one, { view: look(one, unconnected.user), viewAtMs: now })
       try {
         if (!one.view) throw new PveAway('the node is asked again')
         return await one.view

@@ -33,7 +33,7 @@ export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, ch
     await service.update(id, { name }, run)
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
-  const parts = await store.childrenOf(run.id)
-  const outdated = outdatedBy([run, ...parts.map(({ record }) => record)]).slice(0, mostReadings)
+  const children = await store.childrenOf(run.id)
+  const outdated = outdatedBy([run, ...children.map(({ record }) => record)]).slice(0, mostReadings)
   if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
 }

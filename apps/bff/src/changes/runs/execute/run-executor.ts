@@ -18,7 +18,7 @@ import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { ChannelService } from '../../channel/service.ts'
-import { executeMany } from '../batch/batch.ts'
+import { executeBatch } from '../batch/batch.ts'
 import type { StartedChild } from '../batch/batch-deps.ts'
 import { createFollowers } from '../batch/followers.ts'
 import { treeOf } from '../batch/tree.ts'
@@ -47,7 +47,7 @@ export type ExecutorDeps = {
   /** Removes the sign-in that was kept for the run. */
   releaseSignIn(run: number): Promise<void>
   /** Plans and starts one child run of a batch, in the name of the user who started it. */
-  startPart(parent: RunRecord, part: StartedChild, shared: SharedGuests): Promise<{ id: number }>
+  startChild(parent: RunRecord, child: StartedChild, shared: SharedGuests): Promise<{ id: number }>
 }
 
 /** The active runs of this process. Each continues as far as possible, and again when the reason for its wait has ended. */
@@ -108,12 +108,12 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     const book = findRunbook(record.runbook)
     if (!book) throw new Error(`no runbook ${record.runbook}`)
     if (book.batch) {
-      await executeMany(record, book.batch(record.input, record.facts), {
+      await executeBatch(record, book.batch(record.input, record.facts), {
         ...deps,
         stopping: () => stopping || overtaken.signal.aborted,
-        startPart: (parent, part) =>
+        startChild: (parent, child) =>
           deps
-            .startPart(parent, part, sharedOf(parent.id, parent))
+            .startChild(parent, child, sharedOf(parent.id, parent))
             .catch((error: unknown) => refuseOffline(parent, error)),
       })
       return isOver(record) ? auditEnd(record, plan) : undefined
@@ -214,7 +214,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     entry.work = work(entry)
       .catch((error: unknown) => {
         if (!stopping && !(error instanceof Overtaken))
-          deps.log.error({ err: error, run: record.id }, 'a run broke off unexpectedly')
+          deps.log.error({ err: error, run: record.id }, 'a run stopped unexpectedly')
       })
       .finally(() => settled(entry))
   }

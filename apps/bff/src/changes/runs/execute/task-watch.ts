@@ -21,7 +21,7 @@ type Waiter = {
  */
 const fewWaiters = 2
 const fewMs = 1000
-const manyMs = 1500
+const busyPollMs = 1500
 /**
  * Up to this many tasks are polled often at first, then less and less often, because single changes and clones mostly
  * end soon.
@@ -66,7 +66,7 @@ export function createTaskWatch(clock: Clock): TaskWatch {
         const node = waiter.offline()
         if (node !== null) waiter.fail(new PveAway(`${node} is offline`, { node }))
       }
-      const most = alone ? fewMs : manyMs
+      const most = alone ? fewMs : busyPollMs
       const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
       const soon = Math.max(soonestMs, age * shareOfAge)
       if (group.size > 0) await clock.sleep(group.size > handful ? most : Math.min(soon, most))

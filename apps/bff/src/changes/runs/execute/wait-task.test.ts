@@ -44,12 +44,12 @@ test('finds the task of a request without an answer by the clock of its node', a
   expect(await findTask(apiWith([task(1030)], 1063), intent, 1003)).toBeNull()
 })
 
-test("without the right to read the node's time, the clocks are assumed to agree", async () => {
+test("without permission to read the node's time, the clocks are assumed to agree", async () => {
   expect(await findTask(apiWith([task(1001)], forbidden), intent, 1003)).toBe(upid)
 })
 
 test('ignores tasks of another user, guest or type', async () => {
-  const strangers = [task(1001, { user: 'mia@pve' }), task(1001, { id: '102' }), task(1001, { type: 'qmstart' })]
-  expect(await findTask(apiWith(strangers, 1003), intent, 1003)).toBeNull()
+  const unknownHosts = [task(1001, { user: 'mia@pve' }), task(1001, { id: '102' }), task(1001, { type: 'qmstart' })]
+  expect(await findTask(apiWith(unknownHosts, 1003), intent, 1003)).toBeNull()
   expect(await findTask(apiWith([task(1001, { user: 'lena@pve!laptop' })], 1003), intent, 1003)).toBe(upid)
 })

@@ -3,18 +3,21 @@ import { findRunbook, newStep, readingsVersionOf } from '@steward/runbooks'
 import type { StoredPlan } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan } from '../../../data/store/tables/schedules.ts'
 import { overridesIn } from './override.ts'
-import type { Made } from './plans.ts'
+import type { PreparedPlan } from './plans.ts'
 
 /** The fields of a run's record that come from its plan. */
-export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): { plan: StoredPlan; record: RecordFromPlan } {
+export function fromPlan({ plan, input, readings, locks, elsewhere }: PreparedPlan): {
+  plan: StoredPlan
+  record: RecordFromPlan
+} {
   const { runbook, title, subject, checks, impact, steps } = plan
   const overrides = overridesIn(checks)
   return {
-    plan: { title, subject, holds, checks, impact },
+    plan: { title, subject, holds: locks, checks, impact },
     record: {
       runbook,
       input,
-      facts,
+      facts: readings,
       readingsVersion: readingsVersionOf(findRunbook(runbook)),
       elsewhere,
       viaSsh: nodesViaSsh(plan),

@@ -28,8 +28,8 @@ export const overridesIn = (checks: readonly RunCheck[]): string[] => [
 ]
 
 /** Sets `mayOverride` if an override would lift everything that blocks the plan, or its blocked child runs. */
-export function withOverrideKeys(plan: RunPlan, parts: readonly RunPlan[] = []): RunPlan {
-  const blocked = parts.length > 0 ? parts.filter((part) => part.blocked) : [plan]
+export function withOverrideKeys(plan: RunPlan, children: readonly RunPlan[] = []): RunPlan {
+  const blocked = children.length > 0 ? children.filter((child) => child.blocked) : [plan]
   const blocks = blocked.flatMap(({ checks }) => checks.filter(({ level }) => level === 'block'))
   const keys = blocks.flatMap(({ overrideKey }) => overrideKey ?? [])
   if (!plan.blocked || plan.missing.length > 0 || keys.length === 0 || keys.length < blocks.length) return plan

@@ -5,7 +5,7 @@ import {
   findRunbook,
   ReadRefused,
   makePlan,
-  manyId,
+  batchRunbookId,
   planOf,
   planWithout,
   problemsIn,
@@ -28,7 +28,7 @@ import type { Clock } from '../../../runtime/clock.ts'
 import { may } from '../../../users/access/visibility.ts'
 import type { ChannelService } from '../../channel/service.ts'
 import { isHidden, mayUseChannel, type Actor } from '../actor.ts'
-import { handful, planMany } from '../batch/batch.ts'
+import { handful, planBatch } from '../batch/batch.ts'
 import { createReach, wayInto, type DirectConnections } from '../execute/reach.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { Way } from '../reader/look.ts'
@@ -43,11 +43,11 @@ import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
 /** `override`: keys of the blocks that the user overrides. */
 export type PlanRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
 /** A plan with the data that is stored when it is started. */
-export type Made = {
+export type PreparedPlan = {
   plan: RunPlan
   input: Json
-  facts: Json
-  holds: readonly RunLock[]
+  readings: Json
+  locks: readonly RunLock[]
   /** The user's user name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
   /** The moment before the first reading for the plan. */
@@ -55,7 +55,7 @@ export type Made = {
 }
 
 /** Makes plans: reads, checks and lists, but never changes anything. */
-export type Planner = (actor: Actor, wanted: PlanRequest, shared?: SharedGuests) => Promise<Made>
+export type Planner = (actor: Actor, wanted: PlanRequest, shared?: SharedGuests) => Promise<PreparedPlan>
 
 type Deps = {
   clock: Clock
@@ -94,8 +94,8 @@ export function createPlanner({
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
   }
 
-  async function busyWith(cluster: string, holds: readonly RunLock[], book: Runbook): Promise<number | null> {
-    const id = await store.busy(cluster, holds)
+  async function busyWith(cluster: string, locks: readonly RunLock[], book: Runbook): Promise<number | null> {
+    const id = await store.busy(cluster, locks)
     const other = id === null ? null : await store.find(cluster, id)
     return other && book.replaces?.includes(other.record.runbook) ? null : id
   }
@@ -103,7 +103,7 @@ export function createPlanner({
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
   /** Adds what currently keeps this user from starting the plan. */
   async function finish(actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
-    const { facts: _, needs, holds, identity, settled: __, ...shown } = made
+    const { readings: _, needs, locks, identity, settled: __, ...shown } = made
     const missing = await missingIn(actor, needs, shared)
     // A user can enter root's password for one run, but a token only ever has its own permissions.
     const lacksRoot = shown.needsRoot && actor.kind === 'token'
@@ -115,7 +115,7 @@ export function createPlanner({
       missing,
       needsRoot: shown.needsRoot && actor.user !== 'root@pam',
       blocked: shown.blocked || missing.length > 0 || lacksRoot,
-      busyWith: await busyWith(actor.cluster.record.id, holds, book),
+      busyWith: await busyWith(actor.cluster.record.id, locks, book),
       hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
     })
   }
@@ -124,7 +124,7 @@ export function createPlanner({
     actor: Actor,
     { runbook, input, override: overrides = [] }: PlanRequest,
     { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
-  ): Promise<Omit<Made, 'since'>> {
+  ): Promise<Omit<PreparedPlan, 'since'>> {
     const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
@@ -171,29 +171,33 @@ export function createPlanner({
     const plan = await finish(actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
     const users = Object.fromEntries([...elsewhere].map(([id, there]) => [id, there.user]))
-    return { plan, facts: made.facts, holds: made.holds, input: settled, elsewhere: users }
+    return { plan, readings: made.readings, locks: made.locks, input: settled, elsewhere: users }
   }
 
   /** A child run whose objects do not exist yet is planned from a forecast. */
-  async function planPart(
+  async function planChild(
     actor: Actor,
-    part: ChildRun,
-    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
+    child: ChildRun,
+    {
+      siblings,
+      shared,
+      override,
+    }: { siblings: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
   ) {
-    const book = bookOf(part.runbook)
+    const book = bookOf(child.runbook)
     if (book.batch)
-      throw new AppError('bad-input', 'A run of many cannot be a part of another one.', {
+      throw new AppError('bad-input', 'A batch cannot be a child run of another batch.', {
         reason: { key: 'nested-run' },
       })
-    if (part.forecast === undefined)
-      return (await planOne(actor, { ...part, override }, { shared, hasSiblings: parts.length > 1 })).plan
+    if (child.forecast === undefined)
+      return (await planOne(actor, { ...child, override }, { shared, hasSiblings: siblings.length > 1 })).plan
     const input = await secrets.seal(
       { cluster: actor.cluster.record.id, user: actor.user },
-      parse(book.input, part.input),
+      parse(book.input, child.input),
     )
     return finish(actor, book, {
       input,
-      made: planOf(book, input, part.forecast, { wayOf: await waysFor(actor), parts }),
+      made: planOf(book, input, child.forecast, { wayOf: await waysFor(actor), siblings }),
       shared,
     })
   }
@@ -202,33 +206,33 @@ export function createPlanner({
     actor: Actor,
     wanted: PlanRequest,
     shared: SharedGuests | undefined,
-  ): Promise<Omit<Made, 'since'>> {
+  ): Promise<Omit<PreparedPlan, 'since'>> {
     const book = bookOf(wanted.runbook)
     if (!book.batch) return planOne(actor, wanted, { shared })
     const own = await planOne(actor, wanted, {})
     if (own.plan.blocked) return own
-    const { input, facts, holds, elsewhere } = own
-    const { runs, atOnce } = book.batch(input, facts)
+    const { input, readings, locks, elsewhere } = own
+    const { runs, atOnce } = book.batch(input, readings)
     const all = createSharedGuests(() => actor.cluster.api(actor.auth), clock)
     // PVE's list may show a guest's earlier state for up to ten seconds after a task.
     const together = runs.length > handful ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
-    const parts = []
-    for (const part of runs)
-      parts.push({
-        part,
-        plan: await planPart(actor, part, { parts: names, shared: together, override: wanted.override }),
+    const children = []
+    for (const child of runs)
+      children.push({
+        child,
+        plan: await planChild(actor, child, { siblings: names, shared: together, override: wanted.override }),
       })
-    const { plan, kept } = planMany({ book, own: own.plan, input, facts, atOnce }, parts)
+    const { plan, kept } = planBatch({ book, own: own.plan, input, readings, atOnce }, children)
     return {
       plan: withOverrideKeys(
         plan,
-        parts.map((one) => one.plan),
+        children.map((one) => one.plan),
       ),
-      facts,
+      readings,
       elsewhere,
       input: kept,
-      holds: book.id === manyId ? [plan.subject] : holds,
+      locks: book.id === batchRunbookId ? [plan.subject] : locks,
     }
   }
 
@@ -288,7 +292,7 @@ async function planUnread(
   const subject = book.subject(input)
   // PVE's message may name other, hidden objects, so only the run's own subject is shown.
   if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
-    throw new AppError('pve-refused', 'PVE does not let you read all that this needs.')
+    throw new AppError('pve-refused', 'You lack permission to read everything that this plan needs.')
   const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null
   return planWithout(book, input, { guest: guest && { ...guest }, need })
 }

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { createReadingStore, noteRead, whole } from '../../../pve/readers/reading-store.ts'
 import { inItsZone } from './vnet-needs.ts'
 
-const facts = createReadingStore()
+const polled = createReadingStore()
 const read = <Value>(value: Value) => ({ value, readAt: 0, call: '' })
-noteRead(facts.vnets, whole, read([{ vnet: 'dmz', zone: 'office' }]))
-noteRead(facts.nodeNetwork, 'pve', read({ interfaces: [{ iface: 'lan', type: 'bridge' }], changes: null }))
+noteRead(polled.vnets, whole, read([{ vnet: 'dmz', zone: 'office' }]))
+noteRead(polled.nodeNetwork, 'pve', read({ interfaces: [{ iface: 'lan', type: 'bridge' }], changes: null }))
 
 test.each([
   ['/sdn/zones/localnetwork/dmz', '/sdn/zones/office/dmz'],
@@ -15,5 +15,5 @@ test.each([
   ['/sdn/zones/localnetwork/hidden', undefined],
   ['/vms/100', '/vms/100'],
 ])('the permission on %s is checked on %s', (path, checked) => {
-  expect(inItsZone({ path, privilege: 'SDN.Use' }, facts)?.path).toBe(checked)
+  expect(inItsZone({ path, privilege: 'SDN.Use' }, polled)?.path).toBe(checked)
 })

@@ -28,8 +28,8 @@ export async function readLife(
     if (!(error instanceof PveError)) throw error
     const address = endpoints.find((endpoint) => endpoint.node === node)
     const member = data.find((row) => row.type === 'node' && row.online)?.name
-    const isStranger = error.kind.startsWith('certificate') || error.kind === 'unauthorized'
-    if (isStranger && address && member !== undefined && (await isReinstalled(api, address, member)))
+    const isUnrecognized = error.kind.startsWith('certificate') || error.kind === 'unauthorized'
+    if (isUnrecognized && address && member !== undefined && (await isReinstalled(api, address, member)))
       return 'reinstalled'
     const isSilent = error.status === null && !error.kind.startsWith('certificate')
     return isSilent && !views.some((view) => view.node === node && isOn(view)) ? 'silent' : 'answers'

@@ -9,11 +9,11 @@ import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
 
 type Quorum = ReturnType<ReaderView['facts']>['quorum']
-type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
+type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
 
 export const clusterReader = (
   { api, asked, clusterView, picture, unread }: Look,
-  { entry, vmids, savedWith, changesOf }: Parts,
+  { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   nodes: async () =>
     [...((await unread()) ?? picture()).nodes.values()].map((node) => ({

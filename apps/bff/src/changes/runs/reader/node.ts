@@ -13,9 +13,9 @@ import { whenForbidden, whenUnread, type Look } from './look.ts'
 import type { ShellReads } from './shell-reads.ts'
 import { readActiveTasks } from './tasks.ts'
 
-type Parts = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
+type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
-export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeReader {
+export function nodeReader(look: Look, { onGuest, shell, starts }: Sources): NodeReader {
   const { api, asked, clock, picture } = look
   return {
     ...guestsOfNode(look, onGuest),
@@ -57,7 +57,7 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeR
 
 const guestsOfNode = (
   look: Look,
-  onGuest: Parts['onGuest'],
+  onGuest: Sources['onGuest'],
 ): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
   const { api, asked, clusterView, picture } = look
   const seenOn = (node: string) =>

@@ -26,7 +26,7 @@ export function createPveReader({
   onGuest = () => {},
   hide = (text) => text,
   shell = () => Promise.resolve(null),
-  reach = () => Promise.reject(new ReadRefused('nothing else can be asked from here')),
+  reach = () => Promise.reject(new ReadRefused('this reader cannot connect to other targets')),
   entry = null,
   outside,
   trustFor = () => null,

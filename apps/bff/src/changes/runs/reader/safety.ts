@@ -12,14 +12,14 @@ import { readUsage } from './storages-now.ts'
 export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
   const { api, asked, clusterView, shared } = look
   // The child runs of a batch must not send requests of their own.
-  const isOneOfMany = shared !== undefined && !shared.isHandful
+  const isInLargeBatch = shared !== undefined && !shared.isHandful
   const polled = () => clusterView().poller.gathered().facts
   const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(whenUnread)
   return {
     ...cephReads(look),
-    problems: (target, checked) => readProblems(clusterView(), { target, checked, mayRead: !isOneOfMany }),
+    problems: (target, checked) => readProblems(clusterView(), { target, checked, mayRead: !isInLargeBatch }),
     config: async (guest) =>
-      isOneOfMany
+      isInLargeBatch
         ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
         : (await asked(() => readConfig(api(), guest))).values,
     knownConfigs: () =>
@@ -31,11 +31,12 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
       }),
     async storageTraits() {
       const known = polled().storageConfig.read.get(whole)?.value
-      const fresh = isOneOfMany && known ? [] : await storageConfig()
+      const fresh = isInLargeBatch && known ? [] : await storageConfig()
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
-    usage: async (node) => (isOneOfMany ? null : readUsage(api(), node)),
-    thinMetadata: async (node) => (isOneOfMany ? null : asked(() => readThinMetadata(api(), node)).catch(whenUnread)),
+    usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
+    thinMetadata: async (node) =>
+      isInLargeBatch ? null : asked(() => readThinMetadata(api(), node)).catch(whenUnread),
     async votes() {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last

@@ -7,11 +7,11 @@ import { configsNow } from './guest/used-addresses.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readStoragesNow } from './storages-now.ts'
 
-type Parts = { backups: ReturnType<typeof backupReads>; starts: StartReads }
+type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
   { api, asked, clusterView, picture }: Look,
-  { backups, starts }: Parts,
+  { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => asked(() => readStorageSettings(api())),
   on: (node) => readStoragesNow(clusterView(), node, api()),

@@ -21,8 +21,8 @@ test('a clone that is removed in PVE while the run waits for its address is noti
   await world.simulator.event('guest-set', { vmid: 400, agent: 'dead' })
   await eventually(async () => {
     world.steward.clock.jump(1)
-    const [part] = (await world.read(id)).runs
-    const steps = part ? (await world.read(part.id)).steps : []
+    const [child] = (await world.read(id)).runs
+    const steps = child ? (await world.read(child.id)).steps : []
     return steps.find((step) => step.id === 'address')?.state === 'doing' ? steps : null
   }, 'its address to be awaited')
   const [clone] = (await guests()).filter(({ vmid }) => vmid === 400)
@@ -47,11 +47,11 @@ test('a bridge that is missing when a clone starts is named, and the clone conti
   await pollInRealTime(async () => (await guests()).some(({ vmid }) => vmid === 410), 'it to be there')
   await world.simulator.event('guest-set', { vmid: 410, config: { net0: bridge('vmbr7') } })
   const { runs } = await world.settled(id)
-  const part = await world.read(runs[0]?.id ?? 0)
-  expect(part).toMatchObject({ state: 'needs-attention', may: { retry: true, undo: true } })
-  expect(part.steps.find((step) => step.id === 'start')?.words).toBe("bridge 'vmbr7' does not exist")
+  const child = await world.read(runs[0]?.id ?? 0)
+  expect(child).toMatchObject({ state: 'needs-attention', may: { retry: true, undo: true } })
+  expect(child.steps.find((step) => step.id === 'start')?.words).toBe("bridge 'vmbr7' does not exist")
   await world.simulator.event('guest-set', { vmid: 410, config: { net0: line } })
-  await world.root.call('decideRun', { params: { cluster: 'cluster', run: String(part.id) }, body: { what: 'retry' } })
+  await world.root.call('decideRun', { params: { cluster: 'cluster', run: String(child.id) }, body: { what: 'retry' } })
   await eventually(async () => {
     world.steward.clock.jump(1)
     return (await world.read(id)).state === 'succeeded'
@@ -81,20 +81,20 @@ test('cancelling finishes the clones that have begun, and creates no more', asyn
 test('a clone that a user stops before it is configured is named, and can be finished or removed', async () => {
   const input = { vmid: 900, name: 'half', count: 2, first: 450, copy: 'full', keys: [key], start: false }
   const { id } = await world.start('guest-clones', { ...input, user: 'lena' })
-  const parts = await pollInRealTime(async () => {
+  const children = await pollInRealTime(async () => {
     const { runs } = await world.read(id)
     return runs.length === 2 && (await guests()).some(({ vmid }) => vmid === 451) ? runs : null
   }, 'both copies to be in progress')
   const decide = (run: number, what: 'cancel' | 'retry' | 'undo') =>
     world.root.call('decideRun', { params: { cluster: 'cluster', run: String(run) }, body: { what } })
-  for (const part of parts) await decide(part.id, 'cancel')
+  for (const child of children) await decide(child.id, 'cancel')
   await decide(id, 'cancel')
   expect(await world.settled(id)).toMatchObject({
     state: 'cancelled',
     told: { key: 'many.cancelled-clones', params: { count: 2, left: 0 } },
-    runs: parts.map(() => ({ state: 'needs-attention', told: { key: 'engine.cancelled-made' } })),
+    runs: children.map(() => ({ state: 'needs-attention', told: { key: 'engine.cancelled-made' } })),
   })
-  const [first, second] = parts
+  const [first, second] = children
   await decide(first?.id ?? 0, 'retry')
   await decide(second?.id ?? 0, 'undo')
   expect((await world.settled(first?.id ?? 0)).state).toBe('succeeded')
@@ -133,16 +133,16 @@ test('if a node fails during many copies, the rest waits, and interrupted copies
     state: 'partly',
     told: { key: 'many.some-failed', params: { failed: stuck.length, count: 10 } },
   })
-  for (const { id: part, subject } of stuck) {
+  for (const { id: child, subject } of stuck) {
     // A task that was interrupted before it began has left nothing.
     if (halfMade.includes(Number(subject.id))) {
-      const [leftOver] = (await world.read(part)).next
+      const [leftOver] = (await world.read(child)).next
       const { blocked, checks, confirm } = await world.plan(leftOver?.runbook ?? '', leftOver?.input)
       expect(blocked, JSON.stringify(checks)).toBe(false)
       expect(await world.run('guest-delete', leftOver?.input, { confirm })).toMatchObject({ state: 'succeeded' })
     }
-    await world.root.call('decideRun', { params: { cluster: 'cluster', run: String(part) }, body: { what: 'retry' } })
-    expect(await world.settled(part)).toMatchObject({ state: 'succeeded' })
+    await world.root.call('decideRun', { params: { cluster: 'cluster', run: String(child) }, body: { what: 'retry' } })
+    expect(await world.settled(child)).toMatchObject({ state: 'succeeded' })
     // A user who still has this offer open cannot remove a guest that is complete by now.
     expect(await world.plan('guest-delete', { vmid: Number(subject.id), halfMade: true })).toMatchObject({
       blocked: true,

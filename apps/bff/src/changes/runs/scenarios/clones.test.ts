@@ -172,10 +172,10 @@ test('a clone that a user fixes counts for the whole run', async () => {
   }
   const run = await world.run('guest-clones', input)
   expect(run).toMatchObject({ state: 'partly', problem: { params: { failed: 1, count: 1 } } })
-  const [part] = run.runs
-  expect(part?.state).toBe('needs-attention')
+  const [child] = run.runs
+  expect(child?.state).toBe('needs-attention')
   await world.simulator.event('guest-set', { vmid: 370, config: { name: 'mended' } })
-  const params = { cluster: 'cluster', run: String(part?.id) }
+  const params = { cluster: 'cluster', run: String(child?.id) }
   await world.root.call('decideRun', { params, body: { what: 'retry' } })
   await eventually(async () => {
     world.steward.clock.jump(1)

@@ -71,8 +71,8 @@ test('two nodes join across a restart of Steward, and the connection of one beco
   expect(connections[0]?.endpoints.map(({ port }) => port)).toEqual(world.simulator.nodes.map(({ port }) => port))
   const { quorum } = await eventually(async () => {
     world.steward.clock.jump(1)
-    const facts = await world.root.call('readCluster', { params })
-    return facts.quorum.present === 3 ? facts : null
+    const readings = await world.root.call('readCluster', { params })
+    return readings.quorum.present === 3 ? readings : null
   }, 'three votes')
   expect(quorum).toMatchObject({ state: 'quorate', expected: 3, needed: 2 })
 })

@@ -21,7 +21,7 @@ async function running() {
   return guest ?? expect.fail('no guest runs')
 }
 
-test("without the right to see others' tasks, the person learns that this is why a lock is not proven to be left over", async () => {
+test("without permission to see others' tasks, the user learns that this is why a lock is not proven to be left over", async () => {
   world = await openWorld('stale-locks')
   const { checks, blocked } = await world.plan('guest-clear-lock', { vmid: 101 }, await ownerOf(101))
   expect(blocked).toBe(true)

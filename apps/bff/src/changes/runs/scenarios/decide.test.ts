@@ -141,7 +141,7 @@ test('a run that is given up keeps its calls in the audit log, and its guest is 
   expect((await world.run('guest-power', { vmid, action: 'stop' })).state).toBe('succeeded')
 })
 
-test('cancelling a run with many parts ends the waiting parts', async () => {
+test('cancelling a batch ends its waiting child runs', async () => {
   const running = (await guestsOf(world.root, cluster)).filter(
     (row) => row.kind === 'qemu' && row.state === 'running' && row.lock === null && row.ha === null,
   )
@@ -160,7 +160,7 @@ test('cancelling a run with many parts ends the waiting parts', async () => {
   await decide(id, 'cancel')
   const run = await world.settled(id)
   expect(run.state).toBe('cancelled')
-  expect(run.runs.every((part) => part.endedAt !== null)).toBe(true)
+  expect(run.runs.every((child) => child.endedAt !== null)).toBe(true)
   await eventually(
     async () => (await world.root.call('listAudit')).find((row) => row.action === 'run-many'),
     'the audit row of the run of many',

@@ -34,7 +34,7 @@ describe('a shutdown that hangs', () => {
     expect((await world.run('guest-rescue', { vmid: 104, after: 'off' })).state).toBe('succeeded')
   })
 
-  test('needs Sys.Modify on the node if another person started it, and the plan shows the command that grants it', async () => {
+  test('needs Sys.Modify on the node if another user started it, and the plan shows the command that grants it', async () => {
     world = await openWorld('hung-shutdown')
     const other = world.steward.browser()
     await other.signIn(cluster, 'auditor@pve')
@@ -168,7 +168,7 @@ describe('a left-over lock', () => {
   })
 })
 
-test('root signs in once before the start, for a run and all its parts', async () => {
+test('root signs in once before the start, for a batch and all its child runs', async () => {
   world = await openWorld('stale-locks')
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'lena@pve')
@@ -187,6 +187,6 @@ test('root signs in once before the start, for a run and all its parts', async (
   const { id } = await lena.call('startRun', { params, body: right })
   const run = await world.settled(id)
   expect(run, JSON.stringify(run)).toMatchObject({ state: 'succeeded', children: { total: 2, failed: 0 } })
-  const logs = await Promise.all(run.runs.map(async (part) => (await world.read(part.id)).log))
+  const logs = await Promise.all(run.runs.map(async (child) => (await world.read(child.id)).log))
   expect(JSON.stringify(logs)).not.toContain('paused-root-sign-in')
 })

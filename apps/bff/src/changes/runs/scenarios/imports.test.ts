@@ -51,7 +51,7 @@ test('the firmware fits the disk, and the plan explains why (13)', async () => {
   expect(callOf(await planOf({ firmware: 'uefi' }), 'create')).toMatchObject({ bios: 'ovmf', machine: 'q35' })
 })
 
-test('the file gets a name that PVE accepts, on a storage that is prepared for it; without the right, it must be uploaded (14)', async () => {
+test('the file gets a name that PVE accepts, on a storage that is prepared for it; without the permission, it must be uploaded (14)', async () => {
   const wanted = {
     node: 'ash',
     storage: 'nas',

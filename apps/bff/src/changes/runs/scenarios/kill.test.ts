@@ -46,10 +46,10 @@ test.each([20, 150, 400, 800, 1500])(
         const reply = await second.ask<RunReply>(`/runs/${id}`)
         return reply.endedAt !== null ? reply : null
       }, 'the runs to end after the restart')
-      const broken = run.runs.find((part) => part.state !== 'succeeded')
+      const broken = run.runs.find((one) => one.state !== 'succeeded')
       const told = broken ? JSON.stringify(await second.ask<RunReply>(`/runs/${broken.id}`)) : ''
       expect(run.state, told).toBe('succeeded')
-      expect(run.runs.map((part: RunRow) => part.state)).toEqual(chosen.map(() => 'succeeded'))
+      expect(run.runs.map((one: RunRow) => one.state)).toEqual(chosen.map(() => 'succeeded'))
       const { tasks } = await simulator.ask<{ tasks: { type: string; id: string; authid: string }[] }>('/world')
       for (const { vmid } of chosen) {
         const stops = tasks.filter(

@@ -54,13 +54,13 @@ test('replacing it with a backup is refused, with the commands for a shell', asy
   ])
 })
 
-test('a shutdown of many guests leaves it out, and a reboot of many does not', async () => {
-  const planMany = (action: string) =>
+test('a batch of shutdowns leaves it out, and a batch of reboots does not', async () => {
+  const planBatch = (action: string) =>
     world.plan('many', { runs: [vmid, other].map((id) => ({ runbook: 'guest-power', input: { vmid: id, action } })) })
-  const shutdown = await planMany('shutdown')
+  const shutdown = await planBatch('shutdown')
   expect(shutdown.steps.map(({ id }) => id)).toEqual([String(other)])
   expect(ownChecks(shutdown)).toMatchObject([{ command: 'qm shutdown 900' }])
-  expect((await planMany('reboot')).steps).toHaveLength(2)
+  expect((await planBatch('reboot')).steps).toHaveLength(2)
 })
 
 test('the save point that a plan offers first leaves it out', async () => {

@@ -51,7 +51,7 @@ test('two presses make one run, and a second run on the guest is refused', async
   )
 })
 
-test('without the right, the plan names it and nothing is started', async () => {
+test('without the permission, the plan names it and nothing is started', async () => {
   const { vmid } = await guestThat('qemu', 'running')
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
@@ -63,7 +63,7 @@ test('without the right, the plan names it and nothing is started', async () => 
   expect(refused.code).toBe('run-blocked')
 })
 
-test('a right that was just granted counts at once', async () => {
+test('a permission that was just granted counts at once', async () => {
   const { vmid } = await guestThat('qemu', 'running')
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
@@ -74,7 +74,7 @@ test('a right that was just granted counts at once', async () => {
   expect(await world.plan('guest-power', wanted, auditor)).toMatchObject({ blocked: false, missing: [] })
 })
 
-test('a plan that cannot be read for lack of a right names that right', async () => {
+test('a plan that cannot be read for lack of a permission names that permission', async () => {
   const { vmid, node } = await guestThat('qemu', 'running')
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
@@ -154,7 +154,7 @@ test('many guests are started together, each as its own run, and impossible ones
   expect(plan.steps).toHaveLength(off.length - templates.length)
   const run = await world.settled(id)
   expect(run.runs).toHaveLength(plan.steps.length)
-  expect(run.runs.every((part) => part.endedAt !== null)).toBe(true)
+  expect(run.runs.every((child) => child.endedAt !== null)).toBe(true)
   expect(['succeeded', 'partly']).toContain(run.state)
   expect((await world.root.call('listRuns', { params })).filter((row) => row.parent !== null)).toEqual([])
 })

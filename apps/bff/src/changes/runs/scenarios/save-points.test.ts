@@ -153,7 +153,7 @@ test('a snapshot that could not begin with the others is not taken at all', asyn
   const { id } = await world.start('save-point', input)
   await world.root.call('changeFreeze', { params, body: { frozen: true, reason: 'wait' } })
   await world.simulator.event('latency', { ms: 0 })
-  await eventually(async () => (await world.read(id)).runs.length === 2, 'both parts to wait')
+  await eventually(async () => (await world.read(id)).runs.length === 2, 'both child runs to wait')
   world.steward.clock.jump(120)
   await world.root.call('changeFreeze', { params, body: { frozen: false } })
   expect(await world.settled(id)).toMatchObject({ state: 'partly', problem: { key: 'many.all-failed' } })

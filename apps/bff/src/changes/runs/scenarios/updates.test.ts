@@ -41,10 +41,10 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
   expect(plan.checks).toContainEqual(
     expect.objectContaining({ id: 'order', says: expect.objectContaining({ params: { names: 'hazel, rowan' } }) }),
   )
-  const part = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
+  const child = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
   // The limit only ends a test that hangs.
-  await eventually(() => part(1), 'the update of the second node', { withinSec: 240 })
-  const [hazel, rowan] = [await world.read(await part(0)), await world.settled(await part(1))]
+  await eventually(() => child(1), 'the update of the second node', { withinSec: 240 })
+  const [hazel, rowan] = [await world.read(await child(0)), await world.settled(await child(1))]
   expect(hazel.state).toBe('succeeded')
   expect(hazel.steps.find((step) => step.id === 'upgrade')?.problem).toMatchObject({
     key: 'update.kept',

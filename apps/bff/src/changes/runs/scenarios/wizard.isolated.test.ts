@@ -16,7 +16,7 @@ vi.mock(import('@steward/runbooks'), async (original) => {
 })
 
 const typed = 'Tr0ub4dor & "3"/ä'
-const strangersOwn = 'steward-demo'
+const unconnectedOwn = 'steward-demo'
 
 let world: RunWorld
 let other: Simulator
@@ -111,20 +111,20 @@ test('a reference to a secret is useless to other users', async () => {
 
 test('a node outside the cluster is signed in to for this run, and again after a restart', async () => {
   const [node] = other.nodes
-  const stranger = {
+  const unconnected = {
     address: node?.host,
     port: node?.port,
     fingerprint: node?.fingerprint,
     user: 'root@pam',
-    password: strangersOwn,
+    password: unconnectedOwn,
   }
-  const wrong = { vmid: 101, password: typed, note: 101, there: { stranger: { ...stranger, password: 'wrong!' } } }
+  const wrong = { vmid: 101, password: typed, note: 101, there: { stranger: { ...unconnected, password: 'wrong!' } } }
   expect(
     (await world.root.refusal('planRun', { params, body: { runbook: 'toy-copy', input: wrong } })).message,
   ).toContain('did not accept')
-  const input = { ...wrong, there: { stranger } }
+  const input = { ...wrong, there: { stranger: unconnected } }
   const plan = await world.plan('toy-copy', input)
-  expect(JSON.stringify(plan)).not.toContain(strangersOwn)
+  expect(JSON.stringify(plan)).not.toContain(unconnectedOwn)
   const body = { runbook: 'toy-copy', input: plan.input, hash: plan.hash, key: pressKey() }
   const { id } = await world.root.call('startRun', { params, body })
   await world.restart()
@@ -134,7 +134,7 @@ test('a node outside the cluster is signed in to for this run, and again after a
   expect(run.steps[3]?.act).toMatchObject({ at: { address: `${node?.host}:${node?.port}` } })
 })
 
-test('rights are checked where they are needed, also in the other cluster', async () => {
+test('permissions are checked where they are needed, also in the other cluster', async () => {
   const mia = world.steward.browser()
   await mia.signIn(cluster)
   const input = { vmid: 101, password: typed, there: { cluster: second }, note: 101 }
@@ -165,7 +165,7 @@ test('a run that uses another cluster in a user’s name cannot be taken over', 
   expect((await world.settled(id)).state).toBe('succeeded')
 })
 
-describe('a run with many parts', () => {
+describe('a batch', () => {
   type Task = { type: string; id: string; starttime: number; endtime?: number }
   const clonesOf = async (vmid: number) =>
     (await world.simulator.ask<{ tasks: Task[] }>('/world')).tasks.filter(
@@ -200,7 +200,7 @@ describe('a run with many parts', () => {
       expect(clone.starttime).toBeGreaterThanOrEqual(clones[at - 1]?.endtime ?? 0)
   })
 
-  test('reports one correct total when some parts fail', async () => {
+  test('reports one correct total when some child runs fail', async () => {
     // VMID 102 already exists: PVE refuses that one, and the others continue.
     const { id } = await world.start('toy-fleet', await fleet([711, 102, 712]))
     const run = await world.settled(id)
@@ -211,7 +211,7 @@ describe('a run with many parts', () => {
     })
   })
 
-  test('leaves out parts that depend on a failed one', async () => {
+  test('leaves out child runs that depend on a failed one', async () => {
     const { id } = await world.start('toy-fleet', await fleet([721, 722]))
     const first = await eventually(async () => (await world.read(id)).runs[0] ?? null, 'the first part')
     await world.root.call('decideRun', { params: { cluster, run: String(first.id) }, body: { what: 'cancel' } })

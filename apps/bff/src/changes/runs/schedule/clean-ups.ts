@@ -64,8 +64,8 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     for (const schedule of scheduler.all()) {
       if (schedule.follows === null || schedule.cluster !== done.cluster || schedule.runbook !== done.runbook) continue
       if (book?.subject(schedule.input).id !== book?.subject(done.input).id) continue
-      const { input, facts } = await makePlan(credentials.actorOf(previewOf(schedule).record), schedule)
-      if (book?.isNeedless?.(input, facts))
+      const { input, readings } = await makePlan(credentials.actorOf(previewOf(schedule).record), schedule)
+      if (book?.isNeedless?.(input, readings))
         await scheduler.skip(schedule, { state: 'cancelled', problem: say('engine.overtaken', { id: done.id }) })
     }
   }

@@ -3,7 +3,7 @@ import { initialStatus, transition, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import { fromPlan } from '../plan/from-plan.ts'
-import type { Made } from '../plan/plans.ts'
+import type { PreparedPlan } from '../plan/plans.ts'
 
 /** A schedule's next run as lists and pages show it before it exists. It is never stored or executed. */
 export function previewOf(schedule: Schedule): StoredRun {
@@ -18,7 +18,7 @@ export function previewOf(schedule: Schedule): StoredRun {
 }
 
 /** The run that a schedule starts, from the plan that was made just now. */
-export function startedRun(schedule: Schedule, made: Made, at: number): StoredRun {
+export function startedRun(schedule: Schedule, made: PreparedPlan, at: number): StoredRun {
   const { plan, record } = fromPlan(made)
   return { plan, record: newRecord(schedule, record, { startedAt: at, hasBegun: true }) }
 }

@@ -4,13 +4,13 @@ import { findRunbook, planDifference, say, type Json } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { fromPlan } from '../plan/from-plan.ts'
-import type { Made } from '../plan/plans.ts'
+import type { PreparedPlan } from '../plan/plans.ts'
 
 /** A reason why a schedule cannot start. `passes`: it goes away by itself, like the lock of a running backup. */
 type Obstacle = Pick<RunCheck, 'says' | 'passes'>
 
 /** The reason why a schedule must not start the plan that was made now, or null. */
-export function findObstacle(schedule: Schedule, made: Made, cluster: Cluster): Obstacle | null {
+export function findObstacle(schedule: Schedule, made: PreparedPlan, cluster: Cluster): Obstacle | null {
   const { mustMatch, confirmed } = schedule
   const [missing] = made.plan.missing
   if (missing) return { says: say('planned.missing', { privilege: missing.privilege, path: missing.path }) }
@@ -27,16 +27,16 @@ export function findObstacle(schedule: Schedule, made: Made, cluster: Cluster): 
 
 const keyOf = ({ id, level }: RunCheck) => `${level} ${id}`
 
-function differenceFrom({ hash, record }: Schedule['confirmed'], made: Made): Said | null {
+function differenceFrom({ hash, record }: Schedule['confirmed'], made: PreparedPlan): Said | null {
   const book = findRunbook(record.runbook)
   if (!book) return say('planned.changed')
   // Child runs are planned when their turn comes, so only their list is compared.
   const childrenOf = (readings: Json) => book.batch?.(record.input, readings).runs
   if (book.batch)
-    return isDeepStrictEqual(childrenOf(record.facts), childrenOf(made.facts)) ? null : say('planned.changed')
+    return isDeepStrictEqual(childrenOf(record.facts), childrenOf(made.readings)) ? null : say('planned.changed')
   if (made.plan.hash === hash) return null
   if (String(fromPlan(made).record.viaSsh) !== String(record.viaSsh)) return say('planned.ssh-differs')
-  return planDifference(book, record, made)
+  return planDifference(book, { input: record.input, readings: record.facts }, made)
 }
 
 /** No user watches a scheduled run, so it does not start in a cluster that has broken since it was confirmed. */

@@ -2,13 +2,13 @@ import { scheduleLimits, type PlannedStep } from '@steward/contracts'
 import { findRunbook } from '@steward/runbooks'
 import { AppError } from '../../../http/app-error.ts'
 import { overridesIn } from '../plan/override.ts'
-import type { Made } from '../plan/plans.ts'
+import type { PreparedPlan } from '../plan/plans.ts'
 
 const { farthestSec, longestWindowSec } = scheduleLimits
 
 /** Throws for an invalid window, and for a change that needs its user or a declaration about the current moment. */
 export function assertSchedulable(
-  { plan, input, facts }: Made,
+  { plan, input, readings }: PreparedPlan,
   { from, until }: { from: number; until: number },
   now: number,
 ) {
@@ -17,7 +17,7 @@ export function assertSchedulable(
     throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-override' },
     })
-  if (findRunbook(runbook)?.batch?.(input, facts).together)
+  if (findRunbook(runbook)?.batch?.(input, readings).together)
     throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-impossible' },
     })

@@ -31,8 +31,8 @@ export function createScheduleProblems(
 
   async function troubleOf(record: RunRecord): Promise<string | null> {
     if (isStuck(record) || failures.has(record.state)) return record.state
-    const parts = isOver(record) ? [] : await store.childrenOf(record.id)
-    return parts.find((part) => isStuck(part.record))?.record.state ?? null
+    const children = isOver(record) ? [] : await store.childrenOf(record.id)
+    return children.find((child) => isStuck(child.record))?.record.state ?? null
   }
 
   return {

@@ -8,7 +8,7 @@ import type { ActorTokens } from '../actor-tokens.ts'
 import type { Decision } from '../decisions.ts'
 import type { RootTickets } from '../execute/root-tickets.ts'
 import { fromPlan } from '../plan/from-plan.ts'
-import type { Made } from '../plan/plans.ts'
+import type { PreparedPlan } from '../plan/plans.ts'
 import { waitingForTime, type NewSchedule, type ScheduleEdit, type Scheduler } from './scheduler.ts'
 
 type Options = { key: string; window: StartWindow; follows: number | null; root?: TicketAuth | undefined }
@@ -16,7 +16,7 @@ type Options = { key: string; window: StartWindow; follows: number | null; root?
 /** One-time schedules as a user sees them: created from a confirmed plan, and controlled through their run's id. */
 export type ScheduledChanges = {
   /** Returns the id of the future run. */
-  create(actor: Actor, made: Made, options: Options): Promise<number>
+  create(actor: Actor, made: PreparedPlan, options: Options): Promise<number>
   /** Returns false if the schedule has fired or changed meanwhile. The caller has checked that the decision is allowed. */
   decide(actor: Actor, schedule: Schedule, decision: Decision): Promise<boolean>
 }

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { manyId } from '@steward/runbooks'
+import { batchRunbookId } from '@steward/runbooks'
 import type { GuestSelector, Schedule } from '../../../data/store/tables/schedules.ts'
 import type { PlanRequest } from '../plan/plans.ts'
 
@@ -12,7 +12,7 @@ export function requestOf(
   const runs = guests
     .filter((guest) => !guest.template && isSelected(guest, selector))
     .map(({ vmid }) => ({ runbook, input: { ...Object(input), vmid } }))
-  return runs.length === 0 ? null : { runbook: manyId, input: { runs, perNode: 1 } }
+  return runs.length === 0 ? null : { runbook: batchRunbookId, input: { runs, perNode: 1 } }
 }
 
 function isSelected({ vmid, tags, pool }: GuestRow, selector: GuestSelector): boolean {

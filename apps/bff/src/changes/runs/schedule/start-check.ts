@@ -9,7 +9,7 @@ import type { Sessions } from '../../../users/sessions/sessions.ts'
 import type { ActorTokens } from '../actor-tokens.ts'
 import type { Credentials } from '../credentials.ts'
 import { asTrouble } from '../execute/errors.ts'
-import type { Made, Planner } from '../plan/plans.ts'
+import type { PreparedPlan, Planner } from '../plan/plans.ts'
 import { previewOf } from './next-run.ts'
 import { findObstacle } from './obstacles.ts'
 import { requestOf } from './selector.ts'
@@ -20,7 +20,7 @@ export type StartDecision =
   | { kind: 'stop'; problem: Said }
   /** There is nothing for the run to do. */
   | { kind: 'skip'; problem: Said }
-  | { kind: 'start'; made: Made }
+  | { kind: 'start'; made: PreparedPlan }
 
 /** Decides whether a schedule starts its run now. Once the time has come, this plans the change again. */
 export type StartCheck = (schedule: Schedule) => Promise<StartDecision>
@@ -65,7 +65,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     if (!request) return { kind: 'skip', problem: say('planned.no-guests') }
     const made = await makePlan(actor, request)
     if (schedule.follows !== null) {
-      if (findRunbook(schedule.runbook)?.isNeedless?.(made.input, made.facts))
+      if (findRunbook(schedule.runbook)?.isNeedless?.(made.input, made.readings))
         return { kind: 'skip', problem: say('planned.needless') }
       const mayWait = seconds(clock) < schedule.window.from + lockedGuestsWaitSec
       if (mayWait && made.plan.checks.some(({ passes }) => passes)) return wait('busy')

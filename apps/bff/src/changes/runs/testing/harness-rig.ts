@@ -131,15 +131,15 @@ type WayFor = {
   rights: Rights
 }
 export function wayFor({ user, api, nodes: [first], clock, source, rights }: WayFor): Way {
-  const person = createUserAccess(user, rights, [], clock.now())
+  const signedIn = createUserAccess(user, rights, [], clock.now())
   return {
     entry: first ? { address: first.host, port: first.port, fingerprint: first.fingerprint } : null,
     user,
     api: () => api,
-    cluster: { userAccess: new Map([[user, person]]) },
+    cluster: { userAccess: new Map([[user, signedIn]]) },
     clusterView: () => ({
       poller: source,
-      view: { access: person.access },
+      view: { access: signedIn.access },
       diagnosis: { lockSince: () => 0 },
       facts: () => ({ quorum: source.picture().quorum }),
     }),

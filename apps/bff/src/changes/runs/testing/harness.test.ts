@@ -96,7 +96,7 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
     inWorld(async (simulator) => {
       const { writes } = await withoutFault(simulator, one)
       for (let at = 0; at < writes; at += 1)
-        for (const how of ['refused', 'answer-lost'] as const) await holds(simulator, one, { at, how })
+        for (const how of ['refused', 'answer-lost'] as const) await survivesFault(simulator, one, { at, how })
     }))
 
   // Runs with many steps have many saves.
@@ -130,7 +130,7 @@ function undeclaredEffects(record: RunRecord): string[] {
   })
 }
 
-async function holds(simulator: Simulator, one: Case, fault: Fault) {
+async function survivesFault(simulator: Simulator, one: Case, fault: Fault) {
   const outcome = await tryRun(simulator, one, { fault })
   const { state, problem } = outcome.record
   const told = `write ${fault.at} ${fault.how}: ${JSON.stringify(outcome.record)}`

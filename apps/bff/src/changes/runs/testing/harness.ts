@@ -124,14 +124,14 @@ const hasFound = ({ intent, outputs }: StepRecord) => intent === null && Object.
 function newRecord(
   runbook: RunbookId,
   input: Json,
-  { facts, steps, at }: { facts: Json; steps: readonly { id: string }[]; at: number },
+  { readings, steps, at }: { readings: Json; steps: readonly { id: string }[]; at: number },
 ): RunRecord {
   return {
     id: 1,
     cluster: 'cluster',
     runbook,
     input,
-    facts: JSON.parse(JSON.stringify(facts)),
+    facts: JSON.parse(JSON.stringify(readings)),
     readingsVersion: readingsVersionOf(findRunbook(runbook)),
     ...initialStatus('root@pam', { kind: 'user' }),
     elsewhere: {},

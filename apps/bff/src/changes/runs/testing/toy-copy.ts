@@ -15,13 +15,13 @@ const Place = z.union([
   }),
 ])
 const Input = z.object({ vmid: z.number(), password: secret({ min: 5 }), there: Place, note: z.number() })
-type Facts = { node: string; nodeThere: string; notesThere: string | null }
+type Readings = { node: string; nodeThere: string; notesThere: string | null }
 
 /**
  * A small sample wizard with all features of real ones: it copies a VM to a free VMID, sets a password there, and
  * writes that VMID into the notes of a VM in another cluster.
  */
-export const toyCopy = defineRunbook<z.infer<typeof Input>, Facts>({
+export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'toy-copy',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),

@@ -14,7 +14,7 @@ import { readMigration } from './migration.ts'
 import type { StartReads } from './start-reads.ts'
 import type { VmidReads } from './vmids.ts'
 
-type Parts = {
+type Sources = {
   onGuest: (guest: GuestNow) => void
   backups: ReturnType<typeof backupReads>
   shell: ShellReads
@@ -22,7 +22,7 @@ type Parts = {
   vmids: VmidReads
 }
 
-export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids }: Parts): GuestReader {
+export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
   const { api, asked, clock, cluster, clusterView, shared, user } = look
   return {
     ...snapshotReads(look),

@@ -22,11 +22,11 @@ const isMissing = (reason: string, volid: string): boolean =>
 
 export function startReads(look: Look): StartReads {
   const { api, asked, clusterView, clock, may } = look
-  const isOneOfMany = isOneOfHundreds(look)
+  const isInLargeBatch = isOneOfHundreds(look)
   return {
-    atNextStart: async (guest) => (isOneOfMany ? null : asked(() => readNextLines(api(), guest))),
+    atNextStart: async (guest) => (isInLargeBatch ? null : asked(() => readNextLines(api(), guest))),
     async bridges(node) {
-      if (isOneOfMany) return null
+      if (isInLargeBatch) return null
       // PVE leaves out bridges that the user may neither see nor use.
       const seesAll = ['SDN.Audit', 'SDN.Use'].some((right) => may('/sdn/zones/localnetwork', right))
       const known = clusterView().poller.gathered().facts.nodeNetwork.read.get(node)?.value

@@ -6,7 +6,7 @@ let world: RunWorld
 afterEach(() => world.end())
 const open = async (description: object, pve = '9.2') => void (world = await openWorldOf(description, { pve }))
 
-test('a start is blocked by an ISO image on a disabled storage, and a shutdown of many has downtime', async () => {
+test('a start is blocked by an ISO image on a disabled storage, and a batch of shutdowns has downtime', async () => {
   await open({
     nodes: [{ name: 'pve' }],
     storages: [thin, { ...nas, disabled: true }],

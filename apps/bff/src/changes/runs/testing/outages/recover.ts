@@ -96,7 +96,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       // A rolling update waits for a decision on the child run that blocks the others. That one cannot be continued
       // while its siblings are running.
       if (now.runs.every(({ state }) => state !== 'running'))
-        for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
+        for (const child of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(child.id)
       return hasStopped(now)
     })
     const now = await lab.read(run)
@@ -110,7 +110,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
     if ((await stopped(run)).may.giveUp) await decide(run, 'give-up')
   }
   const { runs } = await stopped(id)
-  for (const run of [...runs.map((part) => part.id), id]) await answer(run)
+  for (const run of [...runs.map((child) => child.id), id]) await answer(run)
 }
 
 const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', 'guest-migrate'])

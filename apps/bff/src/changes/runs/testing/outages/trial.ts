@@ -136,7 +136,7 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
   })
   if (!run) {
     const now = await lab.read(id)
-    const all = [now, ...(await Promise.all(now.runs.map((part) => lab.read(part.id))))]
+    const all = [now, ...(await Promise.all(now.runs.map((child) => lab.read(child.id))))]
     const waits = all.find((one) => waitsFor(one, node))
     const state = await lab.stateOf(node)
     // An upgrade goes on in the shell of a node that only the cluster has lost.
@@ -150,7 +150,7 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
   }
   if (run.problem?.key === 'engine.broken') throw new Error(`internal error: ${JSON.stringify(run.problem.params)}`)
   const { guests } = await lab.truth()
-  const all = [run, ...(await Promise.all(run.runs.map((part) => lab.read(part.id))))]
+  const all = [run, ...(await Promise.all(run.runs.map((child) => lab.read(child.id))))]
   const interrupted = all
     .filter(({ problem, subject }) => problem?.key === 'engine.node-offline' && subject.kind === 'guest')
     .map(({ subject }) => Number(subject.id))

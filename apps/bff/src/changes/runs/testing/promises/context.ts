@@ -31,21 +31,21 @@ export async function enter(simulator: Simulator, user: string): Promise<Visit> 
   const open = () => createTransport({ endpoints: nodes, now: () => clock.now() })
   const reading = open()
   const reader: Signed = { transport: reading, api: createApi(reading, { kind: 'token', token: readingToken }) }
-  const person = await signInto(open(), user)
+  const signedIn = await signInto(open(), user)
   return {
     async look() {
       const [source, rights, worldBefore] = await Promise.all([
         readOnce({ ...reader, clock, guests: 20 }),
-        person.api.call('accessPermissions', {}),
+        signedIn.api.call('accessPermissions', {}),
         worldText(simulator),
       ])
-      const own = wayFor({ user, api: person.api, nodes, clock, source, rights: rights.data })
+      const own = wayFor({ user, api: signedIn.api, nodes, clock, source, rights: rights.data })
       const { access } = own.clusterView().view
       const { guests, nodes: hosts, storages } = source.picture()
       const seen = <Row, Shown>(rows: Iterable<Row>, show: (row: Row) => Shown | null) =>
         [...rows].flatMap((row) => show(row) ?? [])
       return {
-        rig: { simulator, ...person, own, clock, worldBefore, hasRun: false },
+        rig: { simulator, ...signedIn, own, clock, worldBefore, hasRun: false },
         user,
         source,
         rows: {
@@ -56,7 +56,7 @@ export async function enter(simulator: Simulator, user: string): Promise<Visit> 
       }
     },
     async leave() {
-      await Promise.all([reader.transport.close(), person.transport.close()])
+      await Promise.all([reader.transport.close(), signedIn.transport.close()])
     },
   }
 }

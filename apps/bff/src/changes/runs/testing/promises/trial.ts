@@ -126,7 +126,7 @@ async function tryWish(
     return { kind: 'green', broken: [`${record.state}: ${told.filter(Boolean).join(' · ')}`] }
   }
   if (against.some(({ key }) => ours.has(key))) return { kind: 'red', broken: [] }
-  const acts = actsOf(book, input, plan.facts)
+  const acts = actsOf(book, input, plan.readings)
   if (acts === null || acts.length === 0) return { kind: 'red', broken: [] }
   const refusal = await sendAnyway(place, acts, secrets)
   const why = [...missing.map(({ path, privilege }) => `${privilege} on ${path}`), ...against.map(worded)]
@@ -183,19 +183,19 @@ async function singleOf(
     scenario: '',
   })
   const input = book.input.parse(wish.input)
-  const { facts, checks } = await makePlan(book, input, pve)
+  const { readings, checks } = await makePlan(book, input, pve)
   if (checks.some(({ level }) => level === 'block')) return null
-  const [part] = book.batch(input, facts).runs
+  const [child] = book.batch(input, readings).runs
   // The password is entered again, because it is sealed for one run.
   const typed = (key: string, value: unknown) => (key === 'password' ? 'correct horse' : value)
-  const sent: Json = JSON.parse(JSON.stringify(part?.input ?? null, typed))
-  return part ? { one: { runbook: part.runbook, input: sent }, parentChecks: checks } : null
+  const sent: Json = JSON.parse(JSON.stringify(child?.input ?? null, typed))
+  return child ? { one: { runbook: child.runbook, input: sent }, parentChecks: checks } : null
 }
 
 /** The calls that would be sent without the obstacles; null if that is not known without the missing data. */
-function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknown, facts: Json): PveAct[] | null {
+function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknown, readings: Json): PveAct[] | null {
   try {
-    const steps = book.steps(input, facts, knownTo({ steps: [] }))
+    const steps = book.steps(input, readings, knownTo({ steps: [] }))
     return steps.flatMap(({ act }) => (act?.kind === 'pve' ? [act] : []))
   } catch {
     return null

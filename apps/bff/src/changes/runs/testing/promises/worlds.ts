@@ -81,7 +81,7 @@ const others: readonly ((draw: Draw) => RandomStorage)[] = [
   }),
 ]
 
-const holds = ({ content }: RandomStorage, what: string) => content.split(',').includes(what)
+const accepts = ({ content }: RandomStorage, what: string) => content.split(',').includes(what)
 const isFolder = ({ type }: RandomStorage) => ['dir', 'nfs', 'cifs', 'btrfs'].includes(type)
 
 /** The name of a volume on this type of storage. */
@@ -98,7 +98,7 @@ const address = (vmid: number) => `192.168.1.${vmid % 250}`
 
 function machine(draw: Draw, place: { vmid: number; node: string; storages: readonly RandomStorage[] }): RandomGuest {
   const { vmid, node, storages } = place
-  const onImages = storages.filter((one) => holds(one, 'images'))
+  const onImages = storages.filter((one) => accepts(one, 'images'))
   const format = () => draw.one(['qcow2', 'qcow2', 'raw'])
   const disk = (at: number) => volume(draw.one(onImages), vmid, { at, format: format() })
   const hasCloudInit = draw.chance(0.4)
@@ -165,7 +165,7 @@ function machine(draw: Draw, place: { vmid: number; node: string; storages: read
 
 function container(draw: Draw, place: { vmid: number; node: string; storages: readonly RandomStorage[] }): RandomGuest {
   const { vmid, node, storages } = place
-  const onRoots = storages.filter((one) => holds(one, 'rootdir'))
+  const onRoots = storages.filter((one) => accepts(one, 'rootdir'))
   const disk = (at: number) => {
     const storage = draw.one(onRoots)
     return volume(storage, vmid, { at, format: storage.type === 'zfspool' ? 'subvol' : 'raw' })
@@ -343,7 +343,7 @@ export function plainWorld(draw: Draw): RandomWorld {
   const names = ['ash', 'beech', 'chestnut'].slice(0, draw.one([1, 2, 3, 3]))
   const isCluster = names.length > 1
   const storages = [local(draw), ...others.filter(() => draw.chance(0.55)).map((make) => make(draw))]
-  if (!storages.some((one) => holds(one, 'images') && holds(one, 'rootdir'))) storages.push(others[0]!(draw))
+  if (!storages.some((one) => accepts(one, 'images') && accepts(one, 'rootdir'))) storages.push(others[0]!(draw))
   const guests = Array.from({ length: draw.one([2, 4, 6]) }, (_, at) => {
     const place = { vmid: 101 + at, node: draw.one(names), storages }
     return withSnapshots(draw, draw.chance(0.65) ? machine(draw, place) : container(draw, place), storages)
