@@ -14,9 +14,9 @@ export type Steward = {
   app: FastifyInstance
   door: SetupDoor
   terminal: TerminalCode
-  /** The work of each minute: renews tickets and rights, ends sessions. */
+  /** Runs once a minute: renews tickets, refreshes permissions and expires sessions. */
   keepAlive(): Promise<void>
-  /** A chore or a notification is in progress. */
+  /** Whether a periodic job or a notification is in progress. */
   isBusy(): boolean
   close(): Promise<void>
 }

@@ -36,7 +36,7 @@ test('settings and a token file that were saved on Windows are read', () => {
   })
 })
 
-test('the node for the set-up needs both its address and its fingerprint', () => {
+test('the node for the setup needs both its address and its fingerprint', () => {
   const env = { STEWARD_SETUP_ADDRESS: '192.0.2.10:8006', STEWARD_SETUP_FINGERPRINT: `${'ab:'.repeat(31)}ab` }
   expect(readConfig(env).setupNode).toEqual({ address: '192.0.2.10:8006', fingerprint: `${'AB:'.repeat(31)}AB` })
   for (const name of Object.keys(env)) expect(() => readConfig({ ...env, [name]: '' })).toThrow(name)

@@ -7,32 +7,32 @@ import { decodeTextFile, type SetupNode } from '@steward/contracts'
 export type Config = {
   host: string
   port: number
-  /** Steward's path on its host behind a proxy, such as `/steward`; '' at the top. */
+  /** The base path under which a reverse proxy serves Steward, such as `/steward`; '' for the root. */
   path: string
-  /** The address at which people open Steward; null: it is learnt from their requests. */
+  /** The URL at which users open Steward; null: it is inferred from their requests. */
   url: string | null
   dataDir: string
-  /** The folder of the nightly backups. */
+  /** The directory of the nightly backups. */
   backupDir: string
   logLevel: string
   tls: { mode: 'off' } | { mode: 'own' } | { mode: 'files'; certFile: string; keyFile: string }
   /** Addresses whose X-Forwarded-* headers are trusted. Without TLS outside loopback, all other clients are refused. */
   trustedProxy: string[]
-  /** Further host names of this server. */
+  /** Additional host names of this server. */
   names: string[]
   /** Hosts on private addresses from which image lists and checksums may be read. */
   privateHosts: string[]
   keyFile: string | null
-  /** A connection from environment variables, which makes the set-up code unnecessary. */
+  /** A connection from environment variables, which makes the setup code unnecessary. */
   pve: { url: URL; fingerprint: string | null; token: string | null } | null
-  /** The node that the set-up connects to without asking for its address and certificate. */
+  /** The node that the setup connects to without asking for its address and certificate. */
   setupNode: SetupNode | null
   demoControlUrl: string | null
-  /** The address of a simulated internet; null: the real one. */
+  /** The URL of a proxy that simulates the internet; null: use the real internet. */
   playedOutside: string | null
 }
 
-/** A setting that cannot be used. The message says what to do; the process ends with a code other than 0. */
+/** An invalid setting. The message says how to fix it, and the process exits with a non-zero code. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError'
 }
@@ -82,7 +82,10 @@ function portOf(text: string): number {
   return port
 }
 
-/** Steward's own paths: behind a proxy that removes the path, a path with the same name could not be distinguished. */
+/**
+ * Steward's top-level paths. The base path must not be one of them: behind a proxy that strips it, the two would be
+ * ambiguous.
+ */
 const ownPaths = ['about', 'api', 'assets', 'board', 'c', 'certificate', 'embed', 'settings', 'setup', 'sign-in']
 
 function pathOf(text = ''): string {
@@ -109,7 +112,7 @@ function ownUrlOf(text = ''): { address: string; host: string } | null {
 export const isLoopback = (host: string) =>
   host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
 
-/** Without TLS on loopback; elsewhere with an own certificate, unless a trusted proxy provides TLS. */
+/** The default is no TLS on loopback, and Steward's own certificate elsewhere unless a trusted proxy terminates TLS. */
 function tlsOf(text: string | undefined, host: string, proxies: readonly string[]): Config['tls'] {
   if (text === undefined || text === '')
     return isLoopback(host) || proxies.length > 0 ? { mode: 'off' } : { mode: 'own' }
@@ -151,7 +154,7 @@ function setupNodeOf(env: Readonly<Record<string, string | undefined>>): SetupNo
   return { address, fingerprint }
 }
 
-/** Reads a one-line secret file; the content never reaches a message. */
+/** Reads a one-line secret file. Its content never appears in an error message. */
 function readSecret(file: string, setting: string): string {
   let text: string | null
   try {

@@ -4,7 +4,7 @@ import type { Installation } from '@steward/contracts'
 import { shellWord } from '@steward/runbooks'
 import type { Config } from './config.ts'
 
-/** How this Steward was installed, and with which commands it is updated and goes back. */
+/** How this Steward was installed, and the commands that update and downgrade it. */
 const folder = import.meta.filename.endsWith('.js')
   ? join(import.meta.dirname, '..')
   : join(import.meta.dirname, '../../..')
@@ -17,20 +17,20 @@ export function kindOf(program: string, files: Files = realFiles): Installation[
     const host = '/run/systemd/container'
     return files.has(host) && files.read(host) === 'lxc' ? 'lxc' : 'debian'
   }
-  // The bundle of a clone is in its folder `dist`.
+  // The bundle of a clone is in its directory `dist`.
   if ([program, join(program, '../..')].some((path) => files.has(join(path, 'pnpm-workspace.yaml')))) return 'clone'
   const isFromNpm = [`node_modules${sep}steward`, join('.cache', 'steward')].some((part) => program.includes(part))
   if (isFromNpm) return 'npm'
-  // The image has it there. Any other way of installing can also be used inside a container.
+  // Only the container image installs to /app. Other kinds of installation may also run inside a container.
   if (program !== '/app') return 'archive'
-  // Home Assistant writes the options of its apps there.
+  // Home Assistant writes an app's options to this file.
   return files.has('/data/options.json') ? 'home-assistant' : 'container'
 }
 
-/** The settings with which a person has started this server. */
+/** The settings with which a user has started this server. */
 export type Started = Pick<Config, 'dataDir' | 'host' | 'port'>
 
-/** deploy/lxc/install.sh puts the script there. */
+/** deploy/lxc/install.sh installs the update script at this path. */
 const updateOnNode = 'sh /root/steward/update.sh'
 
 /**
@@ -79,7 +79,7 @@ export function commandsOf(
           'docker compose up -d --build',
         ],
       }
-    // Home Assistant does both on its own pages.
+    // Home Assistant handles updates and downgrades in its own interface.
     case 'home-assistant':
       return { update: [], back: [] }
   }

@@ -4,7 +4,7 @@ import { ConfigError } from './config.ts'
 import { describeKeyProblem } from './data/store/seal.ts'
 import { serve, type KeyNotice, type Served } from './serve.ts'
 
-/** Runs the server until it is stopped. Known problems end with a sentence and exit code 1. */
+/** Runs the server until it is stopped. Known errors print a one-line message and exit with code 1. */
 async function main() {
   let served: Served | null = null
   stopOnSignal(() => served?.steward ?? null)

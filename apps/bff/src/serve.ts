@@ -17,7 +17,7 @@ import { systemClock } from './runtime/clock.ts'
 import { createLog } from './runtime/log.ts'
 import { buildId } from './version.ts'
 
-/** In the bundle, it is in the folder of this code. */
+/** The path of the built web app. In the bundle it is next to this code. */
 const builtWeb = import.meta.filename.endsWith('.js') ? 'web.db' : '../../web/dist/web.db'
 
 export type Served = { steward: Steward; url: string }
@@ -26,8 +26,8 @@ export type Served = { steward: Steward; url: string }
 export type KeyNotice = MissingKey & { url: string; code: string }
 
 /**
- * Reads the settings, builds the server and listens. Without its key, this resolves only after the key is back or has
- * been replaced. Known problems are thrown as a `ConfigError` with a sentence.
+ * Reads the settings, builds the server and listens. If the encryption key is missing, this resolves only after it is
+ * back or has been replaced. Known problems are thrown as a `ConfigError` with a readable message.
  */
 export async function serve(
   env: Readonly<Record<string, string | undefined>>,

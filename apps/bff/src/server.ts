@@ -18,7 +18,7 @@ export function createServer({ config, log, certificate }: Deps): FastifyInstanc
     frameworkErrors: (error, request, reply) => void answer(toKnown(error, request), request, reply),
     trustProxy: config.trustedProxy.length > 0 ? config.trustedProxy : false,
     bodyLimit: 256 * 1024,
-    // Longer than PVE needs to report that a node did not answer (30 s).
+    // Longer than PVE needs to report that a node did not respond (30 s).
     connectionTimeout: 45_000,
     // Node's own limit allows no exceptions, but uploads may take hours: see plugins/slow-bodies.ts.
     requestTimeout: 0,

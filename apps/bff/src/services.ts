@@ -73,8 +73,8 @@ export type AppDeps = {
 }
 
 /**
- * Creates the parts of the server and connects them. Some need each other, such as sessions and changes: the earlier
- * one gets a function that is called only when everything exists.
+ * Creates the server's services and wires them together. Some depend on each other, such as sessions and runs: the
+ * earlier one gets a function that is called only once everything exists.
  */
 export async function createServices(deps: AppDeps) {
   const { config, clock, log, database, seal, certificate } = deps
@@ -169,7 +169,7 @@ export async function createServices(deps: AppDeps) {
       await runs.forgetCredentials(id)
     },
     async onRemoved(id) {
-      // Its tickets must never be sent to another cluster that later gets the same id.
+      // A removed cluster's tickets must never be sent to another cluster that later gets the same id.
       await sessions.forgetCluster(id, 'ending')
       for (const part of [runs, drafts, notifications, history, versions, identities, webPages, boardTokens])
         await part.forget(id)

@@ -11,7 +11,7 @@ declare const STEWARD_BUILD: { hash: string } | undefined
 const readRelease = (): { stamp: string; committedAt: number; repository: string | null } =>
   JSON.parse(readFileSync(join(import.meta.dirname, 'release.json'), 'utf8'))
 
-/** Null: the sources run without a build. */
+/** Null when running from source. */
 export const build = typeof STEWARD_BUILD === 'undefined' ? null : { ...STEWARD_BUILD, ...readRelease() }
 
 /**

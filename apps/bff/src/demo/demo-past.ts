@@ -4,7 +4,7 @@ import { seconds, type Clock } from '../runtime/clock.ts'
 const hour = 3600
 const day = 24 * hour
 
-/** The reboots that belong to them are in the simulator's home-lab-past.ts. */
+/** Setting changes for the demo's history. The matching reboots are in the simulator's home lab history. */
 const changes = [
   { vmid: '108', key: 'tags', from: 'family', user: 'lena@pve', age: 6 * day },
   { vmid: '110', key: 'onboot', from: '1', user: 'lena@pve', age: 5 * day },

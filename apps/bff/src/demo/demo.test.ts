@@ -19,7 +19,7 @@ afterAll(async () => {
   await simulator.stop()
 })
 
-test('after a change of scenario the person is still signed in and sees the new world with their own rights', async () => {
+test('after a change of scenario the user is still signed in and sees the new world with their own permissions', async () => {
   const [root, mia] = [steward.browser(), steward.browser()]
   await root.signIn('home-lab')
   await mia.signIn('home-lab', 'mia@pve')

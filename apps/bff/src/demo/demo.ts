@@ -98,7 +98,10 @@ export function createDemo(
   }
   const ask = async (path: string, body?: unknown): Promise<World> => World.parse(await send(path, body))
 
-  /** The connections that a person would have added: a cluster, or each single node. The first one has the world's name. */
+  /**
+   * The connections that a user would have added: one for a cluster, or one per standalone node. The first is named
+   * after the scenario.
+   */
   const recordsOf = ({ nodes, proxy, isCluster, readingToken, scenario }: World): StoredConnection[] =>
     (isCluster ? [nodes] : nodes.map((node) => [node])).map((members, index) => {
       const name = index === 0 ? scenario : (members[0]?.name ?? '')
@@ -120,7 +123,7 @@ export function createDemo(
     })
 
   /**
-   * Each scenario has its own connections. The simulator accepts the same tickets in all of them, so people stay signed
+   * Each scenario has its own connections. The simulator accepts the same tickets in all of them, so users stay signed
    * in.
    */
   async function enter(next: World) {
@@ -135,7 +138,7 @@ export function createDemo(
     }
     const entered = { ...next, scenarios }
     world = entered
-    // Without its past, the demo still works.
+    // Ignore failures: the demo also works without a history.
     if (next.withPast && next.scenario === homeLab) void addPast(entered).catch(() => undefined)
   }
 
@@ -157,7 +160,7 @@ export function createDemo(
       const holder = [...session.holders.values()].find((held) => held.auth !== null)
       if (!holder?.auth) continue
       session.holders.set(record.id, { ...holder, cluster: record.id })
-      // Each world has other rights, and without them people would see nothing.
+      // Permissions differ between scenarios and must be read again, or users would see nothing.
       await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch(() => undefined)
     }
   }

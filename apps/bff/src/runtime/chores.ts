@@ -1,10 +1,10 @@
 import type { Clock } from './clock.ts'
 import type { Log } from './log.ts'
 
-/** `quietMs`: how often while no page is open; without it, as often as otherwise. */
+/** A periodic job. `quietMs` is its interval while no page is open, and defaults to `everyMs`. */
 export type Chore = { everyMs: number; quietMs?: number; work: () => unknown }
 
-/** Repeats each chore at its own interval. `stop` resolves when the last one has ended. */
+/** Repeats each job at its own interval. `stop` resolves when the last one has ended. */
 export function startChores(
   { clock, log, isQuiet }: { clock: Clock; log: Log; isQuiet: () => boolean },
   chores: readonly Chore[],
@@ -19,7 +19,7 @@ export function startChores(
       try {
         await work()
       } catch (error) {
-        // An error, such as a full disk, must not end the process: the chore is tried again next time.
+        // An error, such as a full disk, must not end the process: the job runs again at its next interval.
         log.error({ err: error }, 'a regular chore failed')
       } finally {
         active -= 1

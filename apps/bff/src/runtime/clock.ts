@@ -2,23 +2,29 @@
 export type Clock = {
   /** The wall clock in milliseconds since 1970, for times that are shown, stored or scheduled. It can jump either way. */
   now(): number
-  /** Milliseconds that never jump, for intervals, budgets and time-outs. Valid in this process only; 0 is long ago. */
+  /** Milliseconds that never jump, for intervals, budgets and timeouts. Valid in this process only; 0 is long ago. */
   monotonic(): number
   /** Resolves after `ms`, or at once when the signal aborts. Never rejects. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>
 }
 
-/** Sleeps end together at these moments: each time that a quiet process wakes up costs more than what it then looks at. */
+/**
+ * Sleeps are aligned to multiples of this, so that they end together: waking an idle process costs more than the work
+ * it then does.
+ */
 const togetherMs = 500
 /**
- * While no page is open, everything that is not urgent is done together at these moments. Two of them are short enough
- * for an event that is to be known within 15 s.
+ * While no page is open, all non-urgent work is batched at this interval. Two intervals are short enough to detect an
+ * event within 15 s.
  */
 export const quietMs = 7000
-/** Just after such a moment, a sleep may be this much shorter, so that what is done each second stays in step. */
+/** Just after an alignment point, a sleep may be shortened by this much, so that once-a-second work stays in step. */
 const earlyMs = 50
 
-/** How long a sleep really lasts, at a time of the process's own clock. Short ones are exact. */
+/**
+ * The duration of a sleep that starts at `atMs` (monotonic), adjusted so that it ends together with others. Short
+ * sleeps are exact.
+ */
 export function alignedMs(ms: number, atMs: number): number {
   if (ms < 300) return ms
   if (ms % quietMs === 0) return Math.round((atMs + ms) / quietMs) * quietMs - atMs

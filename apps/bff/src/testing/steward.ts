@@ -32,7 +32,7 @@ export type Browser = {
 export type TestSteward = Steward & {
   dataDir: string
   clock: TestClock
-  /** By how much waiting has advanced its clock together with the simulators'. */
+  /** How many seconds the waiting helpers have advanced this server's clock, together with the simulators'. */
   skippedSec(): number
   log: () => string
   browser(cookie?: string): Browser

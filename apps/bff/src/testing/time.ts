@@ -13,7 +13,7 @@ type Look<T> = () => Promise<T | null | undefined | false> | T | null | undefine
 export const servers = new Set<Server>()
 
 const stepMs = 50
-/** A request that is pending this long is taken to hang, as at a frozen node. Its time-outs run in real time. */
+/** A request that is pending this long is taken to hang, as at a frozen node. Its timeouts run in real time. */
 const hangsAfterMs = 250
 
 let busySince: number | null = null
@@ -47,7 +47,7 @@ export async function step(): Promise<void> {
   }
 }
 
-/** Lets time pass until `look` returns a value. The limit is in simulated time. */
+/** Advances time until the callback returns a value. The limit is in simulated time. */
 export async function eventually<T>(look: Look<T>, what: string, { withinSec = 20 } = {}): Promise<T> {
   for (let taken = 0; taken < (withinSec * 1000) / stepMs; taken += 1) {
     const found = await look()

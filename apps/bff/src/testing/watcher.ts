@@ -12,7 +12,7 @@ import { seconds, systemClock, type Clock } from '../runtime/clock.ts'
 /** Reads a simulated world from time to time, and keeps the same memory between readings as Steward. */
 export type Watcher = {
   simulator: Simulator
-  /** Reads everything at the world's present time. */
+  /** Reads everything at the world's current time. */
   look(): Promise<Judge>
   /** Advances the world's time and the watcher's. */
   wait(seconds: number): Promise<void>

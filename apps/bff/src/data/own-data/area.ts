@@ -27,11 +27,14 @@ type Deps = {
   seal: Seal
   note: SettingsNotes
   unpairDevices: () => Promise<string[]>
-  /** The registry is created later. */
+  /** A function, because the cluster registry is created after this service. */
   clusters: () => readonly Cluster[]
 }
 
-/** Everything that looks after Steward's own data: its disk, its backups, and what was lost. */
+/**
+ * Creates the services that protect Steward's own data: disk monitoring, backups, and detection of rollbacks and lost
+ * secrets.
+ */
 export async function createOwnData(deps: Deps) {
   const { config, clock, database, clusters } = deps
   const { dataDir } = config
@@ -43,7 +46,7 @@ export async function createOwnData(deps: Deps) {
   let input: OwnInput['ownData'] | null = null
   let isDiskFull = disk.isFull()
 
-  /** Steward's guest, if it is a container in a connected cluster. */
+  /** The VMID of the container that Steward runs in, if it belongs to a connected cluster. */
   function ownContainer(): number | null {
     for (const poller of clusters().flatMap((cluster) => cluster.sharedPoller() ?? [])) {
       const { vmid } = findSelf(poller)
@@ -92,7 +95,7 @@ export async function createOwnData(deps: Deps) {
     /** A backup command that was killed leaves its copy of the database. */
     removeAbandonedFolders: () => removeAbandonedFolders(dataDir),
     dismissLostSecrets: () => lostSetting.save(null),
-    /** The same object as before while nothing has changed. */
+    /** Rule input about Steward's own data. Returns the same object until something changes. */
     ruleInput(): OwnInput['ownData'] {
       const value = {
         fullFolder: isDiskFull ? dataDir : null,

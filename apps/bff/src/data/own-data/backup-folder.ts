@@ -15,15 +15,18 @@ const Copy = z.object({
 })
 type Copy = z.infer<typeof Copy>
 
-/** `id` distinguishes installations that share the folder. */
+/** `id` distinguishes installations that share the directory. */
 export type BackupFolder = { path: string; id: string }
 
-/** The list is beside the copies, because one in the database would lose entries when the data goes back in time. */
+/**
+ * The index of backups is a file next to them: an index in the database would lose entries when the database is
+ * restored.
+ */
 const listPath = ({ path, id }: BackupFolder) => join(path, `.steward-nightly-${id}.json`)
 
 const isMissing = (error: unknown) => ['ENOENT', 'ENOTDIR', 'EISDIR'].includes(errorCode(error))
 
-/** The files that this installation wrote and that are still the same, in the order of writing, the newest first. */
+/** Lists the backups that this installation wrote and that are unmodified, newest first. */
 export async function listCopies(folder: BackupFolder): Promise<Copy[]> {
   const copies: Copy[] = []
   for (const copy of await readList(folder)) {
@@ -39,16 +42,17 @@ async function readList(folder: BackupFolder): Promise<Copy[]> {
   try {
     return z.array(Copy).parse(JSON.parse(await readFile(listPath(folder), 'utf8')))
   } catch (error) {
-    // Without a list nothing is deleted.
+    // A missing or corrupt index counts as empty, so that no backup is deleted.
     if (isMissing(error) || error instanceof SyntaxError || error instanceof z.ZodError) return []
     throw error
   }
 }
 
-/** Writes a copy and, once it has been verified, deletes the oldest. */
+/** Writes a backup and, once it has been verified, deletes the oldest ones. */
 export function addCopy(place: DataLocation, folder: BackupFolder, at: number, options: BackupOptions): Promise<void> {
   return inFolder(folder.path, async () => {
-    // Not recursively: a share that is not mounted must fail, instead of filling the disk below it.
+    // Not recursive: if a network share is not mounted, this must fail instead of filling the disk under the mount
+    // point.
     await mkdir(folder.path, { mode: 0o700 }).catch((error: unknown) =>
       errorCode(error) === 'EEXIST' ? undefined : Promise.reject(error),
     )
@@ -57,7 +61,8 @@ export function addCopy(place: DataLocation, folder: BackupFolder, at: number, o
     await writeBackup(place, {
       ...options,
       file: join(folder.path, name),
-      // Listed before it appears, so that no interruption leaves a copy that is never deleted.
+      // Add the backup to the index before it gets its final name, so that an interruption cannot leave one that is
+      // never pruned.
       onVerified: (written) => replaceContent(listPath(folder), JSON.stringify([{ name, at, ...written }, ...earlier])),
     })
     for (const old of earlier.slice(nightlyCopiesKept - 1)) await rm(join(folder.path, old.name), { force: true })

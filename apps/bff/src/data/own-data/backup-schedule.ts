@@ -2,13 +2,13 @@ const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 /** A night's backup is due at this hour of the server's local time. */
 const dueHour = 3
-/** The two clocks drift apart by less than this in a day, unless the wall clock was set. */
+/** The wall clock and the monotonic clock drift apart by less than this in a day, unless the wall clock was set. */
 const driftMs = 10 * 60_000
 
 export type LastBackup = {
-  /** By the wall clock. */
+  /** When the backup was written (wall clock). */
   atMs: number
-  /** How long ago by the monotonic clock; null if an earlier process wrote it. */
+  /** The backup's age by the monotonic clock; null if an earlier process wrote it. */
   elapsedMs: number | null
 }
 
@@ -16,10 +16,11 @@ export type LastBackup = {
 export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
   if (last === null) return true
   const { atMs, elapsedMs } = last
-  // The wall clock has jumped, so it does not show how old the backup is. Its hour is still preferred.
+  // The wall clock has jumped, so it does not show how old the backup is. The usual hour is still preferred.
   if (elapsedMs !== null && Math.abs(nowMs - atMs - elapsedMs) > driftMs)
     return elapsedMs >= dayMs || (elapsedMs >= dayMs / 2 && new Date(nowMs).getHours() === dueHour)
-  // A small step back is waited out. After a large one, that could take days.
+  // If the clock was set back a little, wait for it to catch up. After a large jump that could take days, so back up
+  // now.
   if (nowMs < atMs) return atMs - nowMs > dayMs / 2
   return nightOf(nowMs) !== nightOf(atMs)
 }

@@ -5,13 +5,13 @@ import { diskFull, fileProblemOf, hasFreeSpace } from '../store/file-errors.ts'
 
 export type DiskMonitor = {
   isFull(): boolean
-  /** Logs a change, and catches up on writes when there is space again. */
+  /** Logs when the disk becomes full or has space again, and then retries deferred writes. */
   check(): Promise<void>
 }
 
 type Deps = { log: Log; database: Database; dataDir: string }
 
-/** Watches the disk of the data folder. */
+/** Watches the disk of the data directory. */
 export function createDiskMonitor({ log, database, dataDir }: Deps): DiskMonitor {
   let wasFull = false
   /** A quota can refuse writes although the file system reports free space. */

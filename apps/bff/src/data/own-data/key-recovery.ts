@@ -21,7 +21,7 @@ import { settingsNotes } from '../store/tables/settings-notes.ts'
 
 export type KeyRecovery = {
   app: FastifyInstance
-  /** Printed in the terminal: it proves access to the machine. */
+  /** The recovery code printed in the terminal. Entering it proves access to the machine. */
   code: string
   /** Resolves when the key is back or has been replaced. */
   resolved: () => Promise<void>
@@ -30,8 +30,8 @@ export type KeyRecovery = {
 const checkEveryMs = 2000
 
 /**
- * The server while the stored secrets cannot be decrypted. It is built without any part that reads or writes a secret,
- * so everything works again when the key returns.
+ * A minimal server that runs while the stored secrets cannot be decrypted. It has no service that reads or writes a
+ * secret, so everything works again when the key returns.
  */
 export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<KeyRecovery> {
   const { config, clock, log, database, certificate, web } = deps

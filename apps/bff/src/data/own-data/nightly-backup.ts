@@ -17,7 +17,9 @@ import { isBackupDue, nextDueMs } from './backup-schedule.ts'
 export type NightlyBackups = {
   read(): Promise<NightlyBackup>
   failure(): NightlyBackup['failure']
-  /** Also writes a backup with the new password. Null turns the backups off and keeps the copies. */
+  /**
+   * Sets the backup password and writes a backup with it. Null disables nightly backups but keeps the existing files.
+   */
   setPassword(password: string | null): Promise<void>
   runNow(): Promise<void>
   runIfDue(): Promise<void>
@@ -34,11 +36,17 @@ type State = { id: string; failure: NightlyBackup['failure'] }
 
 const passwordKey = 'backup-password'
 const retryMs = 3_600_000
-/** After this long, the folder counts as hanging: for a backup, and for the page. */
+/**
+ * Timeouts after which the backup directory counts as hung: one for writing a backup, one for listing backups on the
+ * page.
+ */
 const writeLimitMs = 3_600_000
 const readLimitMs = 10_000
 
-/** Steward's backup of itself. Only asynchronous calls touch the folder, which may be a share that hangs. */
+/**
+ * Steward's nightly backup of its own data. Only asynchronous calls touch the directory, which may be a hung network
+ * share.
+ */
 export async function createNightlyBackups({ clock, log, database, seal, config }: Deps): Promise<NightlyBackups> {
   const stored = jsonSetting<State>(database, 'nightly-backup')
   let state = (await stored.read()) ?? { id: randomBytes(4).toString('hex'), failure: null }
@@ -46,7 +54,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   let password = row ? seal.open(row.value, passwordKey) : null
   const folder = { path: config.backupDir, id: state.id }
   const turns = new PQueue({ concurrency: 1 })
-  /** Null until the folder has been read. */
+  /** Null until the directory has been read. */
   let last: { atMs: number; monotonicMs: number | null } | 'none' | null = null
   let failedMs: number | null = null
   let busySince: { at: number; monotonicMs: number } | null = null
@@ -98,7 +106,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     await setFailure(null)
   }
 
-  /** A folder that cannot be read has no copies to show; the next backup reports the cause. */
+  /** A directory that cannot be read has no copies to show; the next backup reports the cause. */
   const copies = async (): Promise<BackupCopy[]> =>
     (await listCopies(folder).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
 

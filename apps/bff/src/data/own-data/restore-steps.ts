@@ -4,12 +4,12 @@ import { shellWord } from '@steward/runbooks'
 
 export type RestoreContext = {
   kind: Installation['kind']
-  /** This installation's command, without the file. */
+  /** The restore command of this installation, without the file name. */
   command: string
   /** The container in which Steward runs; null: unknown. */
   container: number | null
 }
-/** `folder`: where the server has the file; null if the user has downloaded it. */
+/** `folder` is the directory on the server that holds the backup; null if the user has downloaded it. */
 type Backup = { name: string; folder: string | null }
 
 const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
@@ -22,7 +22,10 @@ const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
   'home-assistant': null,
 }
 
-/** The commands for this installation, followed by those for others, to which the file has to be copied first. */
+/**
+ * The commands that restore a backup: first for this installation, then for other kinds, to which the file must be
+ * copied first.
+ */
 export function restoreSteps({ kind, command, container }: RestoreContext, backup: Backup): RestoreSteps[] {
   const here = whereOf[kind]
   const name = shellWord(backup.name)
@@ -42,7 +45,7 @@ export function restoreSteps({ kind, command, container }: RestoreContext, backu
         const run = path
           ? `steward steward restore ${path}`
           : `-v "$PWD"/${name}:/restore.backup:ro steward steward restore /restore.backup`
-        // The container's user is not the file's owner. The file is encrypted.
+        // The container's user does not own the file. Making it world-readable is safe because it is encrypted.
         const share = path ? [] : [`chmod a+r ${name}`]
         return [...share, 'docker compose stop', `docker compose run --rm ${run}`, 'docker compose up -d']
       }

@@ -14,14 +14,17 @@ export type ClusterTasks = {
   ownVmid: number | null
 }
 
-/** Notices that Steward's data has gone back in time. A snapshot reverts every file, so the evidence is outside. */
+/**
+ * Detects that Steward's data was rolled back to an earlier time. A snapshot reverts every file, so the evidence must
+ * come from outside.
+ */
 export type Rollbacks = {
-  /** The last one, until it is dismissed or a week old. */
+  /** The most recent rollback, until it is dismissed or a week old. */
   current(): DataRollback | null
   dismiss(): Promise<void>
-  /** A device has shown a key that Steward issued later than its data knows. */
+  /** Records a rollback that was detected because a device presented a newer key than the stored one. */
   noteNewerKey(unpaired: string[]): Promise<void>
-  /** Looks for a rollback or restore of Steward's own guest that its data has not seen. */
+  /** Searches PVE's tasks for a rollback or restore of Steward's own guest that is not recorded yet. */
   checkTasks(cluster: ClusterTasks): Promise<void>
 }
 
@@ -30,14 +33,17 @@ type Deps = {
   log: Log
   database: Database
   note: SettingsNotes
-  /** Returns the names of the devices. */
+  /** Unpairs all board devices and returns their names. */
   unpairDevices: () => Promise<string[]>
 }
 
 const shownSec = 7 * 86_400
 const taskTypes = new Set(['qmrollback', 'vzrollback', 'qmrestore', 'vzrestore'])
 
-/** A rollback unpairs all devices, so each one that is paired now has been paired again. */
+/**
+ * Removes the currently paired devices from a rollback notice. A rollback unpairs all devices, so these have been
+ * paired again.
+ */
 export function withoutPaired(rollback: DataRollback, paired: readonly string[]): DataRollback {
   const devices = [...rollback.devices]
   for (const name of paired) if (devices.includes(name)) devices.splice(devices.indexOf(name), 1)
@@ -61,7 +67,7 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
   }
 
   async function noteTask(taskAt: number) {
-    // With a snapshot of the memory, the process is older than the task and its start says nothing.
+    // After a rollback to a snapshot with RAM, the process is older than the task, so its start time is no evidence.
     const to = storedAtStart !== null && storedAtStart <= taskAt && taskAt <= startedAt ? storedAtStart : null
     const known = unexplained
     unexplained = null
@@ -83,7 +89,7 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
       return record(unexplained)
     },
     async checkTasks(cluster) {
-      // Times of PVE are compared only with each other, so Steward's clock does not matter.
+      // PVE's timestamps are only compared with each other, so Steward's clock does not matter.
       const seen = jsonSetting<number>(database, seenTasksKey(cluster.id))
       const seenAt = await seen.read()
       const tasks = cluster.tasks.filter(({ type }) => taskTypes.has(type))

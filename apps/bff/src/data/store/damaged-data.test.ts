@@ -110,7 +110,7 @@ test('a restore is refused while a server holds the lock', async () => {
   unlock()
 })
 
-test('leftovers of earlier releases are removed, but not the work folder of a running backup', async () => {
+test('leftovers of earlier releases are removed, but not the work directory of a running backup', async () => {
   const { dataDir } = await newData()
   mkdirSync(join(dataDir, 'steward-restore-aB3dE6'))
   for (const name of [`steward-backup-${'a'.repeat(24)}.db`, 'steward-backup-mine'])

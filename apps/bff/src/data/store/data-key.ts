@@ -9,7 +9,10 @@ import { discardUnreadable } from './lost-secrets.ts'
 import { keyText, newKey, readKey, sealWith } from './seal.ts'
 import { opensSecrets, sealedValues, unreadableValues } from './sealed-values.ts'
 
-/** Null: the key opens the stored secrets, or this is a first start. Changes nothing. */
+/**
+ * Checks the encryption key without changing anything. Returns null if it decrypts the stored secrets, or on a first
+ * start.
+ */
 export function findKeyProblem(place: DataLocation, sqlite: SQLite.Database): MissingKey | null {
   const file = keyPath(place)
   const key = readKey(file)
@@ -22,8 +25,8 @@ export function findKeyProblem(place: DataLocation, sqlite: SQLite.Database): Mi
 }
 
 /**
- * Continues without the lost key. The database is copied first, so that the key is still of use if it is found later. An
- * interruption leaves a key that does not fit, and this can be repeated.
+ * Replaces a lost key with a new one. The database is copied first, in case the old key is found later. Safe to repeat
+ * after an interruption.
  */
 export async function startWithNewKey(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
   const file = keyPath(place)
@@ -38,7 +41,7 @@ export async function startWithNewKey(place: DataLocation, sqlite: SQLite.Databa
       await replaceContent(file, keyText(key))
     }).catch((error: unknown) => {
       if (place.keyFile === null || !(error instanceof DataError) || error.problem === 'disk-full') throw error
-      // A separate key file is not in the data folder, which the general message would blame.
+      // The generic message would blame the data directory, but a separate key file is somewhere else.
       throw new AppError('data-unwritable', error.message, { reason: { key: 'key-unwritable', params: { file } } })
     })
   await inFolder(place.dataDir, async () => {

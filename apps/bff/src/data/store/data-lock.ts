@@ -4,14 +4,14 @@ import { ConfigError } from '../../config.ts'
 import { prepareFolder } from './database.ts'
 import { diskFull, errorCode, fileProblemOf } from './file-errors.ts'
 
-/** Without a reference, a lock would end with the next collection of garbage. */
+/** Keeps the locks referenced: the garbage collector would otherwise release them. */
 const held = new Set<SQLite.Database>()
 
 export const lockPath = (dataDir: string): string => join(dataDir, 'steward.lock')
 
 /**
- * Locks a file and returns the function that unlocks it; null if it is locked already. A lock of the system also ends
- * when the process is killed, and also counts between containers.
+ * Locks a file and returns the unlock function; null if it is already locked. An OS-level lock is released when the
+ * process is killed, and also works between containers.
  */
 export function tryLock(file: string): (() => void) | null {
   const lock = new SQLite(file, { timeout: 0 })
@@ -31,7 +31,7 @@ export function tryLock(file: string): (() => void) | null {
   }
 }
 
-/** As `tryLock`, for the data folder. */
+/** Locks the data directory and returns the unlock function; null if it is already locked. */
 export function tryLockData(dataDir: string): (() => void) | null {
   prepareFolder(dataDir)
   const file = lockPath(dataDir)
@@ -46,8 +46,8 @@ export function tryLockData(dataDir: string): (() => void) | null {
 }
 
 /**
- * Keeps a second server from using the same data: it would send each notification again and start each planned change
- * again.
+ * Prevents a second server from using the same data: it would send every notification and start every scheduled change
+ * twice.
  */
 export function lockData(dataDir: string): () => void {
   const unlock = tryLockData(dataDir)

@@ -25,9 +25,9 @@ export function connectionOf(database: Database): SQLite.Database {
 }
 
 /**
- * Opens the database in the data folder, and migrates it to this version after a backup. With a `build`, there is also
- * a backup before another build of Steward uses it. Throws ConfigError with instructions if the folder or file cannot be
- * used.
+ * Opens the database in the data directory, and migrates it to this version after a backup. With a `build`, there is
+ * also a backup before another build of Steward uses it. Throws ConfigError with instructions if the directory or file
+ * cannot be used.
  */
 export async function openDatabase(
   dataDir: string,
@@ -49,7 +49,7 @@ export async function openDatabase(
   connections.set(database, sqlite)
   try {
     await migrate({ database, sqlite, file, steps, build })
-    // This includes the backup.
+    // Restrict file permissions, including those of the backup just made.
     keepPrivate(dataDir)
   } catch (error) {
     await database.destroy()
@@ -60,7 +60,7 @@ export async function openDatabase(
   return database
 }
 
-/** Removed data remains in the log beside the database until the log is emptied. */
+/** How often the write-ahead log is truncated. Deleted data remains in it until then. */
 const emptiedMs = 10 * 60_000
 
 function emptyLog(sqlite: SQLite.Database): () => void {
@@ -78,8 +78,9 @@ function emptyLog(sqlite: SQLite.Database): () => void {
 const mostPrepared = 200
 
 /**
- * Kysely prepares a statement for each query. SQLite's part of it is invisible to the garbage collector: the statements
- * for 5,000 new guests once took 130 MiB. Now each text is prepared once, and only the last ones used are kept.
+ * Caches prepared statements. Kysely prepares one per query, and their native memory is invisible to the garbage
+ * collector: the statements for 5,000 new guests took 130 MiB. Each SQL text is prepared once, and only the most
+ * recently used are kept.
  */
 function keepPrepared(sqlite: SQLite.Database) {
   const kept = new Map<string, SQLite.Statement<unknown[]>>()
@@ -117,7 +118,7 @@ function openFile(file: string, dataDir: string): SQLite.Database {
       return connect(file, 'NORMAL')
     } catch (error) {
       if (fileProblemOf(error, dataDir) !== 'disk-full') throw error
-      // In this mode SQLite needs no file for shared memory, so that Steward can start and be read.
+      // In exclusive mode SQLite needs no shared-memory file, so Steward can start and serve reads on a full disk.
       return connect(file, 'EXCLUSIVE')
     }
   } catch (error) {
@@ -132,7 +133,7 @@ function connect(file: string, locking: 'NORMAL' | 'EXCLUSIVE'): SQLite.Database
     sqlite.pragma(`locking_mode = ${locking}`)
     sqlite.pragma('journal_mode = WAL')
     sqlite.pragma('foreign_keys = ON')
-    // Removed data must not remain in free pages: runs contain what people typed.
+    // Removed data must not remain in free pages: runs contain what users typed.
     sqlite.pragma('secure_delete = ON')
     // A run saves each call before it sends it, which must also survive a power failure.
     sqlite.pragma('synchronous = FULL')
@@ -150,7 +151,10 @@ function connect(file: string, locking: 'NORMAL' | 'EXCLUSIVE'): SQLite.Database
 export const isExclusive = (sqlite: SQLite.Database): boolean =>
   sqlite.pragma('main.locking_mode', { simple: true }) === 'exclusive'
 
-/** After a start on a full disk, lets backups and other commands read the database again. */
+/**
+ * Leaves the exclusive mode used after a start on a full disk, so that backups and other commands can read the database
+ * again.
+ */
 export function endExclusiveMode(database: Database): void {
   const sqlite = connectionOf(database)
   if (sqlite.inTransaction || !isExclusive(sqlite)) return
@@ -180,9 +184,10 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
   if (pending.length > 0) cleanVersions(sqlite)
   if (applied.length > 0 && pending.length > 0) await sqlite.backup(`${file}.before-${pending[0]}`)
   else if (applied.length > 0 && build !== null && lastBuild(sqlite) !== build) await copyForBuild(sqlite, file, build)
-  // Nothing is written then, so that Steward also starts on a full disk.
+  // Write nothing if there is nothing to migrate, so that Steward also starts on a full disk.
   if (pending.length === 0 && (build === null || lastBuild(sqlite) === build)) return
-  // All or nothing: half-migrated data would be copied at the next start, and that copy taken for the way back.
+  // Migrate in one transaction: half-migrated data would be copied at the next start, and a downgrade would restore
+  // that copy.
   sqlite.exec('begin')
   const { error } = await migrator.migrateToLatest()
   if (!error && build !== null) keepBuild(sqlite, build)

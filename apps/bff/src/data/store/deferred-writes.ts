@@ -9,15 +9,16 @@ const pendingOf = new WeakMap<Database, Map<string, Write>>()
 export const isWriteFailure = (error: unknown): boolean => /^SQLITE_(FULL|IOERR|READONLY)/.test(errorCode(error))
 
 /**
- * For records that are also held in memory, and without which users could not sign in or be notified: if the disk
- * refuses the write, it is repeated later. A later write with the same key replaces it. Null: it was deferred.
+ * Writes a record, or queues the write for a retry if the disk refuses it (then returns null). For records that are
+ * also held in memory and that sign-in or notifications depend on. A later write with the same key replaces the queued
+ * one.
  */
 export async function writeOrDefer<T>(database: Database, key: string, write: () => Promise<T>): Promise<T | null> {
   const pending = pendingOf.get(database) ?? new Map<string, Write>()
   pendingOf.set(database, pending)
   pending.delete(key)
   try {
-    // Writes keep their order.
+    // Queue behind any deferred writes, to keep the order.
     if (pending.size === 0) return await write()
   } catch (error) {
     if (!isWriteFailure(error)) throw error
@@ -26,7 +27,7 @@ export async function writeOrDefer<T>(database: Database, key: string, write: ()
   return null
 }
 
-/** Repeats the deferred writes. Throws if the disk still refuses one. */
+/** Retries the deferred writes. Throws if the disk still refuses one. */
 export async function flushDeferred(database: Database): Promise<void> {
   const pending = pendingOf.get(database) ?? new Map<string, Write>()
   for (const [key, write] of pending) {

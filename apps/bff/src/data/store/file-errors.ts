@@ -15,7 +15,7 @@ export class DataError extends ConfigError {
 export const errorCode = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : ''
 
-/** With less, the next transaction may not fit. */
+/** With less free space than this, the next transaction may not fit. */
 const minFreeBytes = 256 * 1024
 
 export function hasFreeSpace(folder: string): boolean {
@@ -28,7 +28,7 @@ export function hasFreeSpace(folder: string): boolean {
   }
 }
 
-/** Null: the error has nothing to do with files. */
+/** Classifies a file system or SQLite error; null if the error is not about files. */
 export function fileProblemOf(error: unknown, folder: string): FileProblem | null {
   if (error instanceof DataError) return error.problem
   const code = errorCode(error)
@@ -76,7 +76,7 @@ export function explainFileError(error: unknown, folder: string): unknown {
   }
 }
 
-/** Runs `work`, and blames its file errors on `folder`. */
+/** Runs `work`, and reports its file errors as a `DataError` about `folder`. */
 export async function inFolder<T>(folder: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()

@@ -3,7 +3,7 @@ import { chown, copyFile, link, open, rename, rm, stat, writeFile } from 'node:f
 import { dirname, join } from 'node:path'
 import { errorCode } from './file-errors.ts'
 
-/** Where Steward's data is. `keyFile`: null if the key is in the data folder. */
+/** Where Steward's data is. `keyFile`: null if the key is in the data directory. */
 export type DataLocation = { dataDir: string; keyFile: string | null }
 
 export const databasePath = ({ dataDir }: Pick<DataLocation, 'dataDir'>): string => join(dataDir, 'steward.db')
@@ -25,7 +25,7 @@ export async function syncFolder(folder: string): Promise<void> {
     await handle.sync().catch(() => undefined)
     await handle.close()
   } catch {
-    // Windows and some network file systems cannot do this.
+    // Windows and some network file systems cannot sync a directory.
   }
 }
 
@@ -64,18 +64,23 @@ export async function setAside(file: string, ending: string): Promise<void> {
   if (existsSync(file)) await rename(file, unusedName(file + ending))
 }
 
-/** An administrator runs commands as root, and a service with its own user must be able to use the files. */
+/**
+ * Gives a file the owner of the data directory. Administrators run commands as root, and the service's own user must
+ * still be able to use the files.
+ */
 export async function giveToOwner(file: string, dataDir: string): Promise<void> {
   if (process.getuid?.() !== 0) return
   const { uid, gid } = await stat(dataDir)
   if (uid !== (await stat(file)).uid) await chown(file, uid, gid)
 }
 
-/** For cleaning up: a failure must not hide the result, and the next run removes what is left. */
+/**
+ * Removes a path and ignores errors: a failed clean-up must not hide the result, and the next run removes what is left.
+ */
 export const removeQuietly = (path: string): Promise<void> =>
   rm(path, { recursive: true, force: true }).catch(() => undefined)
 
-/** Removes a temporary file or folder after `work`, or when the process exits before that. */
+/** Removes a temporary file or directory after `work`, or when the process exits before that. */
 export async function withTemporary<T>(path: string, work: () => Promise<T>): Promise<T> {
   const onExit = () => rmSync(path, { recursive: true, force: true })
   process.once('exit', onExit)

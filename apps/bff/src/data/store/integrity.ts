@@ -12,6 +12,6 @@ export function findDamage(sqlite: SQLite.Database): string | null {
   }
 }
 
-/** The data of an earlier release lacks the newer tables. */
+/** Whether a table exists. Data from an earlier release lacks the newer tables. */
 export const hasTable = (sqlite: SQLite.Database, name: string): boolean =>
   sqlite.prepare("select 1 from sqlite_master where type = 'table' and name = ?").get(name) !== undefined

@@ -43,7 +43,7 @@ vi.mock('node:fs/promises', async (original) => {
   return { ...real, ...Object.fromEntries(watched) }
 })
 
-// Deriving the key is slow on purpose, and would be most of these tests.
+// Key derivation is deliberately slow and would dominate the run time of these tests.
 vi.mock('node:crypto', async (original) => {
   const real = await original<typeof crypto>()
   const scrypt = (password: string, salt: Buffer, length: number, done: (error: Error | null, key: Buffer) => void) =>
@@ -62,7 +62,10 @@ function copyOf(root: string): string {
 
 type Interrupted = { root: string; how: 'killed' | 'failed' | 'finished' }
 
-/** The files as `work` leaves them when it is killed before each of its steps, and when each step finds the disk full. */
+/**
+ * Collects the files that `work` leaves behind when it is killed before each of its steps, and when each step hits a
+ * full disk.
+ */
 async function interrupt(template: string, work: (root: string) => Promise<unknown>): Promise<Interrupted[]> {
   const killed: Interrupted[] = []
   const whole = copyOf(template)

@@ -2,15 +2,15 @@ import { chmodSync, closeSync, openSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Makes the data folder and Steward's files in it readable only by their owner, even if they had wider rights or came
- * from a backup. If another user owns them, Steward cannot change their rights, and that user decides.
+ * Makes the data directory and Steward's files readable only by their owner, even if they had a wider mode or came from
+ * a backup. Files owned by another user are left as they are.
  */
 export function keepPrivate(dataDir: string) {
   narrow(dataDir, 0o700)
   for (const name of readdirSync(dataDir)) if (name.startsWith('steward')) narrow(join(dataDir, name), 0o600)
 }
 
-/** SQLite gives its other files the mode of the first one. */
+/** SQLite creates its log and shared-memory files with the mode of the database file. */
 export const makePrivate = (file: string) => closeSync(openSync(file, 'a', 0o600))
 
 function narrow(path: string, mode: number) {

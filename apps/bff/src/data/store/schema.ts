@@ -45,7 +45,7 @@ export type Tables = {
     subject: string
     active: number
     user: string
-    /** The key of the request that started it. */
+    /** The idempotency key of the request that started the run. */
     key: string
     parent: number | null
     started_at: number
@@ -54,7 +54,7 @@ export type Tables = {
     plan: string
   }
   run_log: { run: number; seq: number; at: number; step: string | null; kind: string; text: string; user: string }
-  /** The objects that each run reserves; `shared` if the run does not change them. */
+  /** The objects that each run locks; `shared` if the run does not change them. */
   run_holds: { run: number; cluster: string; subject: string; shared: number }
   /** See `Schedule`. `input`, `selector`, `recurrence`, `actor`, `confirmed` and `status` are JSON. */
   schedules: {
@@ -112,12 +112,12 @@ export type Tables = {
     host_key: string | null
     seen_host_key: string | null
     proven_at: number | null
-    /** The digest of the dispatcher that was proven. */
+    /** The digest of the dispatcher script that was last verified on the node. */
     proven_digest: string | null
     probes: string
     problem: string | null
   }
-  /** `pin` as a hash with its salt. */
+  /** `pin` is a salted hash. */
   boards: { id: string; created_at: number; board: string; pin: string | null }
   /** The confirmed links to the web pages of guests. */
   web_pages: { cluster: string; vmid: string; url: string; guest_since: number }
@@ -132,7 +132,7 @@ export type Tables = {
     created_at: number
     last_seen_at: number | null
   }
-  /** Tablets that show a board or wait for a person to assign one. Keys are stored as hashes. */
+  /** Tablets that show a board or wait for a user to assign one. Keys are stored as hashes. */
   board_devices: {
     id: string
     created_at: number
@@ -145,14 +145,14 @@ export type Tables = {
     key_used_at: number | null
     last_seen_at: number
     locked: number
-    /** The address of its first request. */
+    /** The IP address of the device's first request. */
     address: string
     wrong_pins: number
     pin_locked_until: number
   }
   /** `secrets` sealed with AES-256-GCM. */
   notification_targets: { id: string; created_at: number; choices: string; secrets: string; origin: string | null }
-  /** Unresolved problems that each target knows. */
+  /** The unresolved problems that each target has been notified of. */
   notification_told: { target: string; cluster: string; finding: string; at: number; row: string }
   notifications: {
     id: Generated<number>
@@ -168,7 +168,7 @@ export type Tables = {
   pve_messages: { cluster: string; topic: string; at: number; row: string }
   /** Periods in which a cluster was read. */
   history_watch: { cluster: string; at: number; until: number }
-  /** Objects with their present settings. Of several with one name, the last one exists. */
+  /** Versioned objects with their current settings. If several share a name, only the last one still exists. */
   version_subjects: {
     id: Generated<number>
     cluster: string
@@ -188,7 +188,7 @@ export type Tables = {
     by: string | null
     changes: string
   }
-  /** All objects that ever existed; `state` and the columns after it have the present values. */
+  /** All objects that ever existed; `state` and the columns after it have the current values. */
   guest_identities: {
     cluster: string
     vmid: string

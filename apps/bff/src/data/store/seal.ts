@@ -5,8 +5,8 @@ import { DataError, errorCode } from './file-errors.ts'
 import { keyPath } from './files.ts'
 
 /**
- * Encrypts secrets with AES-256-GCM. `purpose` is bound to the text, so that a sealed token cannot be moved to another
- * row. Each place that stores a sealed value is listed in `sealed-values.ts`.
+ * Encrypts ("seals") secrets with AES-256-GCM. `purpose` is authenticated with the ciphertext, so that a sealed token
+ * cannot be moved to another row. Every place that stores a sealed value is listed in `sealed-values.ts`.
  */
 export type Seal = { seal(secret: string, purpose: string): string; open(sealed: string, purpose: string): string }
 
@@ -29,7 +29,7 @@ export function sealWith(key: Buffer): Seal {
   }
 }
 
-/** Null if another key has sealed the value, or if it was changed. */
+/** Decrypts a sealed value; null if it was sealed with another key or tampered with. */
 export function tryOpen(seal: Seal, sealed: string, purpose: string): string | null {
   try {
     return seal.open(sealed, purpose)
@@ -38,7 +38,9 @@ export function tryOpen(seal: Seal, sealed: string, purpose: string): string | n
   }
 }
 
-/** Reads the key from `keyFile`, or from the data folder, where it is created once and readable only by its owner. */
+/**
+ * Reads the key from `keyFile`, or from the data directory, where it is created once and readable only by its owner.
+ */
 export function openSeal(dataDir: string, keyFile: string | null): Seal {
   const file = keyPath({ dataDir, keyFile })
   if (keyFile === null && readKey(file) === 'missing') {

@@ -3,8 +3,8 @@ import { hasTable } from './integrity.ts'
 import { tryOpen, type Seal } from './seal.ts'
 
 /**
- * Every place that stores a sealed value, for work on all of them: checking the key, and changing it. `purpose` is the
- * SQL for what the value's own store passes to the seal, and identifies the row.
+ * Every column that stores an encrypted value, for checking and rotating the key. `purpose` is an SQL expression for
+ * the purpose that the value was sealed with, and identifies the row.
  */
 const places = {
   token: { table: 'connections', column: 'token', purpose: "'connection/' || id || '/token'" },
@@ -40,11 +40,13 @@ export function sealedValues(sqlite: SQLite.Database): SealedValue[] {
     })
 }
 
-/** The values that do not open with this seal; all of them without one. */
+/** The encrypted values that this seal cannot decrypt; all of them if `seal` is null. */
 export const unreadableValues = (sqlite: SQLite.Database, seal: Seal | null): SealedValue[] =>
   sealedValues(sqlite).filter(({ sealed, purpose }) => seal === null || tryOpen(seal, sealed, purpose) === null)
 
-/** A sign-in that does not open only has to be repeated, so it does not count. */
+/**
+ * Whether the seal decrypts the stored secrets. Stored sign-ins do not count, because users can simply sign in again.
+ */
 export const opensSecrets = (sqlite: SQLite.Database, seal: Seal | null): boolean =>
   unreadableValues(sqlite, seal).every(({ kind }) => kind === 'signIn')
 
@@ -58,7 +60,7 @@ export function deleteSealed(sqlite: SQLite.Database, value: SealedValue): void 
   sqlite.prepare(`delete from ${table} where ${purpose} = ?`).run(value.purpose)
 }
 
-/** Seals with `to` everything that `from` opens. */
+/** Re-encrypts with `to` every value that `from` can decrypt. */
 export function reseal(sqlite: SQLite.Database, from: Seal, to: Seal): void {
   for (const value of sealedValues(sqlite)) {
     const secret = tryOpen(from, value.sealed, value.purpose)

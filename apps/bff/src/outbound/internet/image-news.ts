@@ -4,7 +4,9 @@ import { OutsideError, say, sayOutside, type Outside } from '@steward/runbooks'
 import { AppError } from '../../http/app-error.ts'
 import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
 
-/** Distributions publish every few weeks, and a server that did not answer is soon asked again. */
+/**
+ * How long a vendor's response is cached. Distributions publish every few weeks; a failed request is retried sooner.
+ */
 const rememberedSec = 6 * 3600
 const troubleSec = 5 * 60
 
@@ -13,7 +15,10 @@ type Made = { build?: string | undefined; sum?: string | undefined }
 
 export type ImageNewsKeeper = { read(image: string, made: Made): Promise<ImageNews> }
 
-/** The newest images of the vendors. They are asked when a person opens a page, and the answers are kept for hours. */
+/**
+ * Checks whether vendors have published newer images. They are queried when a user opens a page, and responses are
+ * cached for hours.
+ */
 export function createImageNews({ outside, clock }: { outside: Outside; clock: Clock }): ImageNewsKeeper {
   const asked = new Map<string, { since: number; answer: Promise<Answer> }>()
 

@@ -32,7 +32,7 @@ const refusal = (kind: 'forbidden' | 'timeout' | 'failed', reason: string) =>
 const measure = (id: string, error: PveError | null) =>
   measureMirror(id, { outside: outside(), lookFromNode: () => (error ? Promise.reject(error) : Promise.resolve()) })
 
-test('the node measures the mirror, and reports why one does not answer', async () => {
+test('the node measures the mirror, and reports why one does not respond', async () => {
   expect(await measure('tuna', null)).toMatchObject({ from: 'node', ms: expect.any(Number), trouble: null })
   const missing = refusal('failed', "invalid server response: '404 Not Found'")
   expect(await measure('tuna', missing)).toMatchObject({
@@ -44,7 +44,7 @@ test('the node measures the mirror, and reports why one does not answer', async 
   expect(asked).toEqual([])
 })
 
-test('without the right to use the node, Steward reads only the beginning of a file', async () => {
+test('without the permission to use the node, Steward reads only the beginning of a file', async () => {
   const forbidden = refusal('forbidden', 'Permission check failed')
   const official = await measure('official', forbidden)
   expect(official).toMatchObject({ from: 'steward', ms: expect.any(Number), trouble: null })

@@ -5,18 +5,18 @@ import { OutsideError, say, sayOutside } from '@steward/runbooks'
 import { AppError } from '../../http/app-error.ts'
 import type { Web } from './outside.ts'
 
-/** PVE itself would wait longer for a host that does not answer. */
+/** PVE itself would wait longer for a host that does not respond. */
 const answerMs = 10_000
 
 type Asked = {
-  /** Makes the node request an address. */
+  /** Makes the PVE node request a URL. */
   lookFromNode: (url: string, answerMs: number) => Promise<unknown>
   outside: Pick<Web, 'speed'>
 }
 
 /**
- * Measures a package mirror. The node itself is asked, which can only report how long the answer took; if it cannot be
- * asked, Steward reads the beginning of a file.
+ * Measures the speed of a package mirror. The node makes the request, which only yields the latency; if it cannot,
+ * Steward downloads the start of a file itself.
  */
 export async function measureMirror(id: string, { lookFromNode, outside }: Asked): Promise<MirrorSpeed> {
   const mirror = packageMirrors.find((one) => one.id === id)

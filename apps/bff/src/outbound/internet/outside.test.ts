@@ -107,6 +107,6 @@ test('a closed port is distinguished from a silent server', async () => {
   expect(await outside.refuses('127.0.0.1', port)).toBe(false)
   await new Promise((done) => silent.close(done))
   expect(await outside.refuses('127.0.0.1', port)).toBe(true)
-  // Names are not looked up, so this is not known for them.
+  // Host names are not resolved here, so they are not refused.
   expect(await outside.refuses('qnetd.lan', port)).toBe(false)
 })

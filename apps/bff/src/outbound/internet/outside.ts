@@ -7,7 +7,7 @@ import type { Duplex } from 'node:stream'
 import { OutsideError, type FoundOutside, type Outside } from '@steward/runbooks'
 import { isAllowedAddress } from '../../pve/connections/allowed-addresses.ts'
 
-/** Private networks, which people must not reach through this server by typing an address. */
+/** Private networks, which users must not reach through this server by typing an address. */
 const own = new BlockList()
 own.addSubnet('10.0.0.0', 8, 'ipv4')
 own.addSubnet('100.64.0.0', 10, 'ipv4')
@@ -28,7 +28,7 @@ export const isPublic = (address: string) =>
   isAllowedAddress(address) && !own.check(address, address.includes(':') ? 'ipv6' : 'ipv4')
 
 const textBytes = 512 * 1024
-/** Enough to distinguish a near host from a distant one. */
+/** The download size of a speed test: enough to tell a near host from a distant one. */
 const sampleBytes = 64 * 1024
 const maxRedirects = 5
 
@@ -40,19 +40,21 @@ export type OutsideOptions = {
   timeoutMs?: number
 }
 
-/** Sent as GET without a body. */
+/** An outgoing HTTP request. It is sent as GET if `body` is null. */
 export type WebMessage = { url: string; headers: Record<string, string>; body: string | Buffer | null }
 export type Web = Outside & {
   /**
-   * Sends one request without following redirects; any status counts as an answer. `retryAfter`: the header as it was
+   * Sends one request without following redirects; any status counts as a response. `retryAfter`: the header as it was
    * sent.
    */
   send(message: WebMessage): Promise<{ status: number; text: string; retryAfter: string | null }>
-  /** The status of exactly this address. Only the request itself is sent, so any server may answer. */
+  /**
+   * The HTTP status of exactly this URL, without following redirects. No data is sent, so any certificate is accepted.
+   */
   status(url: string): Promise<number>
   /** Measures how fast the first part of a file arrives. */
   speed(url: string): Promise<{ firstByteMs: number; bytesPerSec: number }>
-  /** The address of an allowed host. */
+  /** Resolves a host name to an IP address; throws if it is not allowed. */
   addressOf(host: string): Promise<string>
 }
 
@@ -84,7 +86,10 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
     return url
   }
 
-  /** Each address of a name is checked at the moment of the connection, so that it cannot change in between. */
+  /**
+   * Every resolved address is checked at connection time, so that DNS cannot change between the check and the
+   * connection.
+   */
   const lookupFor =
     (host: string): LookupFunction =>
     (name, options, done) =>
@@ -121,7 +126,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       const asked = proxy ? requestHttp(proxy, { ...options, path: url.href }) : send(url, options)
       asked.on('response', done)
       asked.on('error', (error) => fail(toOutside(error, host)))
-      // A server that changes the protocol (101) causes neither of the two events.
+      // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
       asked.on('close', () => fail(new OutsideError('unreachable', host, 'closed without an answer')))
       asked.end(body)
     })
@@ -181,7 +186,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
           if (!Buffer.isBuffer(part)) continue
           parts.push(part)
           length += part.length
-          // Some servers always send the whole file.
+          // Some servers ignore the range and send the whole file.
           if (length >= bytes) break
         }
       } catch (error) {

@@ -11,10 +11,10 @@ import { createOutside, isForbiddenHome } from './outside.ts'
 
 export type Releases = {
   read(): ReleaseNews
-  /** Asks at once, so that the person who typed a wrong address sees it. */
+  /** Saves the feed settings and queries the feed at once, so that a wrong URL shows immediately. */
   save(feed: ReleaseFeed, actor: Requester): Promise<ReleaseNews>
   look(): Promise<void>
-  /** The same object as before while nothing has changed. */
+  /** Rule input about newer Steward versions. Returns the same object until something changes. */
   newer(): OwnInput['newerVersions']
 }
 
@@ -30,7 +30,7 @@ type Deps = {
 
 const everySec = 86_400
 
-/** As GitHub, Gitea and Forgejo answer `releases/latest`. */
+/** The response of GitHub, Gitea and Forgejo to `releases/latest`. */
 const Latest = z.object({
   tag_name: z.string().regex(/^\D{0,20}\d[\w.+-]{0,60}$/),
   html_url: z
@@ -83,7 +83,7 @@ export async function createReleases({ clock, store, note, proxy, version, repos
     async save(feed, actor) {
       const isSame = feed.url === kept.url
       const known = isSame ? kept : { newest: null, trouble: null }
-      // It is asked right below, so the daily check must not ask again.
+      // The feed is queried below, so the daily check need not repeat that.
       kept = { ...known, ...feed, askedAt: feed.isOn ? seconds(clock) : null }
       await store.save(kept)
       await note('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
@@ -98,7 +98,9 @@ export async function createReleases({ clock, store, note, proxy, version, repos
   }
 }
 
-/** GitHub has a host for its API; Gitea and Forgejo have a path. */
+/**
+ * The URL of a repository's latest release. GitHub serves its API from a separate host; Gitea and Forgejo use a path.
+ */
 export function feedOf(repository: string): string {
   const url = URL.parse(repository)
   if (url?.protocol !== 'https:') return ''

@@ -16,7 +16,7 @@ export const furtherMetrics = (measured: Measured): Metric[] => [
   ...ofSubscriptions(measured),
 ]
 
-/** People without rights on the cluster see only guests. */
+/** Users without permissions on the cluster see only guests. */
 const seesCluster = ({ facts }: Measured) => facts.quorum.unknown !== 'no-right'
 
 function ofCluster(measured: Measured): Metric[] {

@@ -2,14 +2,16 @@ import type { ClusterStatus, FindingRow, GuestRow, NodeRow, StorageRow } from '@
 import type { ClusterState, Readings } from '@steward/cluster-state'
 import type { ReadingStore } from '../../pve/readers/reading-store.ts'
 
-/** The part of a cluster that a user may see. `known` holds everything that was read; only data of these rows may be output. */
+/**
+ * The cluster data that a user may see in the metrics. `known` is unfiltered: only use it to look up the visible rows.
+ */
 export type Measured = {
   facts: ClusterStatus
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
   findings: readonly FindingRow[]
-  /** Unix seconds; null: never. */
+  /** When the cluster was last read (Unix seconds); null: never. */
   readAt: number | null
   known: {
     facts: ReadingStore
@@ -21,10 +23,10 @@ export type Measured = {
 
 export const guestId = ({ kind, id }: GuestRow) => `${kind}/${id}`
 
-/** A single node uses its own name. */
+/** The `id` label of a cluster. A standalone node uses its own name. */
 export const clusterId = ({ facts, nodes }: Measured) => `cluster/${facts.name ?? nodes[0]?.name ?? ''}`
 
-/** Visible to everybody; null: not known. */
+/** 1 if the cluster has quorum, 0 if not, null if unknown. Visible to all users. */
 export function quorate({ facts: { quorum } }: Measured): number | null {
   if (quorum.state === 'unknown') return null
   return quorum.state === 'quorate' || quorum.state === 'single-node' ? 1 : 0

@@ -67,7 +67,7 @@ test('bytes are counted from the start of a guest, as in PVE', async () => {
       valueOf(body, `pve_network_receive_bytes_total${id}`) === netin &&
       valueOf(body, `pve_network_receive_bytes${id}`) === netin &&
       valueOf(body, `pve_disk_written_bytes_total${id}`) === diskwrite &&
-      // The exact figure, not the rounded one of the pages.
+      // Metrics have the exact value, not the rounded one shown on pages.
       valueOf(body, `pve_memory_usage_bytes${id}`) === mem
     )
   }, 'the count of PVE')
@@ -85,7 +85,7 @@ test('a counter resets when the guest restarts, not when another node reports an
   expect([count(1000, 500), count(1010, 480), count(1000, 510), count(2000, 3)]).toEqual([500, 500, 510, 3])
 })
 
-/** collector/cluster.py and collector/node.py of prometheus-pve-exporter 3.10. */
+/** The metric names in collector/cluster.py and collector/node.py of prometheus-pve-exporter 3.10. */
 const ofTheExporter =
   'up cluster_info qdevice_up qdevice_info ha_state lock_state disk_size_bytes disk_usage_bytes memory_size_bytes ' +
   'memory_usage_bytes network_transmit_bytes network_receive_bytes disk_write_bytes disk_read_bytes cpu_usage_ratio ' +

@@ -4,8 +4,8 @@ import { metricsOfResources } from './resources.ts'
 import { piecesOf, type Metric } from './text.ts'
 
 /**
- * Uses the names and labels of prometheus-pve-exporter, so that people's dashboards and alerts keep working. Metrics
- * with `steward_` exist only here.
+ * Uses the names and labels of prometheus-pve-exporter, so that users' dashboards and alerts keep working. Metrics with
+ * `steward_` exist only here.
  */
 export const metricsOf = (measured: Measured, now: number): Iterable<string> =>
   piecesOf([...metricsOfResources(measured, now), ...furtherMetrics(measured), ...ownMetrics(measured, now)])

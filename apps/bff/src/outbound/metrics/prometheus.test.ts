@@ -94,7 +94,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
     await fires('ClusterWithoutQuorum')
     await world.simulator.event('node-power-off', { node: nodes[0]?.name })
     await fires('ClusterUnreachable')
-    // The token's rights were read more than a minute ago, and PVE cannot be asked.
+    // The token's permissions were read more than a minute ago, and PVE cannot be asked.
     world.steward.clock.jump(90)
     const scrapes = async () => JSON.stringify((await ask('targets')).data).match(/"lastScrape":"[^"]+"/)?.[0]
     for (let count = 0; count < 2; count += 1) {

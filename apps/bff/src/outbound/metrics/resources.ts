@@ -80,7 +80,7 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
   ]
 }
 
-/** Each metric has its present name and the one that older dashboards use. */
+/** The guests' traffic counters, each under its current name and the one that older dashboards use. */
 function totals({ guests, known }: Measured): Metric[] {
   const counted = [
     ['netIn', 'pve_network_receive_bytes', 'pve_network_receive_bytes_total', 'Received'],
@@ -115,8 +115,7 @@ type Thing = {
 type Read = NonNullable<Measured['known']['readings']['resources']>[number]
 
 /**
- * The exact values: pages show rounded ones, so that they do not change all the time. Values that are unknown there are
- * unknown here too.
+ * Replaces a row's values, which are rounded to keep pages steady, with the exact ones. Unknown values stay unknown.
  */
 const exactly = (thing: Thing, read: Read | undefined): Thing => ({
   ...thing,
@@ -162,6 +161,6 @@ const ofStorage = (storage: StorageRow): Thing => ({
   startedAt: null,
 })
 
-/** Down only if PVE could not reach it or its node is off; otherwise the state is unknown. */
+/** A storage counts as down only if PVE could not reach it or its node is off; otherwise its state is unknown. */
 const isAway = ({ unknown }: StorageRow) =>
   unknown === 'read-failed' || unknown === 'node-offline' || unknown === 'node-silent'

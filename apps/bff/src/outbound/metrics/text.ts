@@ -8,10 +8,10 @@ export type Metric = {
   readonly kind?: 'gauge' | 'counter'
 }
 
-/** Large enough that sending costs little, and small enough to be freed young. */
+/** The chunk size: large enough to send cheaply, small enough to be collected in V8's young generation. */
 const pieceLength = 32 * 1024
 
-/** Prometheus' text format, version 0.0.4, in pieces: 20,000 guests make 350,000 lines. */
+/** Serialises metrics in Prometheus' text format 0.0.4, in chunks: 20,000 guests produce 350,000 lines. */
 export function* piecesOf(metrics: readonly Metric[]): Generator<string> {
   let text = ''
   for (const { name, help, samples, kind = 'gauge' } of metrics) {
@@ -27,7 +27,7 @@ export function* piecesOf(metrics: readonly Metric[]): Generator<string> {
   yield text
 }
 
-/** Samples that are made while they are sent, so that those of all guests are never in memory together. */
+/** Generates samples lazily, so that those of all guests are never in memory at once. */
 export const samplesOf = <Row>(rows: readonly Row[], sampleOf: (row: Row) => Sample): Iterable<Sample> => ({
   *[Symbol.iterator]() {
     for (const row of rows) yield sampleOf(row)

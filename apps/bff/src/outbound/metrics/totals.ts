@@ -7,9 +7,8 @@ type Motion = Guests extends ReadonlyMap<string, infer One> ? One : never
 const restartSec = 30
 
 /**
- * The data that guests have received, sent, read and written since their start, as PVE counts it. Nodes report each
- * other's guests with some seconds of delay: if different nodes answer, a counter may seem to fall, which Prometheus
- * takes for a restart.
+ * Keeps the guests' network and disk counters from decreasing. Nodes report each other's guests some seconds late, so a
+ * counter may seem to fall when another node responds, which Prometheus would treat as a restart.
  */
 export function createTotals(): (guests: Guests) => Guests {
   let known: Guests = new Map()

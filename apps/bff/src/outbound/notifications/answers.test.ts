@@ -4,7 +4,7 @@ import { refusalIn } from './answers.ts'
 
 const now = Date.UTC(2026, 0, 10, 12)
 
-/** How an answer is understood, with status "200 OK" unless another one is given. */
+/** Classifies a service's response. The status is 200 unless given. */
 function trouble(service: string, text: string, more: { status?: number; retryAfter?: string } = {}) {
   const { status = 200, retryAfter = null } = more
   const [kind = '', format = ''] = service.split(' ')
@@ -47,7 +47,7 @@ test('finds the waiting time in each place where services write it', () => {
   expect(trouble('webhook dingtalk', tooFast)).toEqual({ trouble: 'limited', waitSec: 600 })
 })
 
-test('an expired browser subscription is distinguished from a service that does not answer', () => {
+test('an expired browser subscription is distinguished from a service that does not respond', () => {
   expect(trouble('push', '', { status: 410 })?.trouble).toBe('gone')
   expect(trouble('push', '', { status: 503 })?.trouble).toBe('away')
   expect(trouble('ntfy', '', { status: 404 })?.trouble).toBe('refused')

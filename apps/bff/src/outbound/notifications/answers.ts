@@ -4,7 +4,7 @@ import type { Typed } from './requests.ts'
 type Answer = { status: number; text: string; retryAfter: string | null }
 /**
  * Why a message was not accepted. `form`: this message may be the problem, by its content or length; `refused`: any
- * message is refused; `limited`: too many messages; `gone`: the address will never work again; `away`: no answer, or
+ * message is refused; `limited`: too many messages; `gone`: the address will never work again; `away`: no response, or
  * the service is out of order.
  */
 type Trouble = 'form' | 'refused' | 'limited' | 'gone' | 'away'
@@ -18,7 +18,7 @@ const isCode = (value: unknown, codes: readonly number[]) => codes.some((code) =
 const dingtalkSec = 600
 const minuteSec = 60
 
-/** These services refuse with "200 OK" and a field of their own, which can mean something else for other services. */
+/** These services reject a message with "200 OK" and an error field, whose meaning differs between services. */
 const services: Readonly<Record<string, Service>> = {
   telegram: { refuses: ({ ok }) => ok === false },
   matrix: { refuses: ({ ok }) => ok === false },
@@ -38,7 +38,7 @@ const services: Readonly<Record<string, Service>> = {
   },
 }
 
-/** healthchecks.io answers this, with "200 OK", for each address without a check. */
+/** healthchecks.io returns this body with "200 OK" for a URL that belongs to no check. */
 const isNoCheck = (text: string) => text.trim() === 'OK (not found)'
 
 /** Why the message was refused; null if it was accepted. */
@@ -48,7 +48,7 @@ export function refusalIn(kind: TargetKind, { format = '' }: Typed, answer: Answ
   const service = services[kind === 'webhook' ? format : kind]
   const isOk = status >= 200 && status < 300
   const waitSec = Math.max(waitIn(answer, said, nowMs), service?.limits?.(said) ?? 0)
-  // A call that comes too soon follows one that was counted.
+  // A rate-limited heartbeat is fine: the previous one was counted.
   if (kind === 'heartbeat' && status === 429) return null
   if (status === 429 || (isOk && service?.limits?.(said))) return { trouble: 'limited', waitSec }
   if (kind === 'heartbeat' && isOk && isNoCheck(text)) return { trouble: 'refused', waitSec }
@@ -58,10 +58,10 @@ export function refusalIn(kind: TargetKind, { format = '' }: Typed, answer: Answ
   return { trouble: isForm ? 'form' : status >= 500 ? 'away' : 'refused', waitSec }
 }
 
-/** A service that asks for a longer wait is tried again after this time. */
+/** The upper limit for the retry delay that a service can request. */
 const mostWaitSec = 24 * 3600
 
-/** The header has seconds or a date; Telegram and Discord use the body. */
+/** The retry delay that a service requests. `Retry-After` has seconds or a date; Telegram and Discord use the body. */
 function waitIn({ retryAfter }: Answer, said: Said, nowMs: number): number {
   const { parameters, retry_after: own } = said
   const inBody = isObject(parameters) ? parameters['retry_after'] : own

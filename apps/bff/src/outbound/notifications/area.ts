@@ -29,7 +29,7 @@ type Deps = {
   seal: Seal
   note: SettingsNotes
   history: HistoryStore
-  /** The registry is created later. */
+  /** A function, because the cluster registry is created after this service. */
   registry: () => Registry
 }
 

@@ -1,9 +1,12 @@
 import type { ConnectionState, FindingRow } from '@steward/contracts'
 
-/** The API is unavailable for a moment when a node restarts. */
+/** The grace period before an unreachable cluster is reported: the API is briefly unavailable when a node restarts. */
 const patienceSec = 60
 
-/** If Steward cannot read a cluster, no rule can find anything. This is reported like a problem, with its own texts. */
+/**
+ * A synthetic finding for a cluster that Steward cannot read. No rule can find anything then, so this is notified
+ * instead.
+ */
 export function blindRow(id: string, name: string, state: ConnectionState, now: number): FindingRow | null {
   const isBlind = state.state === 'away' || state.state === 'certificate-changed' || state.state === 'token-refused'
   if (!isBlind || now - state.since < patienceSec) return null

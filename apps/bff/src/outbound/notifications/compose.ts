@@ -10,9 +10,9 @@ export type Message = {
   title: string
   lines: string[]
   severity: FindingSeverity | 'resolved'
-  /** Opens the page of the problem; null if Steward does not know its own address. */
+  /** The URL of the problem's page; null if Steward does not know its own URL. */
   link: string | null
-  /** For machines, instead of text. */
+  /** MQTT messages for machine-read targets, sent instead of text. */
   publications?: readonly Publication[]
 }
 
@@ -20,7 +20,7 @@ export type Message = {
 export type Shape = 'full' | 'headline' | 'count'
 export type ClusterLink = { id: string; name: string; origin: string | null }
 
-/** More lines are not read on a phone. */
+/** The line limit of a message: nobody reads more on a phone. */
 const most = 12
 
 const speech = new Map<Locale, Promise<Say>>()
@@ -90,10 +90,13 @@ export async function compose(due: Due, locale: Locale, place: ClusterLink, shap
   }
 }
 
-/** The guide only helps to find the cause, and the message already quotes it from PVE. */
+/** Whether the message already quotes the cause from PVE, so that the guide for finding it can be omitted. */
 const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix === 'look-at-start' && error !== '–'
 
-/** Sent after an outage even if there is nothing to report: silence would look like the outage. */
+/**
+ * Composes the message that a target works again. It is sent even with nothing to report, because silence would look
+ * like a continued outage.
+ */
 export async function composeRecovery(tries: number, { name, locale }: TargetChoices, origin: string | null) {
   const say = await speak(locale)
   return {
@@ -112,7 +115,7 @@ export const composeSensors = async (locale: Locale, publications: readonly Publ
   publications,
 })
 
-/** Only its title is shown, in the list of targets. */
+/** Composes a heartbeat. Only its title is shown, in the list of targets. */
 export async function composeHeartbeat(locale: Locale): Promise<Message> {
   return { title: (await speak(locale))('notification:heartbeat'), lines: [], severity: 'notice', link: null }
 }

@@ -1,6 +1,6 @@
 import type { FindingRow, GuestRow, Route } from '@steward/contracts'
 
-/** Whether a target gets a problem, judged by its subject. Severity and time are judged in `due.ts`. */
+/** Whether a problem matches a target's filter. Severity and timing are decided in `due.ts`. */
 export type Concerns = (row: FindingRow) => boolean
 
 type Wanted = { target: string; route: Route; cluster: Pick<Watched, 'id' | 'guests'> }
@@ -9,9 +9,9 @@ export function concerns({ target, route, cluster }: Wanted): Concerns {
   const { clusters, areas, tags } = route
   if (clusters.length > 0 && !clusters.includes(cluster.id)) return () => false
   return ({ rule, area, subject }) => {
-    // The target would get the message about its own failure when that is over.
+    // Do not notify a target of its own failure: the message could only arrive once the failure is over.
     if (subject.kind === 'steward' && subject.id === `notifications/${target}`) return false
-    // Nothing else can be found then, whatever the route selects.
+    // An unreadable cluster hides all other problems, so it is notified whatever the filter says.
     if (rule.startsWith('blind-')) return true
     if (areas.length > 0 && !areas.some((one) => one === area)) return false
     return tags.length === 0 || tagsOf(subject, cluster.guests).some((tag) => tags.includes(tag))

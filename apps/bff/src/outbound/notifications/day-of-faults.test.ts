@@ -5,7 +5,7 @@ import { listen } from '../../testing/listen.ts'
 import { callAsRoot, eventually, idle } from '../../testing/steward.ts'
 import { forwardIn, passIn, saveTarget } from './testing/helpers.ts'
 
-/** A day on which everything fails once, with the messages that an administrator would want. */
+/** Simulates a day on which everything fails once, and checks that an administrator gets the right messages. */
 
 let world: RunWorld
 const received: string[] = []
@@ -84,7 +84,7 @@ test('a day of faults sends each message once to the right users, and then "reso
   await simulator.event('storage-hang', { storage: 'nas' })
   await forward(26)
   const before = received.length
-  // The figures must stand still for half a minute, and the problem then needs as long to be confirmed.
+  // The metrics must stand still for half a minute, and the problem then needs as long to be confirmed.
   await eventually(() => received.length === before + 2, 'the storage to be named', { withinSec: 120 })
   expect(received.splice(before).toSorted()).toEqual(both('Storage nas unavailable on ash'))
   await told()

@@ -10,13 +10,13 @@ import { requestFor, type Typed } from './requests.ts'
 
 type Why = Partial<Refusal> & { isPrivate?: boolean; isPartly?: boolean }
 
-/** The message was not delivered; the error text is the service's own answer, or the reason why there was none. */
+/** The message was not delivered; the error message is the service's own response, or the reason why there was none. */
 export class NotDelivered extends Error {
   override readonly name = 'NotDelivered'
   readonly isPrivate: boolean
   readonly trouble: Refusal['trouble']
   readonly waitSec: number
-  /** Some recipients already have the message and would get it twice. */
+  /** Whether some recipients already got the message, so that a retry would duplicate it. */
   readonly isPartly: boolean
   constructor(answer: string, { trouble = 'away', waitSec = 0, isPrivate = false, isPartly = false }: Why = {}) {
     super(answer)
@@ -28,7 +28,7 @@ export class NotDelivered extends Error {
 }
 
 export type Address = { kind: TargetKind; typed: Typed; isPrivate: boolean }
-/** Returns the service's answer. */
+/** Sends a message to a target and returns the service's response. */
 export type Deliver = (address: Address, message: Message) => Promise<string>
 
 const timeoutMs = 15_000
@@ -37,7 +37,7 @@ type Deps = {
   /** A proxy that simulates the internet. Addresses in the private network are reached directly. */
   proxy: string | null
   pushKeys: PushKeys
-  /** The present time (milliseconds), which services compare with the time in a signature. */
+  /** The current time (milliseconds), which services compare with the time in a signature. */
   now?: () => number
 }
 
@@ -78,15 +78,15 @@ export function createDeliver({ proxy, pushKeys, now = Date.now }: Deps): Delive
 }
 
 /**
- * Some bots accept only messages with a keyword, so each message begins with the same one. Scripts get it in a separate
- * field.
+ * Prefixes the message with a fixed keyword, because some chat bots only accept messages that contain one. Scripts get
+ * it in a separate field.
  */
 function named({ kind, typed: { format = 'json' } }: Address, message: Message): Message {
   const isForScripts = kind === 'webhook' && format === 'json'
   return isForScripts ? message : { ...message, title: `[Steward] ${message.title}` }
 }
 
-/** Services may repeat the address in their answer, and it may contain a key. */
+/** Removes secrets from a service's response, which may echo a URL that contains a key. */
 function shown(words: string, typed: Typed): string {
   const parts = Object.values(typed).flatMap((text) => [text, ...text.split(/[/?&=]/)])
   const secrets = parts.filter((text) => text.length >= 8).toSorted((a, b) => b.length - a.length)
@@ -96,7 +96,7 @@ function shown(words: string, typed: Typed): string {
   )
 }
 
-/** The host of a webhook or of a person's own server; '' for services with a fixed public address. */
+/** The host of a webhook or of a user's own server; '' for services with a fixed public address. */
 const hostOf = (kind: TargetKind, { host = '', server = '', url = server, endpoint = url }: Typed) =>
   kind === 'email' || kind === 'homeassistant' ? host : (URL.parse(endpoint)?.hostname ?? '')
 
@@ -106,7 +106,7 @@ async function mail(web: Web, { typed, proxy }: Mailbox, { title, lines, link }:
   const { host = '', port = '', security, user = '', password = '', from, to } = typed
   const { createTransport } = await import('nodemailer')
   const transport = createTransport({
-    // Checked before the connection, like every address that people may type.
+    // The host is checked before connecting, like every user-supplied address.
     host: await web.addressOf(host),
     port: Number(port),
     secure: security === 'tls',

@@ -7,14 +7,14 @@ export type KnownProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params
 export type Due = {
   problems: FindingRow[]
   resolved: KnownProblem[]
-  /** Resolved without a need for a message. */
+  /** Problems that were resolved without needing a message. */
   dropped: KnownProblem[]
 }
 
 const weight = { critical: 0, warning: 1, notice: 2 } as const
 /** These rules report single events: their end does not mean that the cause was fixed. */
 const happened = new Set(['pve-message-received', 'planned-change-stopped'])
-/** A problem that returns sooner was not resolved, and one that has returned before must stay away for longer. */
+/** How long a problem must stay away to be notified as resolved. One that has flapped before must stay away longer. */
 const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
 
 export type Question = {
@@ -27,8 +27,8 @@ export type Question = {
 }
 
 /**
- * The difference between the problems that a target knows and the present ones. There is no queue, so after an outage,
- * many problems or a quiet night, one message describes the present state.
+ * What a target must be told: the difference between the problems it was notified of and the current ones. There is no
+ * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
 export function dueFor(question: Question): Due {
   const { choices, told, rows, now } = question
@@ -61,7 +61,7 @@ export type Fate = {
 
 export function fatesFor({ concerns, choices, told, rows, now }: Question): (row: FindingRow) => Fate {
   const isQuiet = isQuietAt(choices.quiet, now)
-  /** A target that does not get the cause gets the consequences. */
+  /** A problem is folded under its cause only if the target is also notified of the cause. */
   const isFolded = ({ under }: FindingRow) => {
     const cause = under === null ? undefined : rows.get(under)
     return under !== null && (!cause || concerns(cause))

@@ -63,7 +63,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
   await world.restart(world.steward.clock)
   await world.root.signIn(cluster)
   await forward(120)
-  // Their number changes: further problems are confirmed, and some end by themselves.
+  // The number of problems varies: more are confirmed, and some resolve by themselves.
   const [still] = await waiting()
   expect(still).toMatchObject({ until: held?.until })
   expect(still?.count).toBeGreaterThan(5)

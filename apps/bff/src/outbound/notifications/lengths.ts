@@ -1,6 +1,6 @@
 import type { Message } from './compose.ts'
 
-/** Longer lines are shortened first. */
+/** When a message is too long, lines are first truncated down to this length. */
 const leastChars = 60
 
 export const bytesOf = (text: string) => Buffer.byteLength(text)

@@ -4,13 +4,13 @@ import type { Web } from '../internet/outside.ts'
 import type { Typed } from './requests.ts'
 import type { Publication } from './sensors.ts'
 
-/** For the whole exchange: a broker may fall silent at any point. */
+/** The timeout for the whole exchange: a broker may stop responding at any point. */
 const timeoutMs = 10_000
 
-/** A certificate is compared with a host name; an IP address has none. */
+/** The TLS `servername` option for a host. An IP address cannot be used as one. */
 export const serverName = (host: string) => (isIP(host) === 0 ? { servername: host } : {})
 
-/** Sends everything to the broker and disconnects. The broker keeps the messages for clients that connect later. */
+/** Publishes retained messages to an MQTT broker and disconnects. */
 export async function publish(
   web: Web,
   typed: Typed,
@@ -18,9 +18,9 @@ export async function publish(
   limitMs = timeoutMs,
 ): Promise<string> {
   const { host = '', port = '', security, user = '', password = '' } = typed
-  // The library is large, and few installations need it.
+  // Imported lazily: the library is large, and few installations need it.
   const { connectAsync } = await import('mqtt')
-  // Checked before the connection, like every address that people may type.
+  // The host is checked before connecting, like every user-supplied address.
   const address = await web.addressOf(host)
   const client = await connectAsync(
     `${security === 'tls' ? 'mqtts' : 'mqtt'}://${address.includes(':') ? `[${address}]` : address}:${port}`,
@@ -43,7 +43,10 @@ export async function publish(
   }
 }
 
-/** The client itself would wait for ever for the confirmation, even after the broker has closed the connection. */
+/**
+ * Rejects on timeout or disconnect. The client would wait forever for an acknowledgement, even after the broker has
+ * closed the connection.
+ */
 function endOf(client: MqttClient, limitMs: number) {
   const { promise, reject } = Promise.withResolvers<never>()
   const fail = (words: string) => () => reject(new Error(words))

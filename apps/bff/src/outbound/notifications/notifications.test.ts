@@ -13,7 +13,7 @@ let server: Server
 let address: string
 type Received = { method: string; path: string; headers: Record<string, unknown>; body: Record<string, unknown> }
 const received: Received[] = []
-/** The next answers of the receiver; after these it answers "ok" again. */
+/** The next responses of the receiver; after these it answers "ok" again. */
 const answers: { status: number; text: string }[] = []
 /** Topics without permission to write. */
 const closed = new Set<unknown>()
@@ -104,7 +104,7 @@ test('a node that goes off is reported once, and once when it is back, even afte
   expect(titles().filter((title) => title.includes('chestnut'))).toHaveLength(2)
 })
 
-test('a service that refuses is tried again, and its answer is shown', async () => {
+test('a service that refuses is tried again, and its response is shown', async () => {
   answers.push({ status: 401, text: 'unauthorized: tk_secret_token' })
   await save(ntfy())
   await world.simulator.event('node-power-off', { node: 'chestnut' })
@@ -155,7 +155,7 @@ test('a heartbeat calls its address unchanged and keeps it secret', async () => 
   expect(await world.root.call('listNotifications')).toEqual([])
 })
 
-test('a test uses the typed values and shows the answer, but never a secret', async () => {
+test('a test uses the typed values and shows the response, but never a secret', async () => {
   const test = (more: Partial<TypedTarget>) =>
     world.root.call('testTarget', { params: { target: ids.phone }, body: { ...plain, ...more } })
   expect(await test(ntfy())).toEqual({ sent: true, answer: '200 ok' })
@@ -168,7 +168,7 @@ test('a test uses the typed values and shows the answer, but never a secret', as
     sent: false,
     answer: expect.stringContaining('keywords not in content'),
   })
-  // The private network is blocked until a person allows it for this target.
+  // The private network is blocked until a user allows it for this target.
   expect(await test({ ...ntfy(), isPrivate: false })).toMatchObject({ sent: false })
   expect(received).toHaveLength(2)
 })

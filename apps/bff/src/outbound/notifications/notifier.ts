@@ -16,9 +16,9 @@ import type { Publication } from './sensors.ts'
 export type Notifier = {
   /** Starts all due messages without waiting for them. */
   round(): void
-  /** Called after a change of the targets. */
+  /** Reloads the targets after they were changed. */
   reload(): Promise<void>
-  /** The same object as before while nothing has changed. */
+  /** Rule input about failing targets. Returns the same object until something changes. */
   failing(): OwnInput['failingTargets']
   /** The status of the open problems at each target. */
   fates(): Promise<ProblemGroup[]>
@@ -38,13 +38,16 @@ type Deps = {
   store: NotificationStore
   deliver: Deliver
   clusters: () => readonly Watched[]
-  /** Whether everything that people rely on works in Steward. */
+  /** Whether Steward itself is healthy. */
   isWell: () => boolean
-  /** Steward's address for the other device; null if a link would not work there. */
+  /** Steward's URL for links in a target's messages; null if a link would not work on the recipient's device. */
   linkOf: LinkOf
 }
 
-/** Problems that appear together share a message: a failed switch is one message, not forty. */
+/**
+ * The minimum interval between messages, so that problems that appear together share one: a failed switch is one
+ * message, not forty.
+ */
 const apartMs = { critical: 10_000, other: 60_000 }
 /** Two messages within this time may be separate problems; a third one shows that they belong together. */
 const troubleMs = 10 * 60_000
@@ -57,13 +60,13 @@ const shapes: readonly Shape[] = ['full', 'headline', 'count']
 const failingAfter = 3
 
 const isHeartbeat = ({ choices }: StoredTarget) => choices.kind === 'heartbeat'
-/** Figures are as new as PVE's own. */
+/** How often sensor values are published. PVE's metrics do not change much faster. */
 const sensorsMs = 20_000
-/** A stop of Steward waits no longer than this for a service. */
+/** On shutdown, Steward waits at most this long for a delivery in progress. */
 const patienceMs = 3_000
 /** The time of the last heartbeat is saved only this often. */
 const notedMs = 600_000
-/** A requested waiting time applies only to that service. */
+/** Whether two targets use the same service. A requested retry delay applies only to the service that asked for it. */
 const isSameService = (a: StoredTarget, b: StoredTarget) =>
   JSON.stringify(addressOf(a)) === JSON.stringify(addressOf(b))
 const everyMs = ({ choices }: StoredTarget) => Math.max(1, Number(choices.settings['minutes'] ?? 5)) * 60_000
@@ -133,13 +136,13 @@ export async function createNotifier({
     const isAllTold = await tellAll(recipient)
     const { choices, failing: failure } = recipient
     if (!isAllTold) return
-    // Problems come first, and a report does not show whether they get through.
+    // Alerts take priority over the monthly report, which also does not prove that alerts get through.
     if (failure === null && choices.monthly) await report(recipient)
     if (failure !== null && !isQuietAt(choices.quiet, seconds(clock)))
       await send(recipient, await composeRecovery(failure.tries, choices, linkOf(recipient)))
   }
 
-  /** Returns whether everything was sent. */
+  /** Sends the due messages of all clusters to a target, and returns whether all were delivered. */
   async function tellAll(recipient: Recipient): Promise<boolean> {
     const { id: target, choices } = recipient
     let isAllTold = true
@@ -160,7 +163,7 @@ export async function createNotifier({
       if (due.problems.length + due.resolved.length === 0) continue
       isAllTold = false
       if (mayTell(recipient, due)) await tell(recipient, cluster, due)
-      // It would not accept the next one either.
+      // Stop after a failure: the target would reject the next message too.
       if (recipient.failing) return false
     }
     return isAllTold
@@ -188,7 +191,10 @@ export async function createNotifier({
     })
   }
 
-  /** Called only while at least one target would get a problem: otherwise the missing heartbeat raises the alarm. */
+  /**
+   * Sends a heartbeat. Only called while at least one target can receive alerts; otherwise the missing heartbeat raises
+   * the alarm.
+   */
   async function beat(recipient: Recipient) {
     const isDue = recipient.failing !== null || clock.monotonic() - recipient.sentMs >= everyMs(recipient)
     if (!isDue || !isWell() || reachesNobody()) return
@@ -208,7 +214,7 @@ export async function createNotifier({
     )
   }
 
-  /** Sends once. Returns the service's answer or the error. */
+  /** Sends once. Returns the service's response or the error. */
   async function hand(recipient: Recipient, message: Message): Promise<string | NotDelivered> {
     try {
       return await deliver(addressOf(recipient), message)
@@ -216,7 +222,7 @@ export async function createNotifier({
       if (!(error instanceof NotDelivered)) throw error
       if (error.isPartly) return error.message
       recipient.restsMs = clock.monotonic() + error.waitSec * 1000
-      // The subscription has expired for good, and only the person can create a new one.
+      // The subscription has expired for good, and only the user can create a new one.
       if (error.trouble === 'gone') await expire(recipient)
       return error
     }
@@ -297,7 +303,7 @@ export async function createNotifier({
         recipient.isBusy = true
         const work: Promise<void> = serve(recipient)
           .catch((error: unknown) => {
-            // After the stop there is no database to record late answers in.
+            // After shutdown the database is closed, so errors from late responses are expected.
             if (!isStopped) log.error({ err: error }, 'notifications failed')
           })
           .finally(() => {
@@ -312,7 +318,7 @@ export async function createNotifier({
     isBusy: () => atWork.size > 0,
     async stop() {
       recipients = []
-      // Messages that are accepted within this time are not sent again after the start.
+      // Wait briefly for deliveries in progress, so that they are recorded and not sent again after a restart.
       await Promise.race([settled(), new Promise((done) => setTimeout(done, patienceMs).unref())])
       isStopped = true
     },

@@ -10,7 +10,7 @@ type Asked = {
   now: number
 }
 
-/** More names are not read; the problems page has them all. */
+/** The most problems named per group. The problems page lists them all. */
 const most = 20
 const weight = { critical: 0, warning: 1, notice: 2 } as const
 const wouldBeTold = new Set<ProblemFate>(['due', 'quiet', 'brought-along', 'unconfirmed'])

@@ -6,13 +6,13 @@ import type { Typed } from './requests.ts'
 
 export type PushKeys = {
   publicKey(): Promise<string>
-  /** Encrypted for one browser: the push service cannot read it. */
+  /** Builds a push request, encrypted for one browser so that the push service cannot read it. */
   request(subscription: Typed, message: Message): Promise<WebMessage>
 }
 
 /** Push services accept 4096 bytes. Mozilla's counts them for Android after encryption and base64. */
 const mostBytes = 2800
-/** After a day, a newer message describes the state. */
+/** How long the push service keeps an undelivered message. After a day it is outdated. */
 const keptSec = 86_400
 /** Push services want a contact for misbehaving senders, and some refuse domains that do not exist. */
 const contact = 'mailto:steward@example.org'

@@ -9,20 +9,23 @@ import { safeText } from '../../pve/diagnosis/safe-text.ts'
 
 /** Receives PVE's own notifications and turns them into problems. */
 export type PveMessages = {
-  /** In base64, as PVE expects it. The key never changes, so that an existing target in PVE keeps working. */
+  /**
+   * The cluster's webhook key, in base64 as PVE expects it. It never changes, so that an existing target in PVE keeps
+   * working.
+   */
   keyOf(cluster: string): Promise<string>
   /** @throws AppError if the key is wrong */
   check(cluster: string, key: unknown): void
   take(cluster: string, body: string): Promise<void>
   /** Drops messages about events that Steward has found itself. */
   settle(): Promise<void>
-  /** The same object as before while nothing has changed. */
+  /** A cluster's messages as rule input. Returns the same object until something changes. */
   of(cluster: string): OwnInput['pveMessages']
   list(clusters: readonly string[]): PveSource[]
   forget(cluster: string): Promise<void>
 }
 
-/** The parts of a cluster that Steward reads itself. */
+/** Which kinds of events Steward can detect in a cluster by itself. */
 export type Sight = {
   readAt: number | null
   nodes: ReadonlySet<string>
@@ -65,7 +68,7 @@ export function toMessage(
   const kind = /^[a-z][a-z-]{0,39}$/.exec(fields['type'] ?? '')?.[0] ?? 'other'
   const node = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}(?=\.|$)/.exec(fields['hostname'] ?? '')?.[0] ?? null
   const job = fields['job-id'] ?? ''
-  // A mail has no job, so its subject distinguishes the matters.
+  // A forwarded mail has no job id, so its subject line serves as the topic.
   const matter = job === '' && !hasSeen.has(kind) ? title : job
   return {
     at,
@@ -80,7 +83,10 @@ export function toMessage(
   }
 }
 
-/** Whether Steward can see this very event itself, with rules that people may have changed. */
+/**
+ * By message type: whether Steward can detect the same event itself, in which case its own rules, which users can tune,
+ * report it.
+ */
 const hasSeen = new Map<string, (message: PveMessage, sight: Sight) => boolean>([
   [
     'vzdump',
@@ -114,7 +120,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
 
   async function keep(cluster: string, message: PveMessage) {
     const messages = messagesOf(cluster)
-    // Moved to the end, because the oldest are removed first.
+    // Re-insert to move the topic to the end, because the oldest are evicted first.
     messages.delete(message.topic)
     messages.set(message.topic, message)
     parts.delete(cluster)
@@ -136,7 +142,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
     check(cluster, key) {
       const hash = (text: string) => createHash('sha256').update(text).digest()
       const known = keys.get(cluster)
-      // Also compared if there is no key, so that the duration reveals nothing.
+      // Compare even if there is no key, so that timing reveals nothing.
       const isRight = timingSafeEqual(hash(known ?? ''), hash(typeof key === 'string' ? key : ''))
       if (known === undefined || !isRight)
         throw new AppError('sign-in-refused', 'This is not the key of this cluster’s notifications.')

@@ -91,7 +91,7 @@ test('a wrong key is refused before the body is read, and recorded', async () =>
   expect(lines).toContainEqual(expect.objectContaining({ action: 'sign-in-refused', outcome: 'refused' }))
 })
 
-test('a second set-up keeps the key, and a first one can be undone', async () => {
+test('a second setup keeps the key, and a first one can be undone', async () => {
   const hooks = async () => (await world.simulator.ask<{ webhooks: { secrets: { key: string } }[] }>('/world')).webhooks
   const setUp = async () => world.run('pve-notifications', (await world.plan('pve-notifications', { url })).input)
   expect((await setUp()).state).toBe('succeeded')

@@ -9,7 +9,7 @@ export type Reporting = {
   month: string | null
   /** Clusters whose report was sent or dropped. */
   done: Set<string>
-  /** The entry of the report that was refused. */
+  /** The id of the log entry for the refused report. */
   entry: number | null
   tries: number
   refusals: number
@@ -30,13 +30,13 @@ type Failure = {
   tries: number
   againMs: number
   answer: string
-  /** How often in a row the service has refused the message, possibly for its form. */
+  /** How many times in a row the service has rejected the message, possibly because of its format or length. */
   forms: number
 }
 
-/** One target with the state that this process keeps. */
+/** A notification target with its in-memory delivery state. */
 export type Recipient = StoredTarget & {
-  /** The problems that the target knows, by cluster. */
+  /** The problems that the target has been notified of, by cluster. */
   told: Map<string, Map<string, KnownProblem>>
   isBusy: boolean
   /** When the last message was sent, and when one was last recorded (milliseconds). */
@@ -45,7 +45,7 @@ export type Recipient = StoredTarget & {
   /** When problems were last sent, and the time before (milliseconds). */
   warnedMs: [last: number, before: number]
   reporting: Reporting
-  /** Until when the service asks to wait (milliseconds). */
+  /** The time before which the service has asked not to be retried (milliseconds). */
   restsMs: number
   /** A heartbeat has a single entry among the notifications, which is updated. */
   entry: number | null
@@ -55,8 +55,8 @@ export type Recipient = StoredTarget & {
 export type LinkOf = (target: Pick<StoredTarget, 'choices' | 'origin'>) => string | null
 
 /**
- * A browser opens Steward at the address where it allowed the messages; other targets need an address that every device
- * can open.
+ * Chooses the base URL of links. Web push uses the URL at which the browser subscribed; other targets need one that
+ * every device can open.
  */
 export const linkFor =
   (own: Pick<OwnAddresses, 'forOthers'>): LinkOf =>

@@ -8,7 +8,10 @@ export type Report = { id: string; name: string; changes: Changes }
 const most = 5
 const gib = 1024 ** 3
 
-/** In the server's time zone: sent on the first of a month at eight, or at the next start after that. */
+/**
+ * The month of the most recent report that is due, in the server's time zone. Reports are sent on the first of a month
+ * at 08:00, or at the next start after that.
+ */
 export function reportMonth(nowMs: number): string {
   const morning = new Date(nowMs - 8 * 3_600_000)
   return `${morning.getFullYear()}-${String(morning.getMonth() + 1).padStart(2, '0')}`

@@ -13,7 +13,7 @@ type Deps = {
   hand: (recipient: Recipient, message: Message) => Promise<string | NotDelivered>
 }
 
-/** A service that refuses a report will not accept it later; one that does not answer is tried for some hours. */
+/** A service that refuses a report will not accept it later; one that does not respond is tried for some hours. */
 const mostRefusals = 3
 const mostTries = 20
 const setBackMs = 62 * 86_400_000

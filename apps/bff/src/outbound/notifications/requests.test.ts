@@ -38,7 +38,7 @@ test('Matrix keeps the line breaks, and does not read names as formatting', () =
   )
 })
 
-test("a guest's name cannot notify people in WeCom", () => {
+test("a guest's name cannot notify users in WeCom", () => {
   expect(webhook('wecom', { ...message, title: '<@all> is off' }).text.content).not.toContain('<@')
 })
 

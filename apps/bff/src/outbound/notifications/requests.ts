@@ -4,9 +4,9 @@ import type { WebMessage } from '../internet/outside.ts'
 import type { Message } from './compose.ts'
 import { bytesOf, fitted } from './lengths.ts'
 
-/** Targets whose request is made from the message alone. */
+/** Target kinds whose HTTP request can be built from the message alone. */
 export type PlainKind = Exclude<TargetKind, 'email' | 'push' | 'homeassistant'>
-/** The values that were typed for a target, including secrets. */
+/** The field values that the user entered for a target, including secrets. */
 export type Typed = Readonly<Record<string, string>>
 
 const textOf = ({ title, lines, link }: Message) => [title, ...lines, ...(link === null ? [] : [link])].join('\n')
@@ -35,7 +35,7 @@ const below = (server: string, path: string) => `${server.replace(/\/+$/, '')}/$
 const escaped = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
 /** Discord and Teams read Markdown: a text from PVE must not become a misleading link. */
 const withoutLinks = (text: string) => text.replaceAll('](', '] (')
-/** WeCom notifies people who are named like this. */
+/** WeCom notifies users who are named like this. */
 const withoutMentions = (text: string) => text.replaceAll('<@', '< @')
 
 /** ntfy turns a message of 4096 bytes or more into a file, which most servers refuse. */
@@ -55,7 +55,7 @@ const asText = {
   telegram: textWithin(telegramChars, charsOf),
 }
 
-/** The body in each service's format. Names in it can neither notify people nor create links. */
+/** The body in each service's format. Names in it can neither notify users nor create links. */
 const formats: Readonly<Record<string, (message: Message) => object>> = {
   json: ({ title, lines, severity, link }) => ({ title, text: lines.join('\n'), severity, link, from: 'Steward' }),
   slack: (message) => ({ text: escaped(asText.slack(message)) }),
@@ -113,7 +113,7 @@ const kinds: Readonly<Record<PlainKind, (typed: Typed, message: Message, nowMs: 
       text: asText.telegram(message),
       link_preview_options: { is_disabled: true },
     }),
-  // The address is called unchanged; only the call matters.
+  // A heartbeat is a plain GET of the configured URL.
   heartbeat: ({ url = '' }) => ({ url, headers: {}, body: null }),
   webhook({ url = '', format = 'json', signing = '' }, message, nowMs) {
     const body = (formats[format] ?? textOnly)(message)
@@ -129,7 +129,7 @@ export const requestFor = (kind: PlainKind, typed: Typed, message: Message, nowM
 
 const hmac = (key: string, text: string) => createHmac('sha256', key).update(text).digest('base64')
 
-/** The secret signs the time and itself; time and signature are added to the address. */
+/** Signs a DingTalk webhook: an HMAC of the time and the secret, added to the URL with the time. */
 function signedForDingtalk(address: string, secret: string, nowMs: number): string {
   const url = new URL(address)
   url.searchParams.set('timestamp', String(nowMs))
@@ -137,7 +137,7 @@ function signedForDingtalk(address: string, secret: string, nowMs: number): stri
   return url.href
 }
 
-/** Time and secret form the key, which signs an empty text. */
+/** Signs a Feishu webhook: an HMAC of an empty string, keyed with the time and the secret. */
 function signedForFeishu(secret: string, nowMs: number): { timestamp: string; sign: string } {
   const timestamp = String(Math.floor(nowMs / 1000))
   return { timestamp, sign: hmac(`${timestamp}\n${secret}`, '') }

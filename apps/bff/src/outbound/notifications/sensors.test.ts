@@ -115,7 +115,7 @@ describe.skipIf(mosquitto === null)('with a real broker', () => {
     await eventually(() => kept.get(config) === '', 'the device to be taken back')
   })
 
-  test('a broker that does not answer is reported as such', async () => {
+  test('a broker that does not respond is reported as such', async () => {
     broker.kill()
     await new Promise((done) => broker.once('exit', done))
     await save()

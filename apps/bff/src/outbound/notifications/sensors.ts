@@ -26,9 +26,9 @@ type Sensor = { key: string; name: string; value: Value } & (
 
 /** Home Assistant lists each sensor separately. A cluster with more guests needs a tag that selects them. */
 const mostGuests = 200
-/** A larger number was hardly ever announced. */
+/** The most removed sensors to retract. It is unlikely that more were ever announced. */
 const mostRemoved = 1000
-/** After this time without news, the sensors become unavailable in Home Assistant. */
+/** After this long without an update, the sensors become unavailable in Home Assistant. */
 const expireSec = 120
 
 const nameOf = (key: string) => key.replaceAll(/[^A-Za-z0-9_-]/g, '_')
@@ -62,7 +62,7 @@ export function publicationsOf(
         : sensor.unit !== null && { unit_of_measurement: sensor.unit, state_class: 'measurement' }),
     },
   ])
-  // Home Assistant removes a sensor only if its settings are sent empty; leaving it out would keep it for ever.
+  // Home Assistant removes a sensor only if its settings are sent empty; leaving it out would keep it forever.
   const removed = [
     ...source.gone.flatMap(({ kind, id }) => [
       `${kind}/${id}`,

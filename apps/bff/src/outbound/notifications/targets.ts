@@ -27,7 +27,7 @@ export type TargetService = {
   list(): Promise<NotificationTarget[]>
   save(asking: Asking, actor: Requester): Promise<NotificationTarget>
   remove(id: string, actor: Requester): Promise<void>
-  /** Tests the typed values, whether saved or not. */
+  /** Sends a test message with the entered values, whether or not they are saved. */
   test(asking: Asking, actor: Requester): Promise<TestReply>
   notifications(): Promise<Notification[]>
   fates(): Promise<ProblemGroup[]>
@@ -85,7 +85,7 @@ export function createTargets({
     return { id, choices: { ...choices, settings }, secrets, origin }
   }
 
-  /** Sends empty messages to the broker: otherwise the sensors would stay in Home Assistant for ever. */
+  /** Sends empty messages to the broker: otherwise the sensors would stay in Home Assistant forever. */
   async function removeSensors(target: StoredTarget) {
     if (target.choices.kind !== 'homeassistant') return
     const empty = (await publications(target.choices)).map(({ topic }) => ({ topic, payload: '' }))
@@ -126,7 +126,7 @@ export function createTargets({
             ? await composeSensors(locale, await publications(target.choices))
             : await composeTest(target.choices, linkOf(target))
         const answer = await deliver(addressOf(target), message)
-        // Messages that wait after a failure are sent now, too.
+        // Reloading also retries messages that are waiting after a failure.
         await notifier.reload()
         return { sent: true, answer }
       } catch (error) {
@@ -149,7 +149,10 @@ export function createTargets({
   }
 }
 
-/** The server that gets the secrets: a person who may change the address must not learn the token that way. */
+/**
+ * Identifies the server that receives a target's secrets. A user who may change the address must not obtain the token
+ * by redirecting it.
+ */
 const serverOf = ({ kind, settings: { server, host, port, security } }: TargetChoices) =>
   [kind, server, host, port, security].join(' ')
 

@@ -7,7 +7,7 @@ import type { Watched } from './concerns.ts'
 import type { Sight } from './pve-messages.ts'
 import { publicationsOf, type Publication } from './sensors.ts'
 
-/** The problems of a cluster that may be reported; null while the cluster is read only for signed-in people. */
+/** The problems of a cluster that may be reported; null while the cluster is read only for signed-in users. */
 export function watchedOf(cluster: Cluster, now: number): Watched | null {
   const { id, name } = cluster.record
   const findings = cluster.sharedFindings()
@@ -21,7 +21,7 @@ export function watchedOf(cluster: Cluster, now: number): Watched | null {
   }
 }
 
-/** The parts of a cluster that the reading token can see, to decide which events Steward finds itself. */
+/** Which kinds of events the reading token lets Steward detect by itself. */
 export function sightOf(cluster: Cluster | null): Sight | null {
   const poller = cluster?.sharedPoller()
   if (!poller) return null

@@ -1,6 +1,6 @@
 import { translationOf } from '@steward/messages'
 
-/** The texts around a rule's own. They may be read on a phone, without access to Steward. */
+/** The strings that surround a rule's own in a notification. They may be read on a phone, without access to Steward. */
 const en = {
   problems_one: '{{count}} problem',
   problems_other: '{{count}} problems',
@@ -82,7 +82,7 @@ export const sensorWords = {
   },
 } as const
 
-/** The texts of `blind.ts`, in the format of a rule's. */
+/** The strings for an unreadable cluster, in the same format as a rule's. */
 const blind = {
   'blind-away.says': 'Cluster {{name}} is unreachable',
   'blind-away.detail': 'No node answers Steward. The state of the guests is unknown.',

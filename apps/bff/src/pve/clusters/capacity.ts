@@ -9,12 +9,12 @@ const heapMibOf = { server: 64, cluster: 3, guest: 0.02 }
 
 export type Load = { clusters: number; guests: number; heapMib: number }
 
-/** Only the part of a cluster that is needed here. */
+/** The subset of `Cluster` that is needed here. */
 type Counted = { record: { reading: string | null }; guestCount(): number }
 
 const heapMib = Math.floor(getHeapStatistics().heap_size_limit / 1024 ** 2)
 
-/** A connection whose set-up was not finished reads nothing, and does not count. */
+/** The server's current load. A connection whose setup was not finished reads nothing, and does not count. */
 export function loadOf(all: readonly Counted[]): Load {
   const connected = all.filter(({ record }) => record.reading !== null)
   return { clusters: connected.length, guests: connected.reduce((sum, one) => sum + one.guestCount(), 0), heapMib }
@@ -30,7 +30,7 @@ export function overloadOf(load: Load): Overload | null {
   return null
 }
 
-/** The size of a new cluster is only known once it is read, so it counts as one guest. */
+/** Throws if one more cluster would exceed a limit. Its size is unknown until it is read, so it counts as one guest. */
 export function refuseFurtherCluster(load: Load): void {
   const overload = overloadOf({ ...load, clusters: load.clusters + 1, guests: load.guests + 1 })
   if (overload === null) return

@@ -61,13 +61,13 @@ export type ClusterDeps = {
   /** Rule input from Steward itself, in addition to the token's readings. */
   own(cluster: string): OwnInput
   renumbered(cluster: string): Promise<readonly Renumbered[]>
-  /** Called when the rules have judged new readings: a problem may be due at once. */
+  /** Called after the rules have evaluated new readings: a notification may be due at once. */
   onJudged(): void
   /** The newest ticket of a user who is signed in to this cluster. */
   ticketOf(cluster: string, user: string): TicketAuth | null
 }
 
-/** One connected cluster: its connection, its readers, and its views for people with different access. */
+/** One connected cluster: its connection, its readers, and its views for users with different access. */
 export type Cluster = {
   record: StoredConnection
   readonly transport: PveTransport
@@ -78,13 +78,16 @@ export type Cluster = {
   clusterView(user: string): ClusterView | null
   /** The token's readings through the given access filter; null in sign-in mode. */
   clusterViewWith(access: AccessFilter): ClusterView | null
-  /** Everything that is known, for the command line. */
+  /** The unfiltered view of the cluster, for the command line. */
   terminalView(): ClusterView | null
   setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
   readonly newObjects: NewObjects
   readonly identities: GuestIdentities
   readonly webPages: WebPages
-  /** Shows new objects up to this count, after the access of everybody who watches has been read again. */
+  /**
+   * Reveals new objects up to this count. Called once the permissions of all users with an open page have been
+   * refreshed.
+   */
   showNewObjects(upTo: number): void
   /** The poller that the reading token fills; null in sign-in mode. */
   sharedPoller(): ClusterPoller | null
@@ -92,9 +95,9 @@ export type Cluster = {
   sharedFindings(): ReadonlyMap<string, FindingRow> | null
   /** Sends the messages about the cluster's existing problems now. */
   tellNow(): Promise<void>
-  /** Whether readings, checks and saving work. A cluster that does not answer is not Steward's fault. */
+  /** Whether readings, checks and saving work. A cluster that does not respond is not Steward's fault. */
   isWell(): boolean
-  /** Steward has stopped asking PVE, whatever the reason. */
+  /** Whether Steward has stopped polling PVE, for any reason. */
   isStalled(): boolean
   /** Notifies open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
   reportStall(): void
@@ -102,16 +105,16 @@ export type Cluster = {
   restartReading(): Promise<void>
   /** The nodes that the cluster lists, as far as it has been read. */
   members(): string[]
-  /** In sign-in mode, the most that any user sees. */
+  /** The number of guests. In sign-in mode, the most that any one user sees. */
   guestCount(): number
-  /** PVE's API with the account that reads now: the token or a signed-in person. */
+  /** PVE's API with the account that reads now: the token or a signed-in user. */
   reader(): PveApi | null
-  /** Starts reading for a person in sign-in mode; ends when no session of that user is left. */
+  /** Starts polling for a user in sign-in mode. Polling ends with that user's last session. */
   attend(user: string): void
   dismiss(user: string): Promise<void>
   connection(): Connection
   realms: Realm[] | null
-  /** News about the connection for people who sign in. */
+  /** A recent change of the connection, to show to users who sign in. */
   news(): ConnectionNews | null
   noteNews(news: ConnectionNews): Promise<void>
   /** Applies a changed record: endpoints, token, reading mode. */
@@ -120,16 +123,16 @@ export type Cluster = {
   wake(): void
   /** While a page is open: reads the data behind open problems again, so that a fixed one goes away. */
   recheck(): Promise<void>
-  /** Set while all writes to it are stopped. */
+  /** Set while all changes to the cluster are paused. */
   readonly freeze: Freeze | null
   changeFreeze(freeze: Freeze | null): Promise<void>
-  /** How many requests that can wait fit into the budget now. */
+  /** How many low-priority requests fit into the request budget now. */
   room(): number
-  /** Takes a guest's state that a run has just read to confirm its change. */
+  /** Records a guest's state that a run has just read to confirm its change. */
   noteGuest(guest: { vmid: number; status: string }): void
   /** A run has written to a guest, so earlier readings of it are outdated. */
   noteWritten(vmid: string): void
-  /** Makes new pictures at once, after a change to data that Steward adds to the rows. */
+  /** Rebuilds the cluster state at once, after a change to data that Steward adds to the rows. */
   showChange(): void
   /** Sends a changed run to everybody who has this cluster open. */
   publishRun(record: RunRecord): void
@@ -223,7 +226,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
   })
 
-  /** Called for a new picture, and when only the time of reading has changed. */
+  /** Called for a new cluster state, and when only the time of reading has changed. */
   function publish(poller: ClusterPoller) {
     const { nodes, memory } = poller.picture()
     budget.perMinute = budgetFor(record, nodes.size)
@@ -311,7 +314,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     async setUserAccess(viewer, keep) {
       const before = userAccess.get(viewer.user)
       userAccess.set(viewer.user, viewer)
-      // An open stream keeps the access that it was opened with, so a withdrawn right must end it.
+      // An open stream keeps the access that it was opened with, so a withdrawn permission must end it.
       if (before?.access.key !== viewer.access.key) hub.closePerson({ cluster: id, user: viewer.user })
       if (keep) await deps.facts.saveViewer(toStored(id, viewer))
     },
@@ -403,8 +406,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 }
 
 /**
- * More nodes need more requests: the default allows a reading of every node and a slow sweep of the guests'
- * configurations. Nodes without a known address count too, because they are read through the others.
+ * The request budget grows with the number of nodes: the default allows a reading of every node and a slow sweep of the
+ * guests' configurations. Nodes without a known address count too, because they are read through the others.
  */
 const budgetFor = ({ endpoints }: StoredConnection, members = 0) =>
   120 + Math.max(0, endpoints.length - 3, members - 3) * 8

@@ -41,7 +41,7 @@ export function connectionOf(
         fingerprint: endpoint.fingerprint,
         fingerprintFrom: endpoint.from,
         reachable,
-        // An old error would contradict the state.
+        // Hide the last error once the cluster is reachable again.
         lastError: reachable ? null : (seen?.lastError?.reason ?? null),
         roundTripMs: seen?.roundTripMs ?? null,
       }
@@ -63,7 +63,7 @@ export function connectionState(
   const change = changedCertificate(record, transport.health())
   if (reading?.state === 'connected') return change ? { ...reading, changed: change.what } : reading
   if (reading) return reading
-  // While nothing is read, only people who tried to sign in have met the new certificate.
+  // While nothing is polled, only a sign-in attempt can have revealed a changed certificate.
   if (change) return { state: 'certificate-changed', since: Math.floor(change.atMs / 1000), ...change.what }
   return { state: record.reading === 'sign-in' ? 'waiting-for-sign-in' : 'connecting' }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { aboutOf, isHang } from './divide-requests.ts'
 
-test('a call hangs if its node gave no answer in time, not if the daemon was restarted during the call', () => {
+test('a call hangs if its node gave no response in time, not if the daemon was restarted during the call', () => {
   expect(isHang({ status: 596, reason: 'Connection timed out' })).toBe(true)
   expect(isHang({ status: 596, reason: 'Broken pipe' })).toBe(false)
   expect(isHang({ status: 596, reason: 'Unexpected end-of-file' })).toBe(false)

@@ -11,9 +11,9 @@ import type { HangGuard, Seen } from '../readers/scheduler/hang-guard.ts'
 /** The purpose under which Steward's own requests are counted. */
 export const ownPurpose = 'reading'
 
-/** One person's calls wait for each other, so that a plan for fifty guests delays only the person who asked for it. */
+/** Concurrent calls per user, so that a plan for fifty guests delays only the user who requested it. */
 const callsPerPerson = 4
-/** The remaining connections are reserved for Steward's reading. */
+/** Concurrent calls of all users together. The remaining connections are reserved for Steward's polling. */
 const callsOfPeople = 12
 
 /** PVE answers quick calls from memory within a second, but waits up to ten seconds for a frozen QEMU. */
@@ -21,13 +21,15 @@ const ownAnswerMs = 8_000
 const answerMs = 12_000
 
 export type DividedTransport = {
-  /** For Steward's own reading. */
+  /** The transport for Steward's own polling. */
   own: PveTransport
-  /** For requests of a person or a script. */
+  /** The transport for requests of a user or a script. */
   of(auth: PveAuth): PveTransport
 }
 
-/** Divides the connections to a cluster between Steward's reading and people, and guards both against calls that hang. */
+/**
+ * Divides the connections to a cluster between Steward's reading and users, and guards both against calls that hang.
+ */
 export function divideTransport(transport: PveTransport, guard: HangGuard): DividedTransport {
   const people = new PQueue({ concurrency: callsOfPeople })
   const queues = new Map<string, PQueue>()
@@ -47,8 +49,8 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
       send: (request) =>
         guarded(
           { transport, guard, own: true },
-          // Calls about the whole cluster are sent to the same node together: halves from two moments contradict each
-          // other.
+          // Cluster-wide calls are sent together to the same node: responses from different moments could contradict
+          // each other.
           within(ownAnswerMs, { ...request, purpose: ownPurpose, together: request.node === null }),
         ),
     },
@@ -62,7 +64,7 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
   }
 }
 
-/** Slow calls and changes may take as long as PVE itself allows. */
+/** Adds a timeout to a quick read. Slow calls and writes may take as long as PVE itself allows. */
 const within = (limitMs: number, request: TransportRequest): TransportRequest =>
   request.reading && !request.slow && request.answerMs === undefined ? { ...request, answerMs: limitMs } : request
 
@@ -92,12 +94,12 @@ function guarded({ transport, guard, own }: Way, request: TransportRequest) {
 }
 
 /**
- * Figures are up to ten seconds old when they are reported, and are read up to half a minute later while no page is
+ * Metrics are up to ten seconds old when they are reported, and are read up to half a minute later while no page is
  * open.
  */
 const reportedLateMs = 45_000
 
-/** Asks a silent node again when the other nodes report signs of life (Unix seconds). */
+/** Retries an unresponsive node when the other nodes report signs of life from it (times in Unix seconds). */
 export function reopenWhenBack(
   transport: Pick<PveTransport, 'silentSince' | 'reopen'>,
   node: string,
@@ -107,7 +109,7 @@ export function reopenWhenBack(
   if (since === null) return
   const isAfter = (at: number | null, ms = 0) => at !== null && at * 1000 > since + ms
   if (isAfter(startedAt) || isAfter(returnedAt)) transport.reopen(node, true)
-  // Its figures go through the same pmxcfs that every call needs.
+  // The node's metrics pass through pmxcfs, which every API call needs too.
   else if (isAfter(figuresMovedAt, reportedLateMs)) transport.reopen(node, false)
 }
 

@@ -10,7 +10,7 @@ import { isThere } from '../readers/sources/own-views.ts'
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }
 
-/** Whether data that has been stored for an object since that time belongs to the present object with its id. */
+/** Whether data stored since the given time belongs to the object that has this id now, rather than to a former one. */
 export const isOfPresent = (
   view: { originOf: (vmid: string) => GuestOrigin },
   { kind, subject, since }: { kind: string; subject: string; since: number },
@@ -23,9 +23,15 @@ type Poller = Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'>
  * a VMID has passed to another guest, for all stored data.
  */
 export type GuestIdentities<Source extends Poller = ClusterPoller> = {
-  /** Compares the poller's readings with the known guests. Returns those that may be new: their configuration will tell. */
+  /**
+   * Compares the poller's readings with the known guests, and returns the VMIDs that may belong to a new guest. Their
+   * configuration will decide.
+   */
   unconfirmed(poller: Source): Pick<ReadonlySet<string>, 'has'>
-  /** Whether the lists suggest that the guest is new. Unlike `unconfirmed`, a start of Steward is no reason. */
+  /**
+   * Whether PVE's lists suggest that the guest is new. Unlike with `unconfirmed`, a restart of Steward alone does not
+   * count.
+   */
   isSuspect(poller: Source, vmid: string): boolean
   originOf(vmid: string): GuestOrigin
   /** The VMIDs that have passed to another guest, with the time. The same object until that happens again. */
@@ -33,7 +39,10 @@ export type GuestIdentities<Source extends Poller = ClusterPoller> = {
   save(): Promise<void>
 }
 
-/** `unobserved`: Steward was off, or the guest left the list or its pool. `removed`: a task says so. */
+/**
+ * Why a guest's identity is in doubt. `unobserved`: Steward was off, or the guest left the list or its pool. `removed`:
+ * a task removed it.
+ */
 type Cause = 'changed' | 'unobserved' | 'removed'
 type Config = { value: { values: ConfigValues }; readAt: number }
 /** `stale`: the configuration that was known when the doubt arose. */
@@ -83,11 +92,11 @@ export async function createGuestIdentities<Source extends Poller>(
   }
   const save = () =>
     (saving ??= write()
-      // It is tried again with the next reading.
+      // Saving is retried with the next reading.
       .catch((error: unknown) => log.error({ err: error, cluster }, 'the identities of guests could not be saved'))
       .finally(() => (saving = null)))
 
-  /** Makes the guest's configuration due if the lists suggest that it is another one. */
+  /** Schedules a read of the guest's configuration if PVE's lists suggest that it is a different guest. */
   function suspect(poller: Source, watch: Watch, row: GuestRow, removedAt: number) {
     const { id, kind, name, pool } = row
     const last = known.get(id)
@@ -161,7 +170,7 @@ export async function createGuestIdentities<Source extends Poller>(
       watches.set(poller, watch)
       const { guests, tasks } = poller.picture()
       const basis = [guests, tasks, poller.gathered().facts.guestConfigs.version]
-      // The stored picture from before a restart is not a reading.
+      // The stored cluster state from before a restart is not a reading.
       if (poller.readings().resources === null || basis.every((part, index) => part === watch.basis[index]))
         return watch.doubts
       watch.basis = basis
@@ -194,7 +203,7 @@ function removalsIn(tasks: ClusterState['tasks']): Map<string, number> {
   return removals
 }
 
-/** PVE goes on listing the tasks of a removed guest under its VMID. */
+/** Removes the tasks of former guests, which PVE keeps listing under the reused VMID. */
 export function withoutFormerGuests(
   tasks: ClusterState['tasks'],
   reused: ReadonlyMap<string, number>,
@@ -208,8 +217,9 @@ export function withoutFormerGuests(
 type Compared = Pick<GuestIdentity, 'kind' | 'name' | 'config'>
 
 /**
- * A guest that is restored from its own backup stays the same one. A container has no identity but its MAC addresses,
- * which users may change: without other evidence, it is only another one if it has another name too.
+ * Whether two configurations of a VMID belong to different guests. A guest restored from its own backup stays the same.
+ * A container has no identity but its MAC addresses, which users may change, so without other evidence its name must
+ * differ too.
  */
 export function isAnotherGuest(before: Compared, now: Compared, cause: Cause): boolean {
   if (before.kind !== now.kind) return true

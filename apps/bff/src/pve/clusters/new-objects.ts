@@ -3,17 +3,17 @@ import type { ClusterState } from '@steward/cluster-state'
 type Rows = Pick<ClusterState, 'guests' | 'storages'>
 
 /**
- * Guests and storages that have just appeared. A person may have fewer rights to them than to the pool or folder above
- * them, so they are hidden until the access of everybody who watches has been read again.
+ * Tracks guests and storages that have just appeared. A user may have fewer permissions on them than on the pool or
+ * path above them, so they are hidden until the permissions of all users with an open page have been refreshed.
  */
 export type NewObjects = {
-  /** Grows with each new or removed object and each change of a pool. */
+  /** A counter that grows with each added or removed object and each pool change. */
   readonly count: number
-  /** Takes the objects that were known before this process started, for which everybody's access has been read. */
+  /** Sets the objects known before this process started, for which all users' permissions have already been read. */
   begin(rows: Rows): void
-  /** Takes a new picture; `watched`: a person has a stream open that would show new objects at once. */
+  /** Processes a new cluster state. `watched`: a user has a stream open that would show new objects at once. */
   observe(rows: Rows, watched: boolean): void
-  /** Objects that came after this count: `guest/105`, `storage/pve1/nas`. */
+  /** The objects that appeared after `count` had this value: `guest/105`, `storage/pve1/nas`. */
   since(count: number): string[]
   /** Shows the objects up to this count; false if none was hidden. */
   release(count: number): boolean
@@ -24,7 +24,7 @@ export type NewObjects = {
 export function createNewObjects(): NewObjects {
   let count = 0
   let there = new Map<string, string | null>()
-  /** The count at which each object came. */
+  /** The value of `count` when each object appeared. */
   const came = new Map<string, number>()
   const held = new Set<string>()
   let last: Rows | null = null
@@ -62,7 +62,7 @@ export function createNewObjects(): NewObjects {
   }
 }
 
-/** Nearly always: this is checked for each picture, without making the names of thousands of guests. */
+/** The fast path, nearly always true: runs for each cluster state without building the names of thousands of guests. */
 function hasSameNames(before: Rows, { guests, storages }: Rows): boolean {
   if (before.guests.size !== guests.size || before.storages.size !== storages.size) return false
   for (const [id, { pool }] of guests) if (before.guests.get(id)?.pool !== pool) return false
@@ -70,7 +70,7 @@ function hasSameNames(before: Rows, { guests, storages }: Rows): boolean {
   return true
 }
 
-/** Names of all objects, guests with their pool, which may give or take rights. */
+/** The names of all objects, each guest with its pool, which can affect permissions. */
 const namesOf = ({ guests, storages }: Rows): Map<string, string | null> =>
   new Map([
     ...[...guests.values()].map(({ id, pool }) => [`guest/${id}`, pool] as const),

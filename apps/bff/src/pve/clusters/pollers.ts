@@ -15,7 +15,7 @@ import type { NewObjects } from './new-objects.ts'
 import { packClusterState, unpackClusterState } from './state-store.ts'
 import type { UserAccess } from './user-access.ts'
 
-/** A program that reads figures asks again within this time. */
+/** A metrics scraper is expected to poll again within this time. */
 const askedMs = 2 * 60_000
 
 type Deps = {
@@ -26,7 +26,7 @@ type Deps = {
   findings: FindingStore
   budget: Budget
   transport: PveTransport
-  /** The share of the connections for Steward's own reading. */
+  /** The transport for Steward's own polling. */
   reading: PveTransport
   newObjects: NewObjects
   userAccess: ReadonlyMap<string, UserAccess>
@@ -42,7 +42,7 @@ type Deps = {
   onHistory(prefix: string): void
 }
 
-/** The pollers of a cluster: one that reads with the token for everybody, or one for each signed-in person. */
+/** The pollers of a cluster: one that reads with the token for everybody, or one for each signed-in user. */
 export function createPollers(deps: Deps) {
   const { clock, log, hub, store, record } = deps
   const { id } = record()
@@ -130,7 +130,7 @@ export function createPollers(deps: Deps) {
       await poller?.stop()
       if (poller) diagnoses.delete(poller)
     },
-    /** PVE's API with the account that reads now: the token or a signed-in person. */
+    /** PVE's API with the account that reads now: the token or a signed-in user. */
     reader(): PveApi | null {
       const { token } = record()
       if (token !== null) return createApi(deps.reading, { kind: 'token', token })

@@ -39,7 +39,7 @@ export async function createRegistry(
   function own(cluster: string): OwnInput {
     if (cluster !== home()) return { ...given.own(cluster, false), overload: nothingOwn.overload }
     const value = overloadOf(loadOf([...clusters.values()]))
-    // Rules run again when their input is another object.
+    // Keep the same object while the value is unchanged: rules rerun when their input's identity changes.
     if (!isDeepStrictEqual(value, overload.value)) overload = { ...overload, value, readAt: seconds(given.clock) }
     return { ...given.own(cluster, true), overload }
   }
@@ -71,8 +71,8 @@ export async function createRegistry(
     return cluster
   }
   for (const record of await deps.connections.list()) await open(record)
-  // Only at the start: a cluster that is added later may have the id of a removed one, whose stored rights must not
-  // apply.
+  // Only at the start: a cluster that is added later may have the id of a removed one, whose stored permissions must
+  // not apply.
   for (const viewer of await deps.facts.userAccess())
     await clusters
       .get(viewer.cluster)

@@ -17,7 +17,9 @@ const Packed = z.object({
   webPages: z.array(z.tuple([z.string(), z.object({ written: link, likely: link, usual: link })])).default([]),
 })
 
-/** The last picture as text, so that the last known state can be shown after a restart even if PVE does not answer. */
+/**
+ * Serialises the cluster state, so that the last known state can be shown after a restart even if PVE does not respond.
+ */
 export function packClusterState(picture: ClusterState, configs: ReadonlyMap<string, GuestConfigSummary>): string {
   return JSON.stringify({
     format: 1,
@@ -37,7 +39,10 @@ export function packClusterState(picture: ClusterState, configs: ReadonlyMap<str
   })
 }
 
-/** null if it has another format; then Steward starts without a picture. No reading is later than `now` (Unix seconds). */
+/**
+ * Parses a stored cluster state; null if its format is unknown, in which case Steward starts without one. Timestamps
+ * are clamped to `now` (Unix seconds).
+ */
 export function unpackClusterState(stored: { at: number; text: string }, now = Infinity) {
   const parsed = Packed.safeParse(JSON.parse(stored.text))
   if (!parsed.success) return null
@@ -48,7 +53,7 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
     ...emptyClusterState,
     guests: byId(guests.map(upgradeGuestRow)),
     nodes: byId(nodes),
-    // Earlier releases did not store it.
+    // Earlier releases did not store `free`.
     storages: byId(storages.map((storage) => ({ ...storage, free: storage.free ?? null }))),
     tasks: byId(tasks),
     memory: {

@@ -1,7 +1,7 @@
 import { guestFigures, nodeFigures, type SteadyGuest, type SteadyNode } from '@steward/contracts'
 import { isSameBut, type ClusterState } from '@steward/cluster-state'
 
-/** The guests and nodes without the figures that change all the time. */
+/** The guests and nodes without the metrics that change all the time. */
 export type Steady = {
   guests: ReadonlyMap<string, SteadyGuest>
   nodes: ReadonlyMap<string, SteadyNode>
@@ -10,7 +10,10 @@ export type Steady = {
 const ofGuests: ReadonlySet<string> = new Set(guestFigures)
 const ofNodes: ReadonlySet<string> = new Set(nodeFigures)
 
-/** Follows the pictures: each list is the same object as before until something else than a figure has changed. */
+/**
+ * Returns a function that strips the metrics from a cluster state. Each list keeps its identity until something other
+ * than a metric changes.
+ */
 export function createSteady(): (picture: Pick<ClusterState, 'guests' | 'nodes'>) => Steady {
   let last: Pick<ClusterState, 'guests' | 'nodes'> | null = null
   let steady: Steady = { guests: new Map(), nodes: new Map() }

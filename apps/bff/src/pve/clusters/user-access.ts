@@ -1,7 +1,7 @@
 import type { StoredUserAccess } from '../../data/store/tables/clusters.ts'
 import { accessFilterOf, type AccessFilter, type Rights } from '../../users/access/visibility.ts'
 
-/** One person's rights in a cluster, as PVE reported them at `readAtMs`. */
+/** One user's permissions in a cluster, as PVE reported them at `readAtMs`. */
 export type UserAccess = {
   user: string
   rights: Rights

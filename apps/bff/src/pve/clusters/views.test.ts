@@ -11,7 +11,7 @@ test('a view without an open page is updated at the next request, and later patc
   let cpu = 0.1
   let watching = 0
   const sent: LiveMessage[] = []
-  // Only what the views use of them.
+  // The stubs have only the members that the views use.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const hub = { watching: () => watching, publish: (_, message) => void sent.push(message) } as Partial<Hub> as Hub
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion

@@ -10,16 +10,18 @@ import type { GuestOrigin } from './guest-identities.ts'
 /** Views that have not been used for this long are dropped. */
 const viewLifeMs = 10 * 60_000
 
-/** A cluster as people with the same access see it: the source of their lists and live stream. */
+/** A cluster as users with the same access see it: the source of their lists and live stream. */
 export type ClusterView = {
   poller: ClusterPoller
   view: View
   group: string
   diagnosis: Diagnosis
   facts(): ClusterStatus
-  /** Where the stored data of the present guest begins. Nothing counts as its own while it may be a new one. */
+  /**
+   * Where the current guest's stored data begins. While the guest may be a new one, no stored data counts as its own.
+   */
   originOf: (vmid: string) => GuestOrigin
-  /** Checks and publishes again after a change to a note or an ignored problem. */
+  /** Re-evaluates and publishes the findings after a change to a note or an ignored problem. */
   refresh(): void
 }
 
@@ -33,9 +35,9 @@ type Deps = {
   originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
 }
 
-/** People with the same access share a view, whose messages are made only once. */
+/** Users with the same access share a view, whose messages are made only once. */
 export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, refresh, originOf }: Deps) {
-  /** `isBehind`: there were new pictures while no page was open; it takes the last one at the next request. */
+  /** `isBehind`: the cluster state changed while no page was open, so the view catches up at the next request. */
   const views = new Map<string, { view: View; poller: ClusterPoller; lastFacts: string; isBehind: boolean }>()
   return {
     of(poller: ClusterPoller, prefix: string, access: AccessFilter): ClusterView {
@@ -93,7 +95,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
   }
 }
 
-/** The facts that need a message of their own: all but the times of reading, which are sent as `read`. */
+/** The status fields whose change needs its own message: all but the read times, which are sent as `read`. */
 const lastingPart = (facts: ClusterStatus) =>
   JSON.stringify({
     ...facts,

@@ -7,14 +7,14 @@ import type { Cluster } from '../clusters/cluster.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
 
 /**
- * The proof that an address belongs to this cluster. Passwords are sent to the addresses in a cluster's settings, so
- * the right to change these must not be enough to send passwords elsewhere. Either the cluster itself knows the
- * certificate, or root@pam signs in at an address that is already trusted, or the person enters the code from Steward's
+ * Proof that an address belongs to this cluster. Passwords are sent to the addresses in a cluster's settings, so
+ * permission to change those must not be enough to send passwords elsewhere. Either the cluster itself knows the
+ * certificate, or root@pam signs in at an address that is already trusted, or the user enters the code from Steward's
  * own log.
  */
 export type Trusted = {
   endpoint: StoredEndpoint
-  /** The cluster did not confirm the address: everybody is signed out and notified. */
+  /** Whether a user, not the cluster, vouched for the address. All users are then signed out and notified. */
   byPerson: boolean
 }
 
@@ -50,7 +50,7 @@ export async function trustCertificate(
   const endpoint = { ...held, fingerprint, from: 'person' as const }
   if (deps.isTerminal) return { endpoint, byPerson: true }
   if ((await knownCertificates(deps.cluster)).has(fingerprint)) return { endpoint, byPerson: false }
-  // If the system trusts the certificate for this name, the person who asks cannot have taken over the name.
+  // If the system trusts the certificate for this name, the requesting user cannot have hijacked the name.
   if (isIP(held.host) === 0) {
     const seen = await probeCertificate({ host: held.host, port: held.port, isAllowedAddress }).catch(() => null)
     if (seen?.trustedBySystem && seen.fingerprint === fingerprint) return { endpoint, byPerson: false }
@@ -60,7 +60,7 @@ export async function trustCertificate(
 }
 
 /**
- * A person who is signed in as root@pam has proven that at a trusted address. PVE is asked again if a trusted address
+ * A user who is signed in as root@pam has proven that at a trusted address. PVE is asked again if a trusted address
  * still answers.
  */
 async function isRoot(cluster: Cluster, ticket: TicketAuth | null): Promise<boolean> {

@@ -14,7 +14,7 @@ export function addressOf(text: string) {
   }
 }
 
-/** The host of an address as people type it, without port and scheme. */
+/** The host of an address as users type it, without port and scheme. */
 export function hostOf(text: string): string {
   const bare = text.replace(/^\[(.*)\]$/, '$1')
   const { host } = addressOf(bare)
@@ -32,7 +32,10 @@ export const connectedAs = (registry: Registry, fingerprint: string) =>
         record.endpoints.some((item) => item.fingerprint === fingerprint && item.removedAt === undefined),
     )
 
-/** A certificate belongs to one node, and a node to one cluster, so the same node is not connected twice. */
+/**
+ * Throws if a node with this certificate is already connected. A certificate belongs to one node, and a node to one
+ * cluster.
+ */
 export function refuseKnown(registry: Registry, fingerprint: string) {
   const known = connectedAs(registry, fingerprint)
   if (known)
@@ -41,7 +44,7 @@ export function refuseKnown(registry: Registry, fingerprint: string) {
     })
 }
 
-/** Two clusters with the same name could not be distinguished where the password is typed. */
+/** Throws if the name is taken: two clusters with the same name would be ambiguous on the sign-in page. */
 export function refuseNameTaken(registry: Registry, name: string, own?: string) {
   const wanted = name.trim().toLowerCase()
   const other = registry
@@ -86,7 +89,10 @@ export async function proveProxmox(endpoint: StoredEndpoint) {
   }
 }
 
-/** Reserved at once: two clusters that are added at the same moment must not share stored data. */
+/**
+ * Picks an unused cluster id and reserves it at once: two clusters that are added at the same moment must not share
+ * stored data.
+ */
 export function freeId(registry: Registry, name: string): string {
   const base =
     name

@@ -1,7 +1,7 @@
 import { BlockList } from 'node:net'
 
 /**
- * Addresses that no PVE node has, and that people must not reach through this server: link-local (cloud metadata
+ * Addresses that no PVE node has, and that users must not reach through this server: link-local (cloud metadata
  * services), unspecified, multicast, broadcast. Private and loopback addresses are allowed, because PVE uses them.
  */
 const refused = new BlockList()

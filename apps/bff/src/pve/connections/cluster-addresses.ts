@@ -22,7 +22,7 @@ import type { Requester, AddressService, ConnectionDeps, Note } from './service.
 export function createAddresses(deps: ConnectionDeps, note: Note): AddressService {
   const { registry, clock } = deps
 
-  /** People must know before they type their passwords there again. */
+  /** Announces a changed address, because users must know before they enter their passwords there. */
   async function announce(
     what: 'moved' | 'certificate',
     cluster: Cluster,

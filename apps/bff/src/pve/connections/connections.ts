@@ -17,7 +17,7 @@ export function createConnections(deps: ConnectionDeps): ConnectionService {
     const reader = cluster.reader()
     const { record } = cluster
     const learned = reader && (await learnEndpoints(record, reader, seconds(clock)))
-    // Settings that a person has changed meanwhile must not be lost.
+    // Settings that a user has changed meanwhile must not be lost.
     if (record !== cluster.record) return learnNodes(cluster)
     if (learned) await registry.change(cluster.record.id, learned)
   }

@@ -42,6 +42,6 @@ export async function environmentConnection(registry: Registry, pve: NonNullable
   const { record } = known
   const isStored =
     record.reading === reading && record.token === pve.token && isDeepStrictEqual(held, wanted.endpoints[0])
-  // Without a write, Steward also starts on a full disk.
+  // Write only if something changed, so that Steward also starts on a full disk.
   if (!isStored || record.endpoints[0] !== held) await registry.change(id, wanted)
 }

@@ -7,7 +7,7 @@ const pvePort = 8006
 
 /**
  * Reads the other nodes' addresses (`/cluster/status`) and certificates (`ssl_fingerprint` in `/nodes`) over the pinned
- * connection. Addresses that a person confirmed are never replaced; those from the cluster are updated. A PVE that is
+ * connection. Addresses that a user confirmed are never replaced; those from the cluster are updated. A PVE that is
  * reached through loopback reports addresses that are valid only on its side of the tunnel, so nothing is learnt from
  * it. Returns null if nothing is new.
  */

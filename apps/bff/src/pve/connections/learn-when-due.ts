@@ -4,7 +4,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { ConnectionService } from './service.ts'
 
 const everyMs = 10 * 60_000
-/** A new member or certificate may wait this long. */
+/** The minimum interval between lookups, and so the longest that a new member or certificate waits. */
 const lookAgainMs = 3_000
 
 /**
@@ -17,7 +17,7 @@ export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; 
   const lookedMs = new WeakMap<Cluster, number>()
   const checked = new WeakMap<Cluster, { seen: string; atMs: number }>()
 
-  /** Also without a connection: on a single node, no other address can vouch for the new certificate. */
+  /** Runs even while disconnected: a standalone node has no other address that could vouch for its new certificate. */
   async function checkCertificate(cluster: Cluster, seen: string | undefined) {
     const last = checked.get(cluster)
     if (seen === undefined || (last?.seen === seen && clock.monotonic() - last.atMs < everyMs)) return

@@ -3,13 +3,13 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
 import { messageOf } from '../../http/app-error.ts'
 
-/** Read-only rights. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
+/** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
 const privileges = ['VM.Audit', 'Sys.Audit', 'Datastore.Audit', 'Pool.Audit', 'SDN.Audit', 'Mapping.Audit']
 const since9 = 'VM.GuestAgent.Audit'
 const role = 'StewardReader'
 const user = 'steward@pve'
 
-/** A call that creates or removes an account, as it is shown first and then sent. */
+/** A call that creates or removes an account: the description shown to the user, and how to send it. */
 export type AccountStep = {
   planned: PlannedCall
   run: (api: PveApi) => Promise<{ message: string | null; token?: string }>

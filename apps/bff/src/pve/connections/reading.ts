@@ -10,7 +10,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import { makeSteps, removeSteps, runSteps } from './reader-account.ts'
 import type { ConnectionDeps, Credentials, Note, ReadingService } from './service.ts'
 
-/** The account with which Steward reads a cluster, and its rights. */
+/** The account with which Steward reads a cluster, and its permissions. */
 export function createReading(
   deps: ConnectionDeps,
   note: Note,
@@ -42,7 +42,9 @@ export function createReading(
     })
   }
 
-  /** Accepts a token only if PVE does. It may still have no rights, which the check then explains. */
+  /**
+   * Stores a token only if PVE accepts it. It may still have no permissions, which the permission check then explains.
+   */
   async function takeToken(cluster: Cluster, token: string, madeReader: boolean): Promise<PermissionCheck> {
     const identity = token.split('=')[0] ?? ''
     let check: PermissionCheck
@@ -168,7 +170,7 @@ async function signInAdmin(cluster: Cluster, { username, realm, password, otp }:
   }
 }
 
-/** Accepts a copied token with or without the header's first word. */
+/** Normalises a pasted token, with or without the `PVEAPIToken=` prefix. */
 export function tokenOf(text: string): string {
   const token = text.trim().replace(/^(Authorization:\s*)?PVEAPIToken[= ]/i, '')
   if (

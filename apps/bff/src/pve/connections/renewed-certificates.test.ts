@@ -19,6 +19,6 @@ test('an untrusted certificate, an IP address and a removed node still need a us
   expect(await renewed({ removedAt: 1 }, true)).toEqual([])
 })
 
-test('an address that does not answer keeps its certificate', async () => {
+test('an address that does not respond keeps its certificate', async () => {
   expect((await renewedCertificates([pinned], () => Promise.reject(new Error('refused')))).size).toBe(0)
 })

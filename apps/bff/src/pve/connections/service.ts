@@ -7,7 +7,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { Registry } from '../clusters/registry.ts'
 
 /**
- * The person who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
+ * The user who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
  * root@pam.
  */
 export type Requester = { user: string; address: string; isTerminal?: boolean; rootTicket?: TicketAuth }
@@ -33,7 +33,7 @@ export type AddressService = {
     endpoint: { host: string; port: number; fingerprint: string; proof?: TrustProof | undefined },
     actor: Requester,
   ): Promise<Connection>
-  /** A node has joined this cluster: its address is added here, and its own connection ends. */
+  /** Merges a node that has joined this cluster: adds its address here, and removes its standalone connection. */
   takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Requester): Promise<void>
 }
 
@@ -73,11 +73,11 @@ export type ConnectionDeps = {
   useCode: (code: string) => void
   /** Called when a cluster was removed. */
   onRemoved(id: string): Promise<void>
-  /** Called when a person has changed the connection to an address that the cluster itself did not confirm. */
+  /** Called when a user has changed the connection to an address that the cluster itself did not confirm. */
   onMoved(id: string): Promise<void>
 }
 
-/** Writes to the audit log in the name of the person who made the request. */
+/** Writes to the audit log in the name of the user who made the request. */
 export type Note = (
   entry: Pick<AuditEntry, 'cluster' | 'action' | 'outcome' | 'detail'> & { calls?: AuditEntry['calls'] },
   actor: Requester,

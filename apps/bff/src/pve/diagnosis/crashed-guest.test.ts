@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually, clusterStatusOf } from '../../testing/steward.ts'
 
-/** Whether a guest that starts with its node is reported as stopped, or has only gone for a while. */
+/** Tests whether a guest that starts on boot is reported as stopped, or is only down briefly. */
 
 let world: RunWorld
 beforeAll(async () => {

@@ -31,21 +31,21 @@ import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
 const rerunAllMs = 5 * 60_000
 const saveMs = 3 * 60_000
-/** If only the time has changed. */
+/** How often findings are saved if only their timestamps have changed. */
 const saveAgainMs = 10 * 60_000
 /** Earlier findings remain valid for this long after a restart. */
 const lookHoldsSec = 24 * 3600
 
 const byId = new Map(rules.map((rule) => [rule.id, rule]))
 
-/** Applies the rules to one poller's readings and follows the findings over time. */
+/** Runs the rules on one poller's readings and tracks the findings over time. */
 export type Diagnosis = {
   findings(): ReadonlyMap<string, FindingRow>
-  /** `reused`: when VMIDs have passed to other guests. */
+  /** Evaluates the poller's current readings. `reused` has the times at which VMIDs passed to other guests. */
   update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>): void
-  /** Drops the findings of a guest whose VMID another one has now, with the notes on them. */
+  /** Drops the findings, and their notes, of a guest whose VMID was reused. */
   forgetGuest(vmid: string): void
-  /** When time alone may change the findings, so that a new picture is needed (Unix seconds). */
+  /** When time alone may change the findings, so that a new cluster state is needed (Unix seconds). */
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
   outcomeForPlans(rule: AnyRule): Outcome | undefined
@@ -69,7 +69,7 @@ export type Diagnosis = {
 
 export const standardSettings: RuleSettings = { profile: 'home', switches: {}, thresholds: {}, ignores: [] }
 
-/** The state that is kept across restarts; null for a person's own reading, which stores nothing. */
+/** The state that is kept across restarts; null for a user's own reading, which stores nothing. */
 export type Remembered = {
   store: FindingStore
   rows: FindingRow[]
@@ -117,7 +117,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let saving = false
   let saveFailed = false
   const loggedCrashes = new Set<string>()
-  /** Runs a rule on the newest input without the ignored subjects left out; null if there are none. */
+  /** Runs a rule on the newest inputs, including ignored subjects; null if nothing is ignored. */
   let withoutIgnores: ((rule: AnyRule) => Outcome) | null = null
 
   /** Runs the rules whose input has changed, and returns whether a result has. */
@@ -144,7 +144,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 
   function update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>) {
     const now = seconds(clock)
-    // A stored picture from before a restart does not count as a reading.
+    // A stored cluster state from before a restart does not count as a reading.
     if (poller.readings().resources !== null) {
       const picture = poller.picture()
       const { guests } = memory.steadyOf(picture)
@@ -152,7 +152,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       observedGuests = guests
       firstLook ??= beginLook(now, rules)
     }
-    // Guests are checked one by one, for hours: a problem that appears on a guest after its first check is news.
+    // Guests are checked one by one, for hours: a problem that appears on a guest after its first check counts as new.
     const before = judgement.complete && firstLook && firstLook.open.length > 0 ? new Map(outcomes) : null
     const all = clock.monotonic() - lastAllMs >= rerunAllMs
     if (all) lastAllMs = clock.monotonic()
@@ -171,7 +171,10 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     if (store && !saving) void keep(poller)
   }
 
-  /** Takes the results over into the findings. `before`: the earlier results, if new problems may be older ones. */
+  /**
+   * Updates the findings from the rule outcomes. `before`: the previous outcomes, given while newly found problems may
+   * be pre-existing ones.
+   */
   function follow(now: number, before: ReadonlyMap<string, Outcome> | null) {
     judgement = {
       complete: judgement.complete || isLookedAt(outcomes.values(), now - (lookedBefore ?? 0) < lookHoldsSec),
@@ -282,7 +285,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   }
 }
 
-/** A plan for many guests asks for the same rules again and again. */
+/** Caches rule outcomes, because a plan for many guests runs the same rules repeatedly. */
 function runOnce(parts: RuleInputs, settings: RunSettings): (rule: AnyRule) => Outcome {
   const known = new Map<AnyRule, Outcome>()
   return (rule) => {
@@ -292,7 +295,7 @@ function runOnce(parts: RuleInputs, settings: RunSettings): (rule: AnyRule) => O
   }
 }
 
-/** The rule has found nothing both times, and could check the same. */
+/** Whether a rule found nothing both times and was able to check the same objects. */
 function isStillFine(last: Outcome, next: Outcome): boolean {
   if (last.state === 'off') return next.state === 'off'
   if (last.state !== 'ok' || next.state !== 'ok' || againAtOf(last) !== againAtOf(next)) return false
@@ -302,7 +305,7 @@ function isStillFine(last: Outcome, next: Outcome): boolean {
 const againAtOf = (outcome: Outcome | undefined) =>
   outcome?.state === 'ok' || outcome?.state === 'found' ? (outcome.againAt ?? Infinity) : Infinity
 
-/** A threshold is named `<rule>.<setting>` and stays within the rule's own limits. */
+/** Throws unless the threshold is named `<rule>.<setting>` and is within the rule's own limits. */
 function refuseOddThreshold(name: string, value: number | null) {
   const cut = name.indexOf('.')
   const setting = byId.get(name.slice(0, cut))?.settings?.[name.slice(cut + 1)]
@@ -318,7 +321,7 @@ function refuseOddThreshold(name: string, value: number | null) {
     })
 }
 
-/** null removes a choice. */
+/** Applies changes to a record. A null value removes the key. */
 function withChanges<T>(held: Record<string, T>, change: Record<string, T | null> | undefined): Record<string, T> {
   const next = new Map(Object.entries(held))
   for (const [key, value] of Object.entries(change ?? {})) {
@@ -332,7 +335,7 @@ function underOf(found: readonly Judged[]): Map<string, string> {
   return new Map(fold(found).flatMap(({ cause, folded }) => folded.map((finding) => [finding.id, cause.id] as const)))
 }
 
-/** At most this many are named: a thousand numbers help no reader, and all rules about guests would send the same ones. */
+/** The most unchecked objects to name: a thousand VMIDs help nobody, and every guest rule would send the same ones. */
 const namedUnseen = 12
 
 function groupsOf(unseen: readonly Unseen[]): RuleRow['unseen'] {

@@ -2,7 +2,10 @@ import type { Judged, Outcome } from '@steward/diagnostics'
 import { z } from 'zod'
 import { couldNotLook } from './life.ts'
 
-/** The first round of checks of a cluster. Its findings existed before the cluster was connected. */
+/**
+ * The initial scan: the first round of checks after a cluster is connected. Its findings count as pre-existing
+ * problems.
+ */
 export type FirstLook = {
   /** When the cluster was read for the first time (Unix seconds). */
   from: number
@@ -12,10 +15,10 @@ export type FirstLook = {
 
 const Kept = z.object({ firstLook: z.object({ from: z.number(), open: z.array(z.string()) }).nullish() })
 
-/** The state after the first round: everything found from now on is news. */
+/** The state after the initial scan: everything found from now on is a new problem. */
 export const finishedFirstLook: FirstLook = { from: 0, open: [] }
 
-/** Pages show existing problems at once, but the message about them is sent a day later. */
+/** Pre-existing problems are shown at once, but notified only after this delay. */
 export const settlingSec = 24 * 3600
 
 export const beginLook = (now: number, rules: readonly { id: string }[]): FirstLook => ({
@@ -23,7 +26,7 @@ export const beginLook = (now: number, rules: readonly { id: string }[]): FirstL
   open: rules.map(({ id }) => id),
 })
 
-/** The stored state; null for a cluster that was never read. Earlier releases stored none. */
+/** Parses the stored initial scan; null for a cluster that was never read. Earlier releases stored none. */
 export function firstLookOf(observed: string | null): FirstLook | null {
   if (observed === null) return null
   const { firstLook = finishedFirstLook } = Kept.parse(JSON.parse(observed))
@@ -31,8 +34,8 @@ export function firstLookOf(observed: string | null): FirstLook | null {
 }
 
 /**
- * Ends when the overview no longer says "Checking". A rule whose data are read guest by guest over hours ends with the
- * last guest.
+ * Advances the initial scan, which ends when the overview no longer says "Checking". A rule whose inputs are read guest
+ * by guest, over hours, finishes with the last guest.
  */
 export function lookOn(look: FirstLook, outcomes: ReadonlyMap<string, Outcome>, isComplete: boolean): FirstLook {
   if (!isComplete || look.open.length === 0) return look
@@ -49,9 +52,9 @@ function isUnread(outcome: Outcome | undefined): boolean {
 type Found = Pick<Judged, 'rule' | 'began' | 'subject'>
 
 /**
- * When a problem is reported, if it existed before the cluster was connected; null: at once. The problem's own data
- * decide, or else which round found it. `before`: the rule's last result after everything had been checked; a problem
- * on an object that was fine then is news.
+ * When to notify a problem that existed before the cluster was connected; null: at once. The problem's own timestamps
+ * decide, or else which round found it. `before` is the rule's last complete outcome: a problem on an object that was
+ * fine then is new.
  */
 export function tellFromOf({ from, open }: FirstLook, found: Found, before: Outcome | null = null): number | null {
   const { rule, began } = found

@@ -20,7 +20,7 @@ const hour = 3600
 const day = 86_400
 
 type Visit = WatchOptions & { looks: readonly Look[] }
-/** One reading. Readings without a name are not compared. */
+/** One reading of a scenario. Readings without a name are not compared. */
 type Look = { name?: string; after?: number; first?: (watcher: Watcher) => Promise<unknown> }
 
 /**
@@ -32,7 +32,7 @@ const later: Readonly<Record<string, readonly Look[]>> = {
     { name: 'stale-locks, 8 hours later', after: 8 * hour },
     { name: 'stale-locks, 15 days later', after: 15 * day },
   ],
-  // One more round of figures arrives, then none.
+  // One more round of metrics arrives, then none.
   'dead-storage': [{ after: 20 }, { name: 'dead-storage, two minutes later', after: 100 }],
   'half-repaired': [{ name: 'half-repaired, an hour later', after: hour }],
   neglected: [
@@ -50,7 +50,7 @@ const special: readonly Visit[] = [
       { first: ({ simulator }) => simulator.event('guest-set', { vmid: 105, config: { onboot: null } }) },
       { first: ({ simulator }) => simulator.event('node-power-off', { node: 'chestnut' }), after: 20 },
       { first: ({ simulator }) => simulator.event('node-power-on', { node: 'chestnut' }), after: 200 },
-      // Its first figures have arrived.
+      // Its first metrics have arrived.
       { name: 'healthy, after a node has failed and come back', after: 30 },
     ],
   },
@@ -151,7 +151,7 @@ const linesOf = ({ roots }: Judgement) =>
     ])
     .filter((text) => !volatile.has(text.split(' ')[0] ?? ''))
 
-/** The findings at home, and those that production adds or judges more severely. */
+/** The findings under the home profile, and those that the production profile adds or rates more severe. */
 function findingLines(judge: Judge): string[] {
   const home = judge('home')
   const production = judge('production')

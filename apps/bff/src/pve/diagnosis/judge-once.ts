@@ -15,7 +15,7 @@ import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 export type Root = { cause: Judged; folded: Judged[] }
 export type Judgement = { roots: Root[]; outcomes: Outcome[] }
 
-/** Rules that need several readings although they name no part for it. */
+/** Rules that need several readings although none of their inputs says so. */
 const overTime = new Set(['node-statistics-stalled'])
 const needsMemory = (rule: AnyRule | undefined) =>
   rule !== undefined && (rule.needs.includes('observed') || overTime.has(rule.id))
@@ -25,10 +25,9 @@ const weight = { critical: 0, warning: 1, notice: 2 } as const
 const worstFirst = (a: Judged, b: Judged) => weight[a.severity] - weight[b.severity] || (a.id < b.id ? -1 : 1)
 
 /**
- * Checks one reading, and reports every problem at once instead of following it over time.
+ * Runs the rules on one reading, and reports every problem at once instead of tracking it over time.
  *
- * @param now Unix seconds.
- * @param before The results of earlier readings, if there are any.
+ * @param now Unix seconds. @param before The results of earlier readings, if there are any.
  */
 export function judgeOnce(
   source: Source,

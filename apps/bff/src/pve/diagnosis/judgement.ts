@@ -1,13 +1,13 @@
 import type { DiagnosisStatus } from '@steward/contracts'
 import { rules, type Outcome } from '@steward/diagnostics'
 
-/** Rules that may warn. Data that only notices need can wait. */
+/** The rules that can raise a warning or worse. Inputs that only notices need can wait. */
 const warnings = new Set(rules.filter((rule) => rule.severity !== 'notice').map((rule) => rule.id))
 
-/** Read last, in a large cluster guest by guest for hours. Problems in these parts have lasted long and can wait. */
+/** Inputs that are read last, which takes hours in a large cluster. Their problems are long-standing and can wait. */
 const lastRead = new Set(['snapshots', 'agents', 'cloudInit', 'brokenBackups', 'newestBackups'])
 
-/** These parts change within seconds; the others remain valid after a restart. */
+/** These inputs change within seconds; the others remain valid after a restart. */
 const volatile = new Set(['guests', 'nodes', 'guestUsage', 'nodeUsage', 'storages', 'tasks', 'quorum', 'ha'])
 
 /**

@@ -11,19 +11,22 @@ import {
 } from '@steward/diagnostics'
 import { withoutExpected } from './own-changes.ts'
 
-/** A finding that has been gone this long is resolved. The row counts returns in `flaps` instead of lasting longer. */
+/** A finding that has been absent this long is resolved. Recurrences are counted in `flaps`. */
 const resolveAfterSec = 30
 /** A problem that returns within this time is the same finding. */
 export const flapWindowSec = 30 * 60
 export const resolvedKeptSec = 24 * 3600
-/** A machine that is on for a few days a month stays ignored instead of being reported each time. */
+/**
+ * How long a resolved finding stays ignored, so that a machine that is on for a few days a month is not reported each
+ * time.
+ */
 const ignoredKeptSec = 365 * 24 * 3600
 const waitSecOf = (rule: AnyRule | undefined) => (rule ? confirmSecOf(rule) : usualConfirmSec)
 const lastingRules = new Set(rules.filter(isLasting).map(({ id }) => id))
 
 /**
- * A lasting problem is shown at once, but may be one step of a change that goes on, such as a clone whose disk is
- * enlarged next. So at first it is not notified, and leaves no trace if it goes away.
+ * Whether a persistent problem is too new to notify. It is shown at once, but may be one step of an ongoing change,
+ * such as a clone whose disk is enlarged next. If it goes away in this time, it leaves no trace.
  */
 export const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
   lastingRules.has(rule) && now - since < usualConfirmSec
@@ -36,10 +39,10 @@ export type Life = { rows: Lives; absences: Absences }
 export type Step = {
   now: number
   outcomes: readonly Outcome[]
-  /** Root and folded findings as `fold` arranged them: id → id of the cause. */
+  /** Maps each folded finding's id to the id of its cause. */
   under: ReadonlyMap<string, string>
   ruleOf: (id: string) => AnyRule | undefined
-  /** When a new finding is reported; null: at once. */
+  /** When to notify a new finding; null: at once. */
   tellFrom?: (finding: Judged) => number | null
 }
 
@@ -98,7 +101,7 @@ function seen(finding: Judged, held: FindingRow | undefined, step: Step): Findin
     ? held !== undefined && !again && newest(finding.evidence) > newest(held.evidence)
     : now - since >= waitSecOf(rule)
   const confirmedAt = confirmed ?? (stands && !finding.unsure ? now : null)
-  // A finding that got worse, returned, or failed again on a new attempt is news.
+  // A finding counts as new again if it got worse, returned, or failed on a new attempt.
   const isNews =
     fresh ||
     again ||
@@ -165,7 +168,7 @@ const over = (row: FindingRow, resolvedAt: number): FindingRow => ({
   unseenSince: null,
 })
 
-/** An object that could not be checked does not count as gone. */
+/** Whether the rule was unable to check a finding's subject. Such a finding does not count as resolved. */
 export function couldNotLook(outcome: Outcome, row: Pick<FindingRow, 'subject'>): boolean {
   if (outcome.state === 'not-checked' || outcome.state === 'crashed') return true
   if (outcome.state !== 'ok' && outcome.state !== 'found') return false

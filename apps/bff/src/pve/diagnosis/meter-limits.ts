@@ -7,7 +7,7 @@ const sources: Record<MeterKind, { rule: string; warn: string; critical?: string
   thinPool: { rule: 'thin-pool-data-filling', warn: 'filling', critical: 'nearlyFull' },
   root: { rule: 'node-root-filling', warn: 'filling', critical: 'nearlyFull' },
   memory: { rule: 'node-memory-high', warn: 'high', critical: 'veryHigh' },
-  // Its lower threshold only gives a notice.
+  // The CPU rule's lower threshold only raises a notice.
   cpu: { rule: 'node-cpu-high', warn: 'veryHigh' },
   containerMemory: { rule: 'container-memory-full', warn: 'full' },
   containerDisk: { rule: 'container-disk-full', warn: 'filling', critical: 'nearlyFull' },

@@ -18,8 +18,8 @@ type Guests = Pick<Observed, 'lockSince' | 'stateSince' | 'wentOff'>
 type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, SteadyGuest> }
 
 /**
- * Remembers since when locks, states and absences have lasted, and how storages fill up, which PVE does not report.
- * Without side effects; the same object while nothing has changed. `guestsBefore`: the list that was observed last.
+ * Tracks how long locks, states and absences have lasted, and how fast storages fill up, which PVE does not report.
+ * Pure; returns the same object if nothing has changed. `guestsBefore` is the previously observed list.
  */
 export function observe(before: Observed, seen: Seen, now: number, guestsBefore?: Seen['guests']): Observed {
   const next: Observed = {
@@ -61,7 +61,7 @@ const silentNodes = ({ quorum }: Seen) =>
 type Times = ReadonlyMap<string, number>
 const noTimes: Times = new Map()
 
-/** Since when each of these has been in its state. */
+/** When each of the named states began, keeping the times of those already known. */
 function since(before: Times, names: readonly string[], now: number): Times {
   const isSame = before.size === names.length && names.every((name) => before.has(name))
   return isSame ? before : new Map(names.map((name) => [name, before.get(name) ?? now]))
@@ -81,7 +81,7 @@ function usage(before: Observed['storageUsed'], { storages }: Seen, now: number)
   return next
 }
 
-/** `lookedAt`: when everything had last been checked (Unix seconds); null if that has never happened. */
+/** Serialises the observations. `lookedAt`: when everything was last checked (Unix seconds); null: never. */
 export const packObserved = (observed: Observed, lookedAt: number | null, firstLook: FirstLook | null) =>
   JSON.stringify({
     lookedAt,

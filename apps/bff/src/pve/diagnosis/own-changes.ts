@@ -4,8 +4,8 @@ import { type Judged, subjectKey } from '@steward/diagnostics'
 const ownChange = 'node-stopped-by-change'
 
 /**
- * Leaves out the problems that a change of Steward causes on purpose: the change itself is shown instead. Problems that
- * were open before it stay, and those that outlast it are reported then.
+ * Omits the problems that one of Steward's runs causes on purpose: the run is shown instead. Problems that were open
+ * before it stay, and those that outlast it are reported afterwards.
  */
 export function withoutExpected(found: readonly Judged[], before: ReadonlyMap<string, FindingRow>): readonly Judged[] {
   const expected = new Set(found.flatMap(({ rule, explains }) => (rule === ownChange ? explains.map(subjectKey) : [])))

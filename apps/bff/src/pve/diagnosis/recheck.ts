@@ -8,7 +8,7 @@ const withinMs = 60_000
 /** Caps the extra requests, however many problems are open. */
 const mostReadings = 4
 
-/** The data of each rule that is read rarely, but costs PVE little. */
+/** For each rule, the inputs that are polled rarely but are cheap for PVE to serve. */
 const rareOf = new Map(
   rules.map(({ id, needs }) => [
     id,
@@ -20,8 +20,8 @@ const rareOf = new Map(
 )
 
 /**
- * The readings behind the gravest open problems. A person who has a page open and fixes one in PVE expects it to go away,
- * but most settings are read only a few times an hour.
+ * The readings to refresh for the most severe open problems. A user who fixes one in PVE with a page open expects it to
+ * go away, but most settings are read only a few times an hour.
  */
 export function readingsBehind(findings: Iterable<FindingRow>): OutOfTurn[] {
   const open = [...findings].filter(

@@ -6,7 +6,7 @@ import { withoutFormerGuests } from '../clusters/guest-identities.ts'
 import { createSteady } from '../clusters/steady.ts'
 import { goneFrom, isNothingToRead, notRead, unreadOf } from './unread.ts'
 
-/** Unchanged parts remain the same objects, so that only rules whose parts changed run again. */
+/** Keeps the identity of unchanged inputs, so that only rules whose inputs changed run again. */
 export type InputCache = {
   keys: Map<string, unknown>
   parts: Map<string, unknown>
@@ -32,7 +32,10 @@ export const nothingOwn: OwnInput = {
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },
 }
 
-/** The input of the rules: the poller's picture, its other readings, and the data that is read for the rules alone. */
+/**
+ * Builds the rule inputs from the poller's cluster state, its other readings, and the data that is read only for the
+ * rules.
+ */
 export function ruleInputsOf(
   poller: Source,
   observed: Observed,
@@ -45,7 +48,7 @@ export function ruleInputsOf(
   const readAt = poller.readAt()
   const keep = <T>(name: string, key: unknown, make: () => T): T => {
     const held = memory.parts.get(name)
-    // The same function made the earlier part with this name.
+    // Safe cast: each name is always cached by the same function, so the cached value has that function's type.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     if (held !== undefined && memory.keys.get(name) === key) return held as T
     const made = make()
@@ -69,10 +72,10 @@ export function ruleInputsOf(
     part.read.get(whole) ?? part.missing.get(whole) ?? notRead
   const each = <Value>(name: ReadingName, part: ReadingSet<Value>): ByKey<Value> | Missing => {
     if (readAt === null) return notRead
-    // Which targets may be read, and which no longer count, follows from these alone.
+    // These values alone determine which targets are unread and which no longer exist.
     const basis = [part.version, facts.guestConfigs.version, guests, nodes, picture.storages, picture.tasks]
     const held = memory.facts.get(name)
-    // The same part made the earlier value with this name.
+    // Safe cast: a value cached under this name always comes from the same reading set.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     if (held?.basis.every((one, index) => one === basis[index])) return held.value as ByKey<Value> | Missing
     const value = eachOf(name, part)
@@ -92,7 +95,7 @@ export function ruleInputsOf(
       missing: new Map([...unread, ...there(part.missing)]),
     }))
   }
-  // Each part has the type that the store gives its name.
+  // Safe cast: each input has the type that the reading store declares for its name.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const gatheredParts = Object.fromEntries(
     readingNames.map((name) => {
@@ -130,7 +133,10 @@ export function ruleInputsOf(
   }
 }
 
-/** HA's services note the time every few seconds, in the rows and in their texts, which is no change. */
+/**
+ * Strips the timestamps that HA's services update every few seconds, in the rows and their status text, so that they do
+ * not count as a change.
+ */
 const withoutTimes = (rows: readonly PveHaRow[]) =>
   JSON.stringify(rows, (key: string, value: unknown) =>
     key === 'timestamp' ? undefined : typeof value === 'string' ? value.replace(clockText, '') : value,

@@ -5,7 +5,10 @@ import { safeText } from './safe-text.ts'
 
 export type Say = (key: string, params?: FindingRow['params']) => string
 
-/** The rules' texts for the command line and notifications, where no browser translates them. */
+/**
+ * Creates a translator for the rules' strings, for the command line and notifications, where no browser translates
+ * them.
+ */
 export async function sayIn(locale: Locale, more: TextTree = {}): Promise<Say> {
   const texts =
     locale === 'en'

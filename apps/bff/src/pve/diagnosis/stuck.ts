@@ -26,7 +26,7 @@ import { currentOf } from '../readers/current.ts'
 import { isThere } from '../readers/sources/own-views.ts'
 import type { Diagnosis } from './diagnosis.ts'
 
-/** The part of a cluster view that is needed here. */
+/** The subset of `ClusterView` that is needed here. */
 export type StuckView = {
   poller: Pick<ClusterPoller, 'picture' | 'readings'>
   view: { access: Pick<AccessFilter, 'row'> }
@@ -47,7 +47,7 @@ const callMs = 9000
 /** Verdicts that may hide a process that PVE's API does not show. */
 const byApiAlone = new Set<StuckVerdict>(['not-stuck', 'lock-file-held', 'cleanup-after-stop', 'cannot-tell'])
 
-/** Reads the guest's present state with the person's own ticket, and explains why the guest is stuck. */
+/** Reads the guest's current state with the user's own ticket, and explains why the guest is stuck. */
 export async function readStuck({ clusterView, api, rights, vmid, clock, lockHolders }: Ask): Promise<StuckReply> {
   const picture = clusterView.poller.picture()
   const row = picture.guests.get(vmid)

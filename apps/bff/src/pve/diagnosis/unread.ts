@@ -12,8 +12,8 @@ import { silentMachines } from '../readers/rounds/reading-rounds.ts'
 export const notRead: Missing = { reason: 'not-read-yet', message: 'not read yet' }
 
 /**
- * Guests, nodes or storages whose data is missing in a part, each with its reason, so that a rule can say how many it
- * could not check. Templates have no configuration that a rule needs, and removed nodes have none at all.
+ * The guests, nodes or storages that are missing from a reading set, each with the reason, so that a rule can say how
+ * many it could not check. Templates have no configuration that a rule needs, and removed nodes have none at all.
  */
 export function unreadOf(name: ReadingName, gathered: Gathered, picture: ClusterState): Map<string, Missing> {
   const part = gathered.facts[name]
@@ -54,7 +54,7 @@ const whyUnread = (node: NodeRow | undefined): Missing =>
     ? { reason: 'read-failed', message: `${node.name} does not answer` }
     : notRead
 
-/** Whether the part is empty because there is nothing to read. */
+/** Whether a reading set is empty because there is nothing to read. */
 export function isNothingToRead(name: ReadingName, gathered: Gathered, picture: ClusterState): boolean {
   if (name === 'qemuAnswers') return silentMachines(picture).length === 0
   if (unreadOf(readingDefinitions[name].per === 'some-guests' ? 'guestConfigs' : name, gathered, picture).size > 0)

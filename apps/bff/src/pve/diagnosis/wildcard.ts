@@ -1,7 +1,7 @@
 /**
- * Whether a text matches a pattern in which `*` stands for any text, also none. Patterns are typed by people and are
- * not turned into regular expressions, which would try every way to divide a text among many stars. Here each piece
- * between two stars takes the first place after the piece before, so nothing is tried twice.
+ * Compiles a pattern in which `*` matches any text, including none. Patterns come from users, so they are not turned
+ * into regular expressions, which backtrack badly with many stars. Each literal segment matches at its first position
+ * after the previous one.
  */
 export function wildcard(pattern: string): (text: string) => boolean {
   const pieces = pattern.split('*')

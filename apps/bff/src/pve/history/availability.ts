@@ -2,7 +2,7 @@ import type { Availability, HistorySpan, HistoryState } from '@steward/contracts
 
 /** Longer gaps between readings are unknown time. */
 export const gapSec = 300
-/** Times in which Steward could read the cluster. */
+/** A period during which Steward could read the cluster. */
 export type Watch = { at: number; until: number }
 type Question = {
   /** Oldest first; the first state may have begun before the period. */
@@ -13,7 +13,9 @@ type Question = {
 }
 
 const up = new Set(['running', 'online', 'available', 'restarted', 'migrating'])
-/** Of these states, the start time shows that the object has been running since, also while Steward did not read. */
+/**
+ * For these states, the start time proves that the object has been up since then, even while Steward was not polling.
+ */
 const proves = new Set(['running', 'online', 'restarted'])
 const unknown = new Set(['unknown', 'node-offline'])
 const judge = (state: string) => (up.has(state) ? 'up' : unknown.has(state) ? 'unknown' : 'down')
@@ -30,7 +32,7 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
   for (const [index, { at, state }] of states.entries()) {
     const begin = Math.max(at, from)
     const end = Math.min(states[index + 1]?.at ?? to, to)
-    // Removed, and created again later.
+    // Skip the time between an object's removal and its re-creation.
     if (state === 'gone') continue
     const is = judge(state)
     if (is === 'unknown' || proves.has(state)) add({ from: begin, to: end, is })

@@ -18,7 +18,7 @@ export type Run = { from: number; step: number; values: (number | null)[] }
 
 /**
  * The values of some blocks as one series between two times, reduced to about `most` points. Each point keeps the
- * highest value, because people look for peaks.
+ * highest value, because users look for peaks.
  */
 export function runOf(
   blocks: readonly Block[],

@@ -12,7 +12,7 @@ const mostStorages = 5
 const arrivingSec = 600
 const daySec = 86_400
 
-/** Changes of guests, nodes and storages in the last days, as far as this person may see them. */
+/** Changes of guests, nodes and storages in the last days, as far as this user may see them. */
 export async function listEvents({ clock, store, cluster, clusterView }: HistoryDeps, days: number): Promise<Changes> {
   const now = seconds(clock)
   const first = (await store.watched(cluster, 0))[0]?.at ?? now
@@ -104,13 +104,13 @@ function withoutGaps(states: readonly StateChange[]): StateChange[] {
   return kept
 }
 
-/** Each time with another state than the present one: that state and its end. */
+/** Every period in a state other than the current one, with that state and its end time. */
 function outagesOf(states: readonly StateChange[], now: string): { state: string; at: number }[] {
   const outages: { state: string; at: number }[] = []
   let during: string[] = []
   for (const [index, { state, at }] of states.entries()) {
     if (sameState(state, now)) {
-      // A node that only the cluster had lost looks off at first.
+      // A node that merely dropped out of the cluster appears offline at first.
       const word = during.find((one) => wasOn.has(one)) ?? during.at(-1)
       if (word !== undefined) outages.push({ state: word, at })
       during = []
@@ -123,7 +123,7 @@ const wasOn = new Set(['cut-off', 'silent'])
 /** The nodes of a cluster need some seconds to agree on who is online. */
 const briefSec = 10
 
-/** No readings were possible. */
+/** States in which no readings were possible. */
 const unseen = new Set(['unknown', 'node-offline'])
 /** States that do not show a stop: unknown or in transition. */
 const passing = new Set([...unseen, 'migrating', 'prelaunch'])

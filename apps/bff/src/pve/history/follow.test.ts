@@ -119,7 +119,7 @@ test('records a new node and a new name', () => {
   ])
 })
 
-test('a start that looks later because figures stopped is not a restart', () => {
+test('a start that looks later because metrics stopped is not a restart', () => {
   const young = follow(new Map(), picture(guest({ startedAt: t0 - 400 })), t0 - 390).next
   const shifted = picture(guest({ startedAt: t0 - 300 }))
   expect(follow(young, shifted, t0, t0 - 10).notes).toEqual([])

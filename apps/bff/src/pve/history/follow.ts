@@ -33,7 +33,7 @@ type Now = Pick<Followed, 'kind' | 'id' | 'name' | 'state' | 'node' | 'startedAt
 export const goneAfterSec = 600
 /** PVE may still report the state from before the lock was released for this long. */
 const backupTailSec = 30
-/** Start times are calculated from rounded figures. */
+/** Start times are calculated from rounded metrics. */
 const jitterSec = 60
 
 export const keyOf = (kind: HistoryKind, id: string) => `${kind}/${id}`
@@ -61,7 +61,7 @@ const ofNode = (row: NodeRow): Now => ({
   kind: 'node',
   id: row.name,
   name: row.name,
-  // The machine accepts connections, so it is on.
+  // The node accepts connections, so it is powered on.
   state: row.state === 'offline' && row.unknown === 'node-silent' ? 'silent' : row.state,
   node: null,
   startedAt: row.startedAt,
@@ -84,15 +84,15 @@ function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
   for (const row of storages.values()) {
     const now = ofStorage(row)
     if (!row.shared) yield now
-    // It is available while at least one node can reach it.
+    // A shared storage is available while at least one node can reach it.
     else if (shared.get(now.id)?.state !== 'available') shared.set(now.id, now)
   }
   yield* shared.values()
 }
 
 /**
- * Compares a picture with the last known states, without side effects; unchanged ones remain the same objects.
- * `lookedAt`: the time of the last reading.
+ * Compares a cluster state with the last known object states. Pure; unchanged entries keep their identity. `lookedAt`
+ * is the time of the previous reading.
  */
 export function follow(before: ReadonlyMap<string, Followed>, picture: ClusterState, now: number, lookedAt = 0) {
   const next = new Map<string, Followed>()
@@ -135,7 +135,10 @@ function backupOf(held: Followed, row: Now, now: number): number | undefined {
   return backedUpAt !== undefined && now - backedUpAt < backupTailSec ? backedUpAt : undefined
 }
 
-/** Whether only another picture can change these: no object is missing, and no backup has just ended. */
+/**
+ * Whether only a new cluster state, not time alone, can change these objects: none is missing, and no backup has just
+ * ended.
+ */
 export function isSettled(subjects: ReadonlyMap<string, Followed>, now: number): boolean {
   for (const { missingSince, backedUpAt = 0 } of subjects.values())
     if (missingSince !== null || now - backedUpAt < backupTailSec) return false
@@ -176,7 +179,7 @@ function changesOf(held: Followed, row: Now, { now, lookedAt }: { now: number; l
       started !== null &&
       held.startedAt !== null &&
       started - held.startedAt > jitterSec &&
-      // The old process was still running then: if figures stop for a while, the calculated start looks later than it
+      // The old process was still running then: if metrics stop for a while, the calculated start looks later than it
       // was.
       started > lookedAt - jitterSec
     if (isRestarted) return [{ at: started, state: 'restarted', node }]

@@ -58,9 +58,9 @@ export function measuredDisks(
 
 const newerThan = <Value>(reads: Reads<Value>, since: number) => [...reads].filter(([, { readAt }]) => readAt > since)
 
-/** The sensors of a whole processor. Single cores add nothing. */
+/** Matches the sensors for a whole processor. Per-core sensors add nothing. */
 const whole = /^(Package id \d+|Tctl|Tdie|Composite|CPU.*)$/
-/** PVE's own SMART values cover these. */
+/** Sensor chips of disks, which PVE's SMART values already cover. */
 const disks = new Set(['nvme', 'drivetemp'])
 
 export function chosenSensors(reported: readonly Temperature[]): { name: string; celsius: number }[] {

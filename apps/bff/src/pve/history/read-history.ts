@@ -9,7 +9,7 @@ import { availabilityOf, gapSec, type Watch } from './availability.ts'
 import { runOf } from './blocks.ts'
 import { storageId } from './follow.ts'
 
-/** The part of a cluster that a person may see. */
+/** The cluster data that a user may see in the history. */
 export type VisibleHistory = {
   view: Pick<ClusterView['view'], 'access' | 'rows'>
   poller: Pick<ClusterView['poller'], 'picture'>
@@ -19,16 +19,16 @@ export type HistoryDeps = { clock: Clock; store: HistoryStore; cluster: string; 
 type Question = { kind: HistoryKind; id: string; days: number }
 
 const daySec = 86_400
-/** More points than a chart is wide are of no use. */
+/** The most points per series: a chart has no room for more. */
 const mostPoints = 400
 const mostStates = 100
-/** Older values say little about the future. */
+/** The period that a forecast is based on. Older values say little about the future. */
 const trendSec = 30 * daySec
 
 export async function readHistory({ clock, store, cluster, clusterView }: HistoryDeps, { kind, id, days }: Question) {
   const own = visibleId(clusterView, kind, id)
   const subject = own === null ? null : await store.subject(cluster, kind, own)
-  // A removed object is known only by its id, and other people may have been allowed to see it.
+  // A removed object is known only by its id, and other users may have been allowed to see it.
   if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
     throw new AppError('not-found', 'There is nothing of that name that you may see.')
   if (!subject || (subject.goneAt === null && !isOfPresent(clusterView, subject))) return null
@@ -56,18 +56,18 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
   } satisfies ObjectHistory
 }
 
-/** The last reading is saved only once a minute. */
+/** Extends the last polling period to `to`, because its end is saved only once a minute. */
 const upTo = (watched: readonly Watch[], to: number): Watch[] =>
   watched.map((watch, index) =>
     index === watched.length - 1 && to - watch.until < gapSec ? { ...watch, until: to } : watch,
   )
 
-/** The id under which its history is stored; null if it may not be seen. */
+/** The id under which an object's history is stored; null if the user may not see it. */
 function visibleId({ view, poller }: VisibleHistory, kind: HistoryKind, id: string): string | null {
   const all = view.access.key === 'all'
   if (kind === 'guest') return all || view.rows('guests').some((row) => row.id === id) ? id : null
   if (kind === 'node') {
-    // The filter returns the same row object if its figures may be seen.
+    // The filter returns the same row object if its metrics may be seen.
     const node = poller.picture().nodes.get(id)
     return all || (node && view.access.row.nodes(node) === node) ? id : null
   }

@@ -28,7 +28,7 @@ type Deps = {
   temperatures: (cluster: string, node: string) => Promise<readonly Temperature[]>
 }
 
-/** This process's memory of a cluster. */
+/** The in-memory recording state of one cluster. */
 type Known = {
   subjects: ReadonlyMap<string, Followed>
   /** The reused VMIDs whose former guests have been closed. */
@@ -47,7 +47,7 @@ type Known = {
   disksAt: number
 }
 
-/** Older readings say nothing about the present. */
+/** Readings older than this are too stale to record. */
 const freshSec = 90
 const saveMs = 60_000
 const keptSec = 366 * 86_400

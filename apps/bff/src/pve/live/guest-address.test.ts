@@ -22,7 +22,7 @@ const description = {
 
 const guest = async (vmid: number) => (await guestsOf(world.root, params.cluster)).find((row) => row.vmid === vmid)
 const addressesOf = async (vmid: number) => (await guest(vmid))?.addresses.map(({ text }) => text) ?? []
-/** If the sign-in comes after the first look, the question with its ticket waits for room in the budget. */
+/** If the user signs in after the initial scan, the request with their ticket waits for room in the budget. */
 const untilRead = () =>
   eventually(async () => (await addressesOf(100)).length > 0 && (await addressesOf(101)).length > 0, 'the addresses', {
     withinSec: 180,

@@ -1,9 +1,9 @@
 import { constants, crc32, deflateRawSync } from 'node:zlib'
 
 /**
- * A part of a gzip stream that stands for itself. Hundreds of streams receive the same messages: each message is
- * compressed once for all of them, while a compressor per stream would repeat the work and hold 256 KiB of memory. The
- * browser can read each piece as soon as it arrives.
+ * A self-contained chunk of a gzip stream. Hundreds of streams receive the same messages, so each message is compressed
+ * once for all of them; a compressor per stream would repeat the work and hold 256 KiB. The browser can decode each
+ * chunk as soon as it arrives.
  */
 export type GzipPiece = { plain: Buffer; packed: Buffer }
 

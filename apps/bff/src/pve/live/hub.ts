@@ -8,7 +8,7 @@ const heartbeatMs = 20_000
 
 /**
  * The tabs of a browser share a stream for each cluster, or have one each where browsers offer no locks. More streams
- * than this in one session do not come from a person.
+ * than this in one session do not come from a user.
  */
 const maxPerSession = 24
 
@@ -17,10 +17,10 @@ type Stream = {
   group: string
   session: string
   person: StreamOwner | null
-  /** Null if the browser gets it uncompressed. */
+  /** Null if the stream is uncompressed. */
   gzip: ReturnType<typeof createGzipStream> | null
 }
-/** The person whose rights filter a stream. */
+/** The user whose permissions filter a stream. */
 export type StreamOwner = { cluster: string; user: string }
 
 /**
@@ -37,10 +37,10 @@ export type Hub = {
   publish(group: string, message: LiveMessage): void
   /** Closes the streams of a session that has ended. */
   closeSession(session: string): void
-  /** Closes a person's streams after a change of rights. The browser reconnects with the new rights. */
+  /** Closes a user's streams after a change of permissions. The browser reconnects with the new permissions. */
   closePerson(person: StreamOwner): void
   closeGroup(group: string): void
-  /** The people with open streams, each once. */
+  /** The users with open streams, each once. */
   people(): StreamOwner[]
   /** How many streams of groups that start with this prefix are open. */
   watching(prefix: string): number
@@ -108,7 +108,7 @@ const frame = (message: LiveMessage) => `data: ${JSON.stringify(message)}\n\n`
 
 type Chunk = { plain: Buffer; piece(): GzipPiece }
 
-/** Compressed at most once, and only if a stream needs it. */
+/** Wraps a message so that it is compressed at most once, and only if a stream needs it. */
 function chunkOf(text: string): Chunk {
   const plain = Buffer.from(text)
   let piece: GzipPiece | null = null

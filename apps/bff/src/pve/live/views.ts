@@ -6,7 +6,7 @@ import { createRedactor, type Redactor } from './redact.ts'
 
 export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']
 
-/** The data of the lists: the picture and the problems found in it. */
+/** The data of the lists: the cluster state and the problems found in it. */
 export type Shown = Pick<ClusterState, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
   findings: ReadonlyMap<string, FindingRow>
   /** New guests and storages (`guest/105`) that are not shown to anybody yet. */
@@ -20,9 +20,9 @@ type Lists = { [N in CollectionName]: ReadonlyMap<string, Collections[N]> }
 type AnyPatch = { collection: CollectionName; patch: Patch<Collections[CollectionName]> }
 
 /**
- * The lists for people with the same access. They have their own versions, and each serialised list is kept until it
- * changes, so that a thousand requests for 5,000 guests need one serialisation. A new time of reading does not need
- * one.
+ * The filtered lists for users with the same access. Each list has its own version and is cached in serialised form
+ * until it changes, so that a thousand requests for 5,000 guests need one serialisation. A new read time alone does not
+ * invalidate it.
  */
 export type View = {
   readonly access: AccessFilter
@@ -30,7 +30,7 @@ export type View = {
   /** The complete list as JSON. */
   bytes(name: CollectionName): Buffer
   rows<N extends CollectionName>(name: N): Collections[N][]
-  /** Takes a new picture, and returns the changes for this access. */
+  /** Applies a new cluster state, and returns the patches for this view. */
   update(shown: Shown, readAt: number | null): AnyPatch[]
   usedAt: number
 }
@@ -43,7 +43,7 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
   const versions: Record<CollectionName, number> = { guests: now, nodes: now, storages: now, tasks: now, findings: now }
   const kept = new Map<CollectionName, { readAt: number | null; bytes: Buffer; rows: Buffer }>()
 
-  /** Unchanged rows remain the same objects between pictures, so their filtered versions can be kept. */
+  /** Unchanged rows keep their identity between cluster states, so their filtered versions can be cached. */
   function filter<N extends CollectionName>(
     name: N,
     rows: ReadonlyMap<string, Collections[N]>,
@@ -103,7 +103,7 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
       const held = kept.get(name)
       if (held?.readAt === read) return held.bytes
       const rows = held?.rows ?? Buffer.from(JSON.stringify([...lists[name].values()]))
-      // A `CollectionReply`.
+      // The JSON of a `CollectionReply`, assembled by hand.
       const start = `{"version":${versions[name]},"readAt":${read},"rows":`
       const bytes = Buffer.concat([Buffer.from(start), rows, Buffer.from('}')])
       kept.set(name, { readAt: read, bytes, rows: bytes.subarray(start.length, -1) })
@@ -142,7 +142,7 @@ function onceARow<Row extends object>(
   look: (row: Row) => Row | null,
 ): Row | null {
   if (memory.has(row)) {
-    // Filled only below, with the result of `look` for this row.
+    // Safe cast: the cache is filled only below, with the filter's result for this row.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return (memory.get(row) ?? null) as Row | null
   }

@@ -7,17 +7,17 @@ type Asked = {
   api: PveApi
   storages: Iterable<StorageRow>
   access: AccessFilter
-  /** Nodes that answer. */
+  /** The nodes that are responding. */
   alive: readonly string[]
   renumbered: readonly Renumbered[]
   /** Limits the list to one guest. */
   vmid?: number
-  /** Whether PVE silently leaves out the backups on this storage for lack of rights. */
+  /** Whether PVE silently leaves out the backups on this storage for lack of permissions. */
   isHidden?: (storage: string) => boolean
 }
 export type Backups = { rows: GuestBackup[]; unread: string[] }
 
-/** The backups on each storage, read from a node that can use it, as far as the person may see them. */
+/** The backups on each storage, read from a node that can use it, as far as the user may see them. */
 export async function readBackups(asked: Asked): Promise<Backups> {
   const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
   // PVE files a backup under the VMID that its guest had then.
@@ -58,7 +58,7 @@ export async function readBackups(asked: Asked): Promise<Backups> {
         })
       } catch (error) {
         if (!(error instanceof PveError) || error.kind === 'unauthorized') throw error
-        // Everybody learns that a storage could not be read, but its name only with the right to see it.
+        // Everybody learns that a storage could not be read, but its name only with the permission to see it.
         unread.add(access.row.storages(row) ? storage : '?')
         return []
       }

@@ -17,7 +17,7 @@ type Asked = {
 type Backup = NonNullable<LostGuest['backup']>
 
 /**
- * The data that is still available from a node that does not answer. Its guests' configurations are in the cluster file
+ * Collects what can still be recovered from an unresponsive node. Its guests' configurations are in the cluster file
  * system, and their disks may be visible to other nodes. This is a forecast: each run checks again.
  */
 export async function readNodeLoss({ clusterView, api, node, endpoints, renumbered }: Asked): Promise<NodeLoss> {

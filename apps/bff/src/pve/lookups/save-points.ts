@@ -9,8 +9,8 @@ import type { RunStore } from '../../data/store/tables/runs.ts'
 const atOnce = 4
 
 /**
- * The snapshots in PVE decide which save points exist. Only guests are read that were in one: by the stored changes,
- * or by the last reading of all snapshots, which also knows those of a former installation.
+ * Lists the save points, based on the snapshots that exist in PVE. Only guests known to have been in one are read: from
+ * stored runs, or from the last reading of all snapshots, which also covers a former installation.
  */
 export async function listSavePoints({
   actor,
@@ -68,7 +68,7 @@ async function readOne({ kind, node, vmid }: GuestRow, api: PveApi): Promise<Sav
   return answer && answer.data.flatMap((one) => (one.snapstate === undefined ? (savePointOf(one) ?? []) : []))
 }
 
-/** null if none of its snapshots is left. */
+/** Builds a save point's row; null if none of its snapshots is left. */
 function toRow({ point, vmids }: Chosen, read: readonly Read[]): Omit<SavePointRow, 'storages'> | null {
   const own = Map.groupBy(
     read.filter(({ row }) => vmids.has(row.vmid)),

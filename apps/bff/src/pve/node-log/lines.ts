@@ -27,13 +27,16 @@ export function timeOfCursor(cursor: string): number | null {
   return digits === undefined ? null : Math.floor(Number.parseInt(digits, 16) / 1e6)
 }
 
-/** Compares a line with its own cursor. PVE's call for the time zone would need another permission. */
+/**
+ * Derives the node's UTC offset by comparing a line with its cursor. PVE's call for the time zone would need another
+ * permission.
+ */
 export function clockOf(line: string, near: number): NodeClock {
   const ahead = (parseLine(line, { offset: 0, near }).at ?? near) - near
   return { offset: Math.abs(ahead) < day ? Math.round(ahead / quarterHour) * quarterHour : 0, near }
 }
 
-/** As `journalctl --since` takes it. */
+/** Formats a time in the node's time zone, for `journalctl --since`. */
 export const localText = (at: number, { offset }: NodeClock): string =>
   new Date((at + offset) * 1000).toISOString().slice(0, 19).replace('T', ' ')
 

@@ -4,7 +4,7 @@ import { clockOf, decodeBytes, localText, type NodeClock, parseLine, timeOfCurso
 import { decodePage, encodePage } from './pages.ts'
 
 const pageLines = 500
-/** The kernel is not a unit, so its lines are picked from a longer part of the whole journal. */
+/** The kernel is not a unit, so its lines are filtered from a longer page of the whole journal. */
 const kernelPageLines = 5000
 /** PVE cannot limit the number of lines after a cursor, only their time. */
 const laterSeconds = 15 * 60
@@ -16,7 +16,7 @@ type Asked = { at?: number | undefined; page?: string | undefined }
 
 const empty: NodeLogReply = { lines: [], earlier: null, later: null, hasLater: false }
 
-/** Reads a part of a node's journal with the user's ticket. See docs/pve-behaviour.md §16.1. */
+/** Reads one page of a node's journal with the user's ticket. See docs/pve-behaviour.md §16.1. */
 export async function readLog(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
   if (token === undefined)
     return source.unit === undefined || source.unit === 'kernel' ? openJournal(source, at) : openUnit(source, at)
@@ -49,7 +49,10 @@ async function journal({ api, node }: Source, range: Range): Promise<Part> {
   return { texts: data.slice(1, -1), first: data[0] ?? '', last: data.at(-1) ?? '' }
 }
 
-/** For a part that was read with `lastentries`: its first cursor is that of its first line. Null if it is empty. */
+/**
+ * Derives the node's clock from a page read with `lastentries`, whose first cursor belongs to its first line. Null if
+ * the page is empty.
+ */
 function clockOfPart({ texts: [line], first }: Part): NodeClock | null {
   const time = timeOfCursor(first)
   return line === undefined || time === null ? null : clockOf(line, time)
@@ -85,7 +88,9 @@ async function journalAfter(source: Source, startcursor: string, clock: NodeCloc
 
 type Continuation = { cursor: string; clock: NodeClock; hasLater: boolean }
 
-/** If `until` ended a part, its last cursor is that of the first line left out, which a read from there would skip. */
+/**
+ * If `until` ended a page, its last cursor belongs to the first omitted line, which a read from that cursor would skip.
+ */
 async function continuation(
   source: Source,
   { last }: Part,
@@ -103,7 +108,7 @@ const laterPage = ({ cursor, clock, hasLater }: Continuation): NodeLogReply => (
   hasLater,
 })
 
-/** Both journalctl and PVE add a line when there is none. */
+/** The placeholder lines that journalctl and PVE return for an empty result. */
 const placeholders = new Set(['-- No entries --', 'no content'])
 
 async function syslog(

@@ -10,7 +10,7 @@ const offeredMs = 10_000
 const perSession = 8
 /** Without a code, pveproxy writes a warning to the node's log. */
 const normalClosure = 1000
-/** Browsers request each picture, so one with this much unread data no longer reads. */
+/** Browsers request each frame, so one with this much unread data has stopped reading. */
 const unsentBytes = 32 * 1024 * 1024
 
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
@@ -36,7 +36,7 @@ type Offered = {
   untilMs: number
 }
 
-/** Screens of guests and shells of nodes, opened with the person's own ticket. Steward does not read their content. */
+/** Proxies guest consoles and node shells, opened with the user's own ticket. Steward does not inspect the traffic. */
 export function createConsoles(clock: Clock): Consoles {
   const offered = new Map<string, Offered>()
   /** Functions that close both sides, by session. */
@@ -69,7 +69,7 @@ export function createConsoles(clock: Clock): Consoles {
       offered.delete(id)
       if (one?.session !== session) return browser.close(1008, 'there is no such console')
       const all = shown.get(session) ?? new Set()
-      // Several may have been opened at the same moment.
+      // Check the limit again: several consoles may have been opened at the same moment.
       if (all.size >= perSession) return browser.close(1013, 'too many consoles')
       const { api, via, path, port, ticket, login } = one
       const pve = api.socket(via, `${path}/vncwebsocket`, { port: String(port), vncticket: ticket })

@@ -159,7 +159,7 @@ function take(params: Params, key: string, part: string): boolean {
 }
 const isKey = (key: string): key is keyof Params => key in segment
 
-/** Reads with the person's own ticket. */
+/** Reads with the user's own ticket. */
 export async function readThrough(
   api: PveApi,
   request: { path: string; query: Query; clock: Clock; onAddress: OnAddress },

@@ -32,7 +32,7 @@ export type Uploads = {
   /** Receives the data, and returns when PVE has all of it. */
   receive(actor: Actor, id: string, file: Readable): Promise<Upload>
   find(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
-  /** Cancels an upload at any point. PVE removes the part that it has received. */
+  /** Cancels an upload at any point. PVE deletes the partial file. */
   cancel(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
   /** Removes uploads that ended, or never began, an hour ago. */
   sweep(): void
@@ -73,7 +73,10 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     return kept.upload
   }
 
-  /** Counts the data. It is not hashed here: that would be a fifth of all the work, and PVE compares the checksum. */
+  /**
+   * Counts the uploaded bytes. They are not hashed here: that would be a fifth of all the work, and PVE verifies the
+   * checksum.
+   */
   function watch(kept: Kept) {
     let freedAt = 0
     return (piece: Uint8Array) => {
@@ -169,7 +172,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
           words: isClosed ? null : messageOf(error),
         })
         await note(actor, kept)
-        // The request ended in order, but too early: PVE has nothing to do with that.
+        // The browser's request ended cleanly but too early, which is not PVE's fault.
         if (file.readableEnded && kept.upload.sent < wish.bytes)
           throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`, {
             reason: { key: 'upload-size' },
@@ -224,12 +227,12 @@ const whyNotStored = (words: string, { storage }: UploadWish): Said =>
 const refused = (field: keyof UploadWish, says: Said) =>
   new AppError('bad-input', inEnglish(says), { fields: { [field]: inEnglish(says) }, says: { [field]: says } })
 
-/** Checked with the known state of the cluster. */
+/** Validates the upload's destination against the known cluster state. */
 async function checkPlace(actor: Actor, { node, storage, content, name, bytes }: UploadWish) {
   const { cluster, auth, clusterView } = actor
   if (!isUploadName(content, name)) throw refused('name', say(`upload.name-${content}`))
   const picture = clusterView.poller.picture()
-  // PVE 9 also accepts uncompressed ones (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
+  // Only PVE 9 accepts uncompressed templates (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
   if (content === 'vztmpl' && /\.tar$/i.test(name) && /^[78]\./.test(picture.nodes.get(node)?.version ?? ''))
     throw refused('name', say('upload.name-vztmpl'))
   const row = picture.storages.get(`${node}/${storage}`)
@@ -248,7 +251,10 @@ async function checkPlace(actor: Actor, { node, storage, content, name, bytes }:
     })
 }
 
-/** The node itself if it answers: any other node would copy the file there by SSH. */
+/**
+ * Chooses the endpoint for an upload: the target node itself if it responds, because any other node would copy the file
+ * there by SSH.
+ */
 function connectionTo({ transport }: Actor['cluster'], node: string): string {
   const answering = transport.health().filter(({ state }) => state === 'ok')
   return (answering.find(({ name }) => name === node) ?? answering[0])?.name ?? node

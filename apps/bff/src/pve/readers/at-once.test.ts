@@ -3,7 +3,7 @@ import { readAtOnce } from './at-once.ts'
 
 type Item = { node: string; id: number }
 
-/** Nodes that answer after a moment, or never. Time passes only with the answers. */
+/** Nodes that answer after a moment, or never. Time passes only with the responses. */
 function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   const done = new Set<Item>()
   const asked: Item[] = []

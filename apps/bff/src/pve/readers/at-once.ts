@@ -1,14 +1,14 @@
 import type { Clock } from '../../runtime/clock.ts'
 
-/** PVE has three API workers per node, and people need some of the connections to an endpoint. */
+/** The concurrency limit. PVE has three API workers per node, and users need some of the connections to an endpoint. */
 const atOnce = 4
-/** The due readings are looked up again this often: an answer may have made something more important due. */
+/** How often the list of due readings is recomputed: a response may have made something more important due. */
 const lookAgainMs = 1000
 
 type Deps<Item> = {
   clock: Clock
   signal: AbortSignal
-  /** Everything that is due now, by the node that has to answer, the most important first. */
+  /** Everything that is due now, by the node that has to respond, the most important first. */
   due: () => Map<string, Item[]>
   read: (item: Item) => Promise<void>
   mayGoOn: () => boolean
@@ -30,7 +30,7 @@ export async function readAtOnce<Item>({ clock, signal, due, read, mayGoOn }: De
       for (const [node, [next, ...rest]] of queues) {
         if (asked.size >= atOnce) break
         if (asked.has(node) || next === undefined) continue
-        // The others come first before it is this node's turn again.
+        // Move this node to the back of the queue.
         queues.delete(node)
         if (rest.length > 0) queues.set(node, rest)
         asked.set(

@@ -21,7 +21,7 @@ import { createPace, isCalm } from './scheduler/pace.ts'
 import type { SectionState, SectionStates } from './scheduler/section-states.ts'
 import { createLastBackups } from './sources/last-backups.ts'
 
-/** These parts change within seconds. */
+/** These sections change within seconds. */
 const volatile = new Set<SectionName>(['resources', 'status', 'tasks'])
 
 export type ListDeps = {
@@ -31,16 +31,16 @@ export type ListDeps = {
   clock: Clock
   log: Log
   budget: Budget
-  /** A person has a page of this cluster open. */
+  /** A user has a page of this cluster open. */
   watched: () => boolean
   /**
-   * A page is open, or the first look is not over. Otherwise most news waits for the next lists: with thousands
-   * of guests, a picture for each reading would take most of the processor time.
+   * Whether a page is open or the initial scan is running. Otherwise most updates wait for the next poll of the lists:
+   * with thousands of guests, rebuilding the cluster state for each reading would take most of the CPU time.
    */
   awaited(): boolean
-  /** A program has asked for the guests' figures lately, without a page open. */
+  /** Whether a client has recently requested the guests' metrics without a page being open. */
   figuresWanted(): boolean
-  /** When a fresh picture is needed, even if the next reading is due much later (Unix seconds). */
+  /** When a fresh cluster state is needed, even if the next reading is due much later (Unix seconds). */
   wantedAt(): number
   /** The link to a guest's web page that a user has confirmed. */
   confirmedPage?: (vmid: string) => string | null
@@ -50,18 +50,21 @@ export type ListDeps = {
   restored: { picture: ClusterState; readAt: number } | null
 }
 
-/** A list that is due this soon is read now, because the next look would be later still. */
+/** A list that is due within this time is read now, because the next check would come too late. */
 const earlyMs = { awaited: 250, idle: 1000 }
 /** Both the resources and the status show the members. While a page is open, one of them is read this often. */
 const membersEveryMs = 2500
 /** While no page is open, a list that is due this soon is read together with another one. */
 const togetherMs = 4000
-/** While no page is open, the figures of guests are taken into the picture only this often. */
+/** While no page is open, guest metrics in the cluster state are updated only this often. */
 const figuresEverySec = 42
-/** With thousands of guests, news waits this many times as long as the last picture took to make and judge. */
+/**
+ * With thousands of guests, an update waits this many times as long as the last cluster state took to build and
+ * evaluate.
+ */
 const restFactor = 10
 
-/** `of`: what it changes, the picture itself or only what the rules judge. */
+/** A pending update. `of` is what it affects: the cluster state itself, or only the rule inputs. */
 type News = { of: 'picture' | 'rules'; canWait: boolean }
 
 type State = {
@@ -72,7 +75,7 @@ type State = {
   signal: AbortSignal
 }
 
-/** Reads the lists that PVE has for the whole cluster, and makes the picture from them. */
+/** Polls PVE's cluster-wide lists, and builds the cluster state from them. */
 export function createClusterLists(deps: ListDeps, { gathered, parts, connection, confirmedGuests, signal }: State) {
   const { clock, api } = deps
   const nowSec = () => seconds(clock)
@@ -90,11 +93,11 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   let membership = { online: '', since: 0 }
   /** Why the node that was asked could not report on the cluster, if it gave a reason. */
   let brokenService: ReturnType<typeof brokenServiceOf> = null
-  /** The parts that the rounds have read since the last picture. */
+  /** The updates that the rounds have read since the cluster state was last built. */
   let news: News[] = []
   let restsUntilMs = 0
   const restingGuests = createRestingGuests()
-  /** When the figures of all guests were taken into the picture (Unix seconds); null: never. */
+  /** When the metrics of all guests were last applied to the cluster state (Unix seconds); null: never. */
   let figuresAt: number | null = null
   let wasCorrected = false
   const picture = createLiveState({
@@ -136,7 +139,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     return readers.filter(({ part }) => parts.of(part).error === null && outdated.includes(part))
   }
 
-  /** At once while a user waits for it, otherwise one after another over a single connection. */
+  /** Reads in parallel while a user is waiting, otherwise sequentially over a single connection. */
   async function readAll(due: readonly Reader[]): Promise<boolean[]> {
     if (deps.awaited()) return Promise.all(due.map(readPart))
     const done: boolean[] = []
@@ -162,7 +165,8 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   function rebuild(resources: readonly PveResource[]) {
     const rows = confirmedGuests.correct(resources)
     const isCorrected = rows !== resources
-    // Neither a corrected row nor the next one without the correction is like the guest in the picture.
+    // Rebuild all guests if a row is corrected now or was last time: either way it differs from the current cluster
+    // state.
     picture.rebuild(readings, rows, isCorrected || wasCorrected ? undefined : restingGuests.rests)
     wasCorrected = isCorrected
   }
@@ -178,17 +182,17 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       .toSorted()
       .join()
     if (online === membership.online) return
-    // An edit of corosync.conf may be the reason.
+    // The membership may have changed because corosync.conf was edited.
     if (membership.online !== '') parts.readBy('configNodes', clock.monotonic())
     membership = { online, since: nowSec() }
     parts.readBy('ha', clock.monotonic())
   }
 
-  /** While PVE does not answer, only the resources are tried: one request instead of six. */
+  /** While PVE does not respond, only the resources are tried: one request instead of six. */
   function dueReaders(): readonly Reader[] {
     const isDueIn = (ms: number) => (reader: Reader) => {
       const { nextAtMs, doneAtMs } = parts.of(reader.part)
-      // Since the last reading, a person may have come or a node may have left.
+      // The interval may have shortened since the last reading, because a user opened a page or a node left.
       return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
     }
     const isDue = isDueIn(deps.awaited() ? earlyMs.awaited : earlyMs.idle)
@@ -199,7 +203,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     return readers.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
   }
 
-  /** A problem has lasted long enough to be reported: whether it still exists is read first. */
+  /** Whether a section must be refreshed because a problem is about to be confirmed. */
   function isWanted(part: SectionName): boolean {
     const { readAt, error } = parts.of(part)
     const wantedAt = deps.wantedAt()
@@ -212,13 +216,16 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     clock.monotonic() - (parts.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
     [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= noticedBeforeSec)
 
-  /** While all is well, the same members or tasks as before need no new picture, which is costly with many guests. */
+  /**
+   * Whether the members or tasks are unchanged in a healthy cluster. That avoids a rebuild, which is costly with many
+   * guests.
+   */
   const isSameAgain = ({ status, tasks }: Partial<Readings>) =>
     isCalm(picture.latest()) &&
     !picture.isUndecided() &&
     (status ? isDeepStrictEqual(status, readings.status) : Boolean(tasks) && isDeepStrictEqual(tasks, readings.tasks))
 
-  /** Returns whether a new picture is needed. */
+  /** Reads one section, and returns whether the cluster state must be rebuilt. */
   async function readPart(reader: Reader): Promise<boolean> {
     const state = parts.of(reader.part)
     const noting = notingVia({ ...api, call: callPreferred }, (via) => {
@@ -247,14 +254,14 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     }
   }
 
-  /** In a split the side that may decide is asked, or any other node if it does not answer. */
+  /** In a network split, query the quorate side, or any other node if that side does not respond. */
   const callPreferred: PveApi['call'] = async (name, args, options) => {
     const preferred = picture.preferred()
     if (preferred === null) return api.call(name, args, options)
     try {
       return await api.call(name, args, { ...options, via: preferred })
     } catch (error) {
-      // Every node would refuse the same, but a dead daemon concerns only this node.
+      // Every node would refuse a forbidden call, but a dead daemon affects only this node.
       if (!(error instanceof PveError) || error.kind === 'forbidden' || error.kind === 'unauthorized') throw error
       picture.forgetPreferred()
       return api.call(name, args, options)
@@ -265,7 +272,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     if (connection.isUp()) return
     deps.log.info({ cluster: deps.cluster.id }, 'the cluster answers')
     connection.up()
-    // All other parts may be long overdue, so they are read now.
+    // All other sections may be long overdue, so they are read now.
     for (const { part, error, failures } of parts.all())
       if (error === null || failures > 0) parts.readBy(part, clock.monotonic())
   }
@@ -298,7 +305,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     noteNews(one: News) {
       if (!news.some(({ of, canWait }) => of === one.of && canWait === one.canWait)) news.push(one)
     },
-    /** A reply that no picture could be made from must not count as freshly read. */
+    /** A reply from which no cluster state could be built must not count as a fresh reading. */
     notUnderstood() {
       const resources = parts.of('resources')
       resources.readAt = picture.resourcesReadAt()

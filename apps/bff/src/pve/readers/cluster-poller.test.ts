@@ -41,7 +41,9 @@ const answersOf = ({ guest, birch, quorate, memory = 0, tasks = [], more = [] }:
   clusterHaStatus: [{ id: 'quorum', type: 'quorum', quorate: quorate ? 1 : 0 }],
 })
 
-/** A poller of a cluster that gives the same answers until the test changes them. Time passes only when it says so. */
+/**
+ * A poller of a cluster that gives the same responses until the test changes them. Time passes only when it says so.
+ */
 async function setUp({ watched = true } = {}) {
   const asked: string[] = []
   const said: Said = { guest: 'stopped', birch: 'online', quorate: true }
@@ -61,7 +63,7 @@ async function setUp({ watched = true } = {}) {
   const poller = createClusterPoller({
     backupViewerOf: () => null,
     cluster: { id: 'home', name: 'home' },
-    // Only what the poller uses of them.
+    // The stubs have only the members that the poller uses.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     api: api as unknown as PveApi,
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -100,7 +102,7 @@ async function setUp({ watched = true } = {}) {
   poller.start()
   await settled()
   const list = (status: string) => void (said.guest = status)
-  /** How many pictures are made while this many seconds pass. */
+  /** How many times the cluster state is rebuilt while this many seconds pass. */
   async function picturesIn(seconds: number) {
     const before = pictures
     await readIn(seconds)
@@ -320,7 +322,7 @@ describe('a scrape while no page is open', () => {
     await poller.stop()
   })
 
-  test('costs one call however many programs ask, and makes no new picture', async () => {
+  test('costs one call however many programs ask, and makes no new cluster state', async () => {
     const { poller, asked, readIn } = await setUp({ watched: false })
     await readIn(20)
     asked.length = 0

@@ -18,18 +18,18 @@ import { createRoundSchedule, type RoundSchedule } from './scheduler/round-sched
 import { createSectionStates } from './scheduler/section-states.ts'
 import { createPowerTasks } from './sources/power-tasks.ts'
 
-/** Seconds between two looks for something that is due. */
+/** Seconds between two checks for due readings. */
 const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
 const hurriedPauseMs = 50
-/** How often to look for a list that is due, or for news that a user waits for. */
+/** How often to check for a due list, or for updates that a user is waiting for. */
 const lookSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
-/** People wait for the result of the first look. */
+/** The check interval during the initial scan, whose result users are waiting for. */
 const hurriedLookMs = 200
-/** Far longer than one turn of the reading loop takes, with all its time-outs and pauses. */
+/** Far longer than one turn of the reading loop takes, with all its timeouts and pauses. */
 const stalledMs = 2 * 60_000
 
 export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
-  /** Called for a new picture, and when only the time of reading has changed. */
+  /** Called for a new cluster state, and when only the time of reading has changed. */
   onPicture(poller: ClusterPoller): void
   onHistory(): void
   backupViewerOf: RoundContext['backupViewerOf']
@@ -43,40 +43,42 @@ export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   } | null
 }
 
-/** Reads one cluster with one account and keeps the picture up to date, however many browsers are open. */
+/** Polls one cluster with one account and keeps the cluster state up to date, however many browsers are open. */
 export type ClusterPoller = {
   picture(): ClusterState
   readAt(): number | null
   facts(): Omit<ClusterStatus, 'freeze' | 'judgement'>
   history(): NodeLoadSeries[]
-  /** When the figures of a node last moved (Unix seconds). */
+  /** When the metrics of a node last moved (Unix seconds). */
   figuresMovedAt(node: string): number | null
   gathered(): Gathered
   readings(): Readings
-  /** The loop that reads the cluster's lists has not come round for minutes. A PVE that does not answer is no stall. */
+  /**
+   * Whether the polling loop has not completed an iteration for minutes. An unresponsive PVE does not count as a stall.
+   */
   isStalled(): boolean
   start(): void
-  /** A call has just confirmed this state, which PVE's list shows only seconds later. */
+  /** Records a guest state that a call has just confirmed, and that PVE's list shows only seconds later. */
   noteGuest(guest: { vmid: number; status: string }): void
   /** The guests' configurations at this moment. */
   configsNow(): Promise<GuestConfigs>
-  /** For a scrape: resolves when the picture shows which nodes are online now, or after a few seconds. */
+  /** For a scrape: resolves when the cluster state shows which nodes are online now, or after a few seconds. */
   membersNow(): Promise<void>
   readNow: RoundSchedule['readNow']
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
   /** Another guest has this VMID now: everything about it is read again. */
   forgetGuest(vmid: string): void
-  /** Makes a new picture at once. */
+  /** Rebuilds the cluster state at once. */
   showNow(): void
-  /** A page was opened: looks at once for lists that are due now. */
+  /** Called when a page is opened: checks at once for lists that are now due. */
   attend(): void
   /** Reads soon, e.g. after the token or an address was changed. */
   wake(): void
   stop(): Promise<void>
 }
 
-/** Where readings come from: a poller that goes on reading, or one reading made at once. */
+/** A source of readings: either a running poller or a one-off reading. */
 export type Source = Pick<ClusterPoller, 'picture' | 'readings' | 'readAt' | 'gathered'> & {
   facts(): Pick<ClusterStatus, 'parts'>
 }
@@ -165,14 +167,14 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       lookNow()
     },
   })
-  /** When the members in the picture were read; null if they could not be. */
+  /** When the members in the cluster state were read; null if they could not be. */
   let membersShownAtMs: number | null = null
-  /** Something was asked for while the lists were being read, so the loop must not pause. */
+  /** Set if a refresh was requested while the lists were being read, so that the loop does not pause. */
   let isLookWanted = false
   const work: Promise<void>[] = []
   let loopedAtMs = clock.monotonic()
 
-  /** Repeats a step until the end. An unexpected reply must not stop polling or crash the process. */
+  /** Repeats a step until the poller stops. An unexpected reply must not stop polling or crash the process. */
   async function repeat(step: () => Promise<void>, onDefect: () => void = () => {}) {
     while (!stop.signal.aborted) {
       try {
@@ -221,7 +223,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     members.check()
     // Something has happened in the cluster: the other loops must not wait for the end of a long pause.
     if (everyMs(lookSec) < lookedMs || (picture.isUndecided() && !wasUndecided)) endPauses()
-    // After the first answer all other parts can be read at once.
+    // After the first response, all other sections can be read at once.
     if (!wasConnected && connection.isUp()) return schedule.hurry()
     if (isLookWanted) return
     const untilWanted = deps.wantedAt() * 1000 - clock.now()

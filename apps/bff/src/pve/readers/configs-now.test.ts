@@ -2,7 +2,7 @@ import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
 import { createConfigsNow } from './configs-now.ts'
 
-test('a slow answer from before a change does not replace a newer one', async () => {
+test('a slow response from before a change does not replace a newer one', async () => {
   const slow = Promise.withResolvers<{ data: object[] }>()
   const line = (value: string) => ({ data: [{ key: 'ipconfig0', value }] })
   const answers = [slow.promise, Promise.resolve(line('ip=10.0.0.7/24'))]

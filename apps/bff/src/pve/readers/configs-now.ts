@@ -7,7 +7,7 @@ import { changesConfig, configIn, isBeingMade } from './rounds/config-round.ts'
 import type { Budget } from './scheduler/budget.ts'
 import { isThere } from './sources/own-views.ts'
 
-/** By VMID, for the guests that exist. */
+/** The configurations of the existing guests, by VMID. */
 export type GuestConfigs = ReadonlyMap<string, Read<GuestConfig>>
 
 export type ConfigsNow = {
@@ -26,9 +26,9 @@ type Deps = {
   gathered: Gathered
 }
 
-/** One reading serves all questions of a plan. */
+/** How long a result is cached, so that one reading serves all checks of a plan. */
 const lifeMs = 2000
-/** This many guests are read whatever the budget says, because a person is waiting. */
+/** This many guests are read whatever the budget says, because a user is waiting. */
 const alwaysAsked = 20
 const atOnce = 6
 /** The clocks of nodes differ a little. */
@@ -44,8 +44,8 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
   const own = new Map<string, Read<GuestConfig>>()
   const written = new Set<string>()
   /**
-   * The number of the request that each guest's configuration came from: a slow answer must not replace that of a later
-   * request.
+   * The number of the request that each guest's configuration came from: a slow response must not replace that of a
+   * later request.
    */
   const answered = new Map<string, number>()
   let questions = 0
@@ -66,7 +66,7 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
     const readable = guests.filter(({ node }) => isThere(picture().nodes.get(node)))
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
-    // The other half is left for readings that become due meanwhile.
+    // Use half of the budget, leaving the rest for readings that become due meanwhile.
     const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.monotonic()) / 2)))
     const ask = async () => {
       for (let next = left.shift(); next; next = left.shift()) await readOne(next)

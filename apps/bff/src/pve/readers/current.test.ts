@@ -11,7 +11,7 @@ test('a QEMU whose fields are missing at once is starting, waking or being rolle
   expect(currentOf(running, 47).qemuAnswers).toBe(true)
 })
 
-test('a QEMU that reported more than the default has answered, and a stopped guest has no answer', () => {
+test('a QEMU that reported more than the default has answered, and a stopped guest has no response', () => {
   expect(currentOf({ ...running, 'running-qemu': '10.0.13' }, 4000).qemuAnswers).toBe(true)
   expect(currentOf({ status: 'running', qmpstatus: 'paused' }, 4000).qemuAnswers).toBe(true)
   expect(currentOf({ status: 'stopped' }, 4000)).toEqual({ status: 'stopped', qmpstatus: null, qemuAnswers: true })

@@ -5,8 +5,9 @@ const frozenAfterMs = 2500
 
 type RawCurrent = { status: string; qmpstatus?: string | undefined; 'running-qemu'?: string | undefined }
 /**
- * For a QEMU that does not answer, PVE waits three seconds and leaves its fields out. They are also missing for a
- * moment while a guest starts, wakes or is rolled back, but then the answer comes at once (docs/pve-behaviour.md §7.7).
+ * Interprets a guest's `status/current` reply. For an unresponsive QEMU, PVE waits three seconds and omits its fields.
+ * They are also briefly missing while a guest starts, resumes or is rolled back, but then the reply is immediate
+ * (docs/pve-behaviour.md §7.7).
  */
 export function currentOf(data: RawCurrent, tookMs: number): Pick<Current, 'status' | 'qmpstatus' | 'qemuAnswers'> {
   const told = data['running-qemu'] !== undefined || data.qmpstatus !== 'running'

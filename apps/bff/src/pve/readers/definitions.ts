@@ -11,17 +11,17 @@ export type ReadContext = {
   keepRow?: ((row: unknown) => unknown) | undefined
 }
 
-/** How one part of the picture is read, and how often. */
+/** How one section of the cluster state is read, and how often. */
 export type Reader = {
   part: SectionName
   everySec: Intervals
-  /** Rights that PVE requires. Without them the part is "no right" and is tried again rarely. */
+  /** Reads the section. If PVE refuses for lack of permission, the section is marked `no-right` and retried rarely. */
   read(context: ReadContext): Promise<Partial<Readings>>
 }
 
 /**
- * The parts that take one call each. Parts that are read node by node are in `rounds.ts`. While no page is open, all have the
- * same rhythm: PVE soon closes an idle connection, and a new one costs more than a call.
+ * The sections that take one call each. Sections that are read node by node are in `rounds.ts`. While no page is open,
+ * all share one interval: PVE soon closes an idle connection, and a new one costs more than a call.
  */
 export const readers: readonly Reader[] = [
   {

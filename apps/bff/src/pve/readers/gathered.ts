@@ -4,7 +4,7 @@ import type { PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeAnswer } from '@steward/cluster-state'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
-/** Lists that are read for their versions, by their calls. */
+/** Lists that are read only for the settings history, by call name. */
 export type VersionedLists = {
   readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: ReadingSet<CallReply<Name>>
 }
@@ -15,7 +15,7 @@ export type BackupRun = { upid: string; startedAt: number; at: number; results: 
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {
   facts: ReadingStore
-  /** How often a fact that others follow has changed, by `fact/target`. */
+  /** How often each reading that others depend on has changed, by `name/target`. */
   factChanges: Map<string, number>
   versioned: VersionedLists
   /** Guests whose configuration has the agent switched on. */
@@ -37,9 +37,9 @@ export type Gathered = {
   changedAt: Map<string, number>
   /** The last addresses that each container or guest agent has reported. They stay while the guest is off. */
   reportedAddresses: Map<string, readonly GuestAddress[]>
-  /** When a VM's agent last failed to report them (Unix seconds). */
+  /** When a VM's agent last failed to report its addresses (Unix seconds). */
   agentFailedAt: Map<string, number>
-  /** When PVE last refused the reading account the question to a VM's agent (Unix seconds). */
+  /** When PVE last refused the reading account access to a VM's agent (Unix seconds). */
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
   backupRuns: ReadingSet<readonly BackupRun[]>

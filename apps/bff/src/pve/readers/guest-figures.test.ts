@@ -22,10 +22,10 @@ function restingAfter(change: Partial<PveResource>) {
   return rest(guests, guest(change))
 }
 
-/** Reads this row, and returns whether its guest rests. */
+/** Processes this row, and returns whether its guest counts as unchanged. */
 function rest(guests: ReturnType<typeof createRestingGuests>, row: PveResource): boolean {
   const kept = guests.begin()(row)
-  // It returns the row or the former one.
+  // Safe cast: the function returns either this row or the previous one.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const rests = guests.rests(kept as PveResource)
   expect(kept === row).toBe(!rests)

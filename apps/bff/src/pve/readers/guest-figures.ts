@@ -1,6 +1,6 @@
 import type { PveResource } from '@steward/pve-format'
 
-/** A container's file system is news when this share of it has been filled or freed. */
+/** A container counts as changed when this share of its file system has been filled or freed. */
 const diskShare = 0.01
 
 const lasting = [
@@ -20,26 +20,26 @@ const lasting = [
 const counters = ['uptime', 'diskread', 'diskwrite'] as const
 
 /**
- * Which guests have done nothing since their figures were taken over, except that these have moved on. With thousands of
- * guests, taking in new figures costs more than everything else that Steward does while no page is open.
+ * Tracks the guests for which nothing but metrics has changed, so that their rows can be reused. With thousands of
+ * guests, applying new metrics costs more than everything else that Steward does while no page is open.
  */
 export function createRestingGuests() {
   let rows: readonly PveResource[] = []
-  /** Made only when it is needed: while a page is open, the figures of all guests are taken in each time. */
+  /** Built lazily: while a page is open, the metrics of all guests are applied each time. */
   let places: Map<string, PveResource> | null = null
   let isHolding = false
-  /** The rows that were news in the last reading. */
+  /** The rows that changed in the last reading. */
   let news = new Set<string>()
   return {
-    /** Takes in the figures of all guests. */
+    /** Applies the metrics of all guests. */
     takeAll(all: readonly PveResource[]) {
       rows = all
       places = null
       isHolding = false
     },
     /**
-     * Begins a reading that takes in only the figures of guests to which something has happened. The returned function
-     * replaces the row of a resting guest by its former one.
+     * Begins a reading that only applies the metrics of guests that have changed otherwise. The returned function
+     * replaces an unchanged guest's row with its previous one.
      */
     begin() {
       isHolding = true
@@ -51,15 +51,16 @@ export function createRestingGuests() {
         if (before !== undefined && isResting(before, row)) return before
         if ('vmid' in row) {
           told.add(row.id)
-          // The next row is compared with this one: a lock that is gone again is news too. It is checked before it is
-          // used, and one that had to be normalised is another object, so that its guest does not rest.
+          // Remember this row for the next comparison: a lock that disappears is a change too. The cast is safe because
+          // the row is validated before use; a row that had to be normalised is a different object, so its guest counts
+          // as changed.
           // oxlint-disable-next-line typescript/no-unsafe-type-assertion
           taken.set(row.id, row as PveResource)
         }
         return row
       }
     },
-    /** Whether this row of the last reading belongs to a resting guest. */
+    /** Whether this row of the last reading belongs to an unchanged guest. */
     rests: (row: PveResource): boolean => isHolding && !news.has(row.id) && places?.get(row.id) === row,
   }
 }

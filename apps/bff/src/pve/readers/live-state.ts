@@ -9,7 +9,7 @@ import { isLost } from './rounds/view-rounds.ts'
 import type { SectionStates } from './scheduler/section-states.ts'
 import { ownViews } from './sources/own-views.ts'
 
-/** The two sides of a split answer these parts differently. */
+/** The sections for which the two sides of a network split respond differently. */
 const sidedParts = ['resources', 'status', 'ha'] as const
 /** A node that is asked for its own view answers within this time, or counts as silent. */
 const undecidedMs = 6000
@@ -24,10 +24,13 @@ type Deps = {
   onPicture: () => void
 }
 
-/** Makes the picture from the readings, and decides when it is shown and which side of a split it comes from. */
+/**
+ * Builds the cluster state from the readings, and decides when it is published and which side of a network split it
+ * comes from.
+ */
 export function createLiveState({ clock, transport, parts, gathered, main, before, onPicture }: Deps) {
   let picture: ClusterState = before?.picture ?? emptyClusterState
-  /** Until the meaning of a change is clear, the earlier picture is shown. */
+  /** Until the meaning of a change is clear, the earlier cluster state is shown. */
   let shown = picture
   let resourcesReadAt: number | null = before?.readAt ?? null
   /** The endpoint that is asked first until all nodes are connected again; null: the one that worked last. */
@@ -38,8 +41,8 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
   const endpoints = () => new Set(transport.endpoints().map(({ name }) => name))
 
   /**
-   * `resources`: the rows of the list, corrected by what Steward has seen since. `rests`: whether a guest
-   * stays as it is, because only its figures have moved.
+   * `resources`: the rows of PVE's list, corrected by what Steward has seen since. `rests`: whether a guest's row can
+   * be reused, because only its metrics have changed.
    */
   function rebuild(readings: Readings, resources: Readings['resources'], rests?: (row: PveResource) => boolean) {
     const guestsBefore = picture.guests
@@ -66,19 +69,19 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
     }
   }
 
-  /** Switches to the other side of a split if that one may decide; returns whether it did. */
+  /** Switches to the other side of a network split if that side has quorum; returns whether it did. */
   function chooseSide(readings: Readings): boolean {
     const own = main()
     const side = decidingSide(readings)
-    // The answers of the side that is left are kept as its node's own view.
+    // The responses of the side that is left are kept as its node's own view.
     if (side === null) gathered.answers.delete(own.node)
     else gathered.answers.set(own.node, { ...own, resources: readings.resources })
     const isTurning = side !== null && side !== preferred
     const isWhole = ![...picture.nodes.values()].some((node) => !node.ghost && isLost(node))
-    // Without quorum each side calls the other one lost, so the picture stays with one of them.
+    // Without quorum each side calls the other one lost, so the cluster state stays with one of them.
     const kept = picture.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
     preferred = side ?? (isWhole ? null : (preferred ?? kept))
-    // All sided parts are read again from there: half a picture from each side would be wrong for both.
+    // Re-read all side-dependent sections from the new side: a mix of both sides would be wrong for both.
     if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.monotonic()
     return isTurning
   }

@@ -47,7 +47,7 @@ type Asked = {
 
 /** The own view of the node that answered the cluster-wide calls. */
 export function mainAnswer(readings: Readings, { status, ha, since = 0, brokenService = null }: Asked): NodeAnswer {
-  // One node's answer must not be completed with another's: in a split they contradict each other.
+  // One node's response must not be completed with another's: in a split they contradict each other.
   const isOwnHa = !ha?.error && ha?.via === status?.via && (ha?.readAt ?? 0) >= since
   return {
     node: localNode(readings) ?? status?.via ?? '',
@@ -65,7 +65,7 @@ export function mainAnswer(readings: Readings, { status, ha, since = 0, brokenSe
   }
 }
 
-/** Facts that rounds take from the connections to the nodes. */
+/** The round context values that come from the connections to the nodes. */
 export const reachable = (
   transport: PveTransport,
 ): Pick<RoundContext, 'endpoints' | 'answeredBefore' | 'reaches' | 'removed'> => ({

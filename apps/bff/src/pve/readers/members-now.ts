@@ -1,6 +1,6 @@
 import type { Clock } from '../../runtime/clock.ts'
 
-/** Programs that ask more often, and all others beside them, share one reading. */
+/** Requests within this time share one reading, whichever client they come from. */
 const freshMs = 1000
 /** Enough to ask a lost node for its own view, and well below the ten seconds after which Prometheus gives up. */
 const waitMs = 4000
@@ -10,12 +10,12 @@ type Deps = {
   signal: AbortSignal
   /** When the members were last read (monotonic clock); null if they cannot be read now. */
   readAtMs: () => number | null
-  /** A node was lost, and the earlier picture is shown until it has been asked. */
+  /** Whether a node has dropped out and the previous cluster state is shown until it has been queried. */
   isUndecided: () => boolean
   requestReading: () => void
 }
 
-/** Lets a program wait for the present members of the cluster, with one call to PVE for all who ask. */
+/** Lets a metrics scrape wait for the cluster's current members, with one call to PVE for all waiting clients. */
 export function createMembersNow({ clock, signal, readAtMs, isUndecided, requestReading }: Deps) {
   let waiting: { sinceMs: number; done: Promise<void>; end: AbortController } | null = null
   const isKnown = (atMs: number) => !isUndecided() && atMs - (readAtMs() ?? Infinity) < freshMs

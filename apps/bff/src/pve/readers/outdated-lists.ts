@@ -5,8 +5,8 @@ import type { Readings } from '@steward/cluster-state'
 type Rows = readonly PveResource[] | null
 
 /**
- * The lists that say more about what has just changed among the cluster's resources. They are read at once, and so need
- * not be read often while nothing happens.
+ * The sections that have details on what just changed in the cluster's resources. They are read at once, so they can be
+ * polled rarely while nothing happens.
  */
 export function outdatedLists(before: Rows, now: Rows): SectionName[] {
   if (before === null || now === null || before === now) return []

@@ -21,14 +21,14 @@ export type ReadOnceDeps = {
   clock: Clock
   /** At most this many guests are read one by one; a cluster with thousands would keep its nodes busy for minutes. */
   guests: number
-  /** An earlier picture, needed to see which figures have moved since. */
+  /** An earlier cluster state, to see which metrics have changed since. */
   before?: ClusterState
 }
 
 /** Four at once leave one of a node's three API workers free even if all of them reach the same node. */
 const atOnce = 4
 const ofGuests: readonly ReadingName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
-/** The rules need none of these. */
+/** Rounds that no rule needs. */
 const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
 const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
 
@@ -55,7 +55,7 @@ export async function readOnce(deps: ReadOnceDeps): Promise<Source> {
   assembleNow(deps, state)
   for (const round of wanted) {
     await readRound(round, deps, state)
-    // The picture decides which guests and nodes are read next.
+    // The cluster state decides which guests and nodes are read next.
     if (round.part !== 'diagnosis') assembleNow(deps, state)
   }
   // Lowered votes are reported only after a second reading, and readings are distinguished by their second.
@@ -123,7 +123,7 @@ async function readRound(round: Round, deps: ReadOnceDeps, state: State) {
     })
   })
   if (perGuest === undefined) return
-  // If there is no guest to ask, the part is complete and empty.
+  // If there is no guest to query, the reading set is complete and empty.
   const part = state.gathered.facts[perGuest]
   const why = new Error(`only ${deps.guests} guests are read one by one`)
   for (const { id } of all.slice(few.length)) noteMissing(part, id, why)

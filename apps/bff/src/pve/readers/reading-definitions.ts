@@ -2,7 +2,10 @@ import type { CallName, CallReply } from '@steward/pve-client'
 import type { ByKey, OwnInput, Read, RuleInput } from '@steward/diagnostics'
 import type { Intervals } from './scheduler/pace.ts'
 
-/** Rule input that is read for the rules alone. The rest comes from the picture or from Steward itself. */
+/**
+ * The names of the inputs that are read only for the rules. The others come from the cluster state or from Steward
+ * itself.
+ */
 export type ReadingName = Exclude<
   keyof RuleInput,
   | 'guests'
@@ -18,7 +21,7 @@ export type ReadingName = Exclude<
   | keyof OwnInput
 >
 
-/** The value of each fact, as its rules get it. */
+/** The value type of each reading, as the rules get it. */
 export type ReadingValues = {
   [Name in ReadingName]: RuleInput[Name] extends Read<infer Value>
     ? Value
@@ -31,7 +34,9 @@ export type Base = {
   /** `some-guests`: only guests whose configuration gives a reason to ask. */
   per: 'cluster' | 'node' | 'guest' | 'some-guests' | 'backup-server' | 'backup-storage'
   everySec: number
-  /** Instead, while the cluster is well and no page is open: only people change it, or it changes slowly. */
+  /**
+   * The interval while the cluster is healthy and no page is open, for data that changes slowly or only by user action.
+   */
   calmSec?: number
   /** Needs a disk, a storage or a guest to answer, and may take half a minute. */
   slow?: true
@@ -39,16 +44,16 @@ export type Base = {
   urgent?: true
   /** Comes after everything else, and the overview does not wait for it: its problems have lasted long. */
   last?: true
-  /** Rules compare it with that fact, so it is read again as soon as that one has changed. */
+  /** Another reading that rules compare this one with. This one is refreshed as soon as the other changes. */
   follows?: 'backupJobs' | 'storageConfig' | 'nodeRepositories'
 }
-/** Without a `call` whose reply is the value, the fact has its own reading in fact-rounds.ts. */
+/** A reading without a `call` whose reply is the value has its own implementation in reading-rounds.ts. */
 type Fact<Name extends ReadingName> = Base & ({ call: CallWithReply<ReadingValues[Name]> } | { call?: never })
 type CallWithReply<Value> = { [Call in CallName]: CallReply<Call> extends Value ? Call : never }[CallName]
 
 const hour = 3600
 
-/** All facts, the most important first: one that is due is read before those below it. */
+/** All readings in priority order: a due one is read before those below it. */
 export const readingDefinitions = {
   backupJobs: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterBackup' },
   notBackedUp: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterNotBackedUp', follows: 'backupJobs' },
@@ -92,6 +97,6 @@ export const intervalsOf = ({ everySec, calmSec = everySec }: Base): Intervals =
 
 export type ReadingScope = (typeof readingDefinitions)[ReadingName]['per']
 
-// The table's own keys, which Object.keys forgets.
+// Safe cast: Object.keys loses the type of the table's keys.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 export const readingNames = Object.keys(readingDefinitions) as ReadingName[]

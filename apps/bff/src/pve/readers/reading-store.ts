@@ -2,7 +2,7 @@ import type { Missing, Read } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
 import { readingNames, readingDefinitions, type ReadingName, type ReadingValues } from './reading-definitions.ts'
 
-/** `version` counts the changes, so that results made from a part can be kept until it changes. */
+/** One kind of reading for all its targets. `version` counts changes, so that derived results can be cached. */
 export type ReadingSet<Value = unknown> = {
   read: Map<string, Read<Value>>
   missing: Map<string, Missing>
@@ -10,7 +10,7 @@ export type ReadingSet<Value = unknown> = {
 }
 export type ReadingStore = { readonly [Name in ReadingName]: ReadingSet<ReadingValues[Name]> }
 
-/** The key of a part that is read once for the whole cluster. */
+/** The target key of a reading that is made once for the whole cluster. */
 export const whole = '*'
 
 export const emptyReadingSet = <Value>(): ReadingSet<Value> => ({ read: new Map(), missing: new Map(), version: 0 })
@@ -35,7 +35,10 @@ export function noteMissing(part: ReadingSet, target: string, error: unknown): v
   part.version += 1
 }
 
-/** The configuration stays: it is how the new guest was recognised. */
+/**
+ * Drops a guest's readings after its VMID was reused. The configuration stays, because it already belongs to the new
+ * guest.
+ */
 export function forgetGuestReadings(store: ReadingStore, vmid: string): void {
   for (const name of readingNames) {
     const { per } = readingDefinitions[name]
@@ -44,9 +47,12 @@ export function forgetGuestReadings(store: ReadingStore, vmid: string): void {
   }
 }
 
-/** It can be read later without any action: neither a failure nor a missing right. */
+/**
+ * Thrown when a target cannot be read yet but will be later without any action. Neither a failure nor a missing
+ * permission.
+ */
 export class NotYet extends Error {}
-/** As `NotYet`, but it is tried again within seconds. */
+/** Like its base class, but the target is retried within seconds. */
 export class TooEarly extends NotYet {}
 
 function missingOf(error: unknown): Missing {

@@ -22,7 +22,7 @@ function open(packages: number, { isOffline = false } = {}) {
   const nodes = [nodeRow('alder'), nodeRow('birch')]
   return {
     count: (name: string) => calls.filter((one) => one === name).length,
-    /** Asks twice: the first question starts the reading. */
+    /** Queries twice, because the first query only starts the reading. */
     ask: async (afterSec = 0, more: Partial<UpdatesQuestion> = {}) => {
       nowSec += afterSec
       const api = { call } as unknown as PveApi

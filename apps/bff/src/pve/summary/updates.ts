@@ -8,7 +8,7 @@ const listHoldsSec = 3600
 const retryAfterSec = 600
 /** A node fetches each changelog from its vendor. Each version is read once, but a new installation has hundreds. */
 const changelogsPerMinute = 20
-/** So many failures in a row mean that the node cannot reach the vendors. */
+/** This many failures in a row mean that the node cannot reach the vendors. */
 const failuresToPause = 3
 const changelogRetrySec = 6 * 3600
 
@@ -51,7 +51,10 @@ async function readList(api: PveApi, node: string): Promise<Omit<List, 'readAt' 
   }
 }
 
-/** PVE calls a refresh successful that has fetched nothing, so its log decides. */
+/**
+ * Whether a node's package lists were really refreshed. PVE reports success even if nothing was fetched, so the task
+ * log decides.
+ */
 async function wasRefreshed(api: PveApi, node: string): Promise<boolean> {
   const [task] = (await api.call('nodeTasks', { node, typefilter: 'aptupdate', limit: 1 })).data
   if (!task) return false

@@ -8,8 +8,8 @@ import type { Tables } from '../../data/store/schema.ts'
 import { versionStore } from '../../data/store/tables/versions.ts'
 
 /**
- * Writes all versions of all settings as files: `101.conf` as it is, `101/until 2026-12-24 21.13.05.conf` as it was
- * before. Returns the number of objects; null: this data is from a release that kept none.
+ * Exports all versions of all settings as files: `101.conf` has the current settings, `101/until 2026-12-24
+ * 21.13.05.conf` earlier ones. Returns the number of objects; null if the data is from a release without versions.
  */
 export async function writeVersionFiles(dataDir: string, folder: string): Promise<number | null> {
   const sqlite = new SQLite(join(dataDir, 'steward.db'), { readonly: true })
@@ -65,7 +65,7 @@ function toFile(kept: VersionSettings): string {
   ].join('\n')
 }
 
-/** As PVE writes texts of several lines (PVE::Tools, encode_text). */
+/** Encodes a line as PVE does in multi-line values (PVE::Tools, encode_text). */
 const encoded = (line: string) =>
   // oxlint-disable-next-line no-control-regex
   line.replace(/[\u0000-\u001F%]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`)

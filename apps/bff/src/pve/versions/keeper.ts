@@ -18,7 +18,7 @@ export type VersionKeeper = {
   round(): Promise<void>
   /** Reads these settings now, unless they were read within the given time, and stores what has changed. */
   refresh(cluster: Cluster, objects: readonly Objects[], withinSec: number): Promise<void>
-  /** Saves when the present settings were last read: later changes were made after that. */
+  /** Saves when the current settings were last read: later changes were made after that. */
   close(): Promise<void>
   sweep(now: number): Promise<void>
 }
@@ -30,11 +30,11 @@ type Known = {
   parts: Map<VersionKind, number>
   /** By kind and guest or node: the reading that was compared last. */
   compared: Map<VersionKind, Map<string, Reading>>
-  /** By VMID or node: when the last task on it had started then, by PVE's clock. */
+  /** By VMID or node: the start time of its last task at the last comparison, by PVE's clock. */
   taskAt: Map<string, number>
 }
 
-/** After the first look, thousands of guests are compared in several rounds. */
+/** After the initial scan, thousands of guests are compared in several rounds. */
 const mostPerRound = 2000
 const saveMs = 3600_000
 const sweepMs = 24 * 3600_000
@@ -91,7 +91,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
 
   type Seen = Omit<Versioned, 'subject'> & {
     readAt: number
-    /** The reading before it, unless this process has just started. */
+    /** The previous reading; null if this process has just started. */
     former: { readAt: number; taskAt: number } | null
     tasks: readonly TaskRow[]
     /** Settings from before this time are those of a former guest with the same VMID. */

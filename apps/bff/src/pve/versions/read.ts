@@ -23,9 +23,9 @@ type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 're
 export type Asker = {
   cluster: Cluster
   clusterView: ClusterView
-  /** Whether PVE shows the person all users, groups and permissions. */
+  /** Whether PVE shows the user all users, groups and permissions. */
   seesAccess: boolean
-  /** The person's own connection, if they may read the cluster's log. Steward's token usually may not. */
+  /** The user's own connection, if they may read the cluster's log. Steward's token usually may not. */
   logReader: PveApi | null
 }
 /** `fresh`: PVE is asked first. Many changes have no task, so that the last reading may be long before them. */
@@ -33,7 +33,10 @@ type Wanted = { fresh?: boolean | undefined }
 
 const ofAccess = new Set<VersionKind>(versionGroups.permissions)
 const pageSize = 50
-/** A person who sees few objects gets a shorter page, instead of a search through the whole year. */
+/**
+ * The most versions to search for one page. A user who sees few objects gets a shorter page instead of a search through
+ * the whole year.
+ */
 const mostSearched = 2000
 const oneWithinSec = 3
 const allWithinSec = 5
@@ -45,7 +48,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
   /** The versions that were compared with the cluster's log, by their time. */
   const lookedUp = new Map<number, number>()
 
-  /** Names the person behind the latest changes of VMs, and keeps that for all users. */
+  /** Finds the authors of the latest VM changes in the cluster log, and stores them for all users. */
   async function addNames({ logReader }: Asker, versions: readonly (readonly [vmid: string, SettingsVersion])[]) {
     const since = seconds(clock) - logLastsSec
     for (const [id, at] of lookedUp) if (at < since) lookedUp.delete(id)
@@ -54,7 +57,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
     if (!log) return
     for (const [vmid, version] of open) {
       const authors = whoInLog(afterOwnCall(log.data, version.by), vmid, version)
-      // An entry of another node needs a moment to arrive.
+      // A log entry from another node takes a moment to arrive.
       if (authors !== undefined || version.at < seconds(clock) - 60) lookedUp.set(version.id, version.at)
       if (authors === undefined) continue
       delete version.partlyBy
@@ -118,9 +121,9 @@ function realChange<Version extends SettingsVersion>(kind: VersionKind, version:
   return changes.length === 0 ? [] : [{ ...version, changes }]
 }
 
-/** Whether the person may see the settings of an object, or of all of a kind. */
+/** Whether the user may see the settings of an object, or of all of a kind. */
 function sightOf({ cluster, clusterView: { view, poller }, seesAccess }: Asker): (objects: Objects) => boolean {
-  // A person's own reading is never filtered, but says nothing about what the token has read.
+  // A user's own reading is never filtered, but says nothing about what the token has read.
   const isShared = poller === cluster.sharedPoller()
   if (isShared && view.access.key === 'all') return ({ kind }) => seesAccess || !ofAccess.has(kind)
   const guests = new Set(view.rows('guests').map(({ id }) => id))
@@ -128,7 +131,7 @@ function sightOf({ cluster, clusterView: { view, poller }, seesAccess }: Asker):
   return ({ kind, subject = '' }) => {
     if (kind === 'guest') return guests.has(subject)
     if (kind === 'storage') return storages.has(subject)
-    // PVE lists the others only to people with Sys.Audit on the whole cluster.
+    // PVE lists the other kinds only to users with Sys.Audit on the whole cluster.
     if (!isShared || (kind !== 'network' && kind !== 'packages')) return false
     const node = poller.picture().nodes.get(subject)
     return node !== undefined && view.access.row.nodes(node) === node

@@ -33,7 +33,7 @@ export function relatedTo(about: string | undefined, poller: ClusterPoller): Obj
 
 /**
  * The settings that a run writes. They are read before and after it: many calls have no task that would make Steward
- * read them, and a version should not mix the run's change with another person's.
+ * read them, and a version should not mix the run's change with another user's.
  */
 export function changedBy(run: RunRecord): Objects[] {
   const book = findRunbook(run.runbook)

@@ -7,7 +7,10 @@ const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
 export const guestSettings = (values: Readonly<Record<string, string>>): VersionSettings =>
   withoutSecretLines(Object.fromEntries(Object.entries(values).filter(([key]) => !moving.test(key))))
 
-/** Raw lines that are read for the first time were not added just now. */
+/**
+ * Adds a container's raw `lxc.*` lines to settings stored without them, so that reading them for the first time does
+ * not count as a change.
+ */
 export const withRawLines = (before: VersionSettings, now: VersionSettings): VersionSettings => ({
   ...before,
   ...Object.fromEntries(Object.entries(now).filter(([key]) => isRawKey(key))),
@@ -22,8 +25,8 @@ export function changesBetween(before: VersionSettings, now: VersionSettings): S
 }
 
 /**
- * The first release with versions took another order in PVE's lists for a change, and missed passwords in some options.
- * Neither is a change when its settings are compared with today's.
+ * Drops spurious changes: the first release with versions treated a different order in PVE's lists as a change, and
+ * failed to redact passwords in some options.
  */
 export function withoutSpellings(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
   return changes.flatMap(({ key, ...given }) => {

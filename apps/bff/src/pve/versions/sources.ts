@@ -11,7 +11,7 @@ export type SettingsById = ReadonlyMap<string, VersionSettings>
 
 export type Source<Value = unknown> = {
   kind: VersionKind
-  /** The round that reads it. */
+  /** The id of the round that reads this source. */
   round: string
   /** One reading has all objects of its kind, so that it also shows which were added and removed. */
   isList: boolean
@@ -154,13 +154,16 @@ export const sources: readonly Source[] = [
   }),
 ]
 
-/** PVE also lists such packages, with the version that could be installed (pve-manager: PVE/API2/APT.pm, versions). */
+/**
+ * Matches the states of removed packages, which PVE also lists, with the version that could be installed (pve-manager:
+ * PVE/API2/APT.pm, versions).
+ */
 const isRemoved = /^(NotInstalled|ConfigFiles)$/
 
-/** The locks of a guest that is being made or removed: its configuration is only a part then. */
+/** The locks of a guest that is being created or removed, while its configuration is incomplete. */
 const isUnfinished = /^(create|clone|destroyed)$/
 
-/** A change of a running guest may wait for its next start, and is made all the same. */
+/** A guest's settings including pending changes, which count as made even though they wait for the next start. */
 function atNextStart({ values, pending }: GuestConfig): Record<string, string> {
   const next = new Map(Object.entries(values))
   for (const row of pending)

@@ -26,7 +26,7 @@ test('a change by hand is kept with its time, and with who has made it', async (
   expect(settings).toMatchObject({ name: 'jellyfin', memory: '8192' })
   await set({ net0: 'virtio=BC:24:11:00:00:67,bridge=vmbr9', cipassword: 'correct horse' })
   const found = await until('103', ({ versions }) => versions.length > 0)
-  // The task does not say which settings it has written; the log, which a fresh look reads, does.
+  // The task does not say which settings it wrote, but the cluster log, which a `fresh` request reads, does.
   expect(found.versions[0]?.by).toBeNull()
   const query = { id: '103', fresh: '1' } as const
   const [version] =

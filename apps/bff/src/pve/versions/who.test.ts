@@ -17,7 +17,7 @@ const change = (...keys: string[]) => ({
   changes: keys.map((key) => ({ key, from: 'a', to: key === 'tags' ? null : 'b' })),
 })
 
-test('the log names the last person who has set the changed settings of this VM', () => {
+test('the log names the last user who has set the changed settings of this VM', () => {
   const log = [
     entry('lena@pve', 1100, 'update VM 101: -net0 virtio,bridge=vmbr2'),
     entry('mia@pve', 1200, 'update VM 101: -digest 1f -net0 virtio,bridge=vmbr1'),

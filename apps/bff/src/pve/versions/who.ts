@@ -100,7 +100,7 @@ function taskExplains({ type }: TaskRow, { key }: SettingChange): boolean {
 type Witnesses = {
   tasks: readonly TaskRow[]
   runs: readonly RunRecord[]
-  /** The person and the call that the change before this one was ascribed to: a call is the cause of one change only. */
+  /** The user and call that the previous change was attributed to. A call accounts for only one change. */
   last: By
 }
 
@@ -115,8 +115,8 @@ function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Cha
 }
 
 /**
- * The person behind a change, by Steward's own calls and PVE's tasks. null unless a single person was active, and
- * accounts for all of it: another one may have left no trace.
+ * Attributes a change to a user, from Steward's own calls and PVE's tasks. Null unless a single user was active and
+ * accounts for all of it, because another may have left no trace.
  */
 export function whoMade(target: Target, change: Change, { tasks, runs, last }: Witnesses): By {
   const calls = runs.flatMap((run) => callsOf(run, target.kind, change, last))
@@ -140,7 +140,7 @@ const onlyOne = ([first, ...others]: readonly NonNullable<By>[]): By =>
 /** The clocks of Steward and PVE may differ by this much. */
 const skewSec = 10
 
-/** By then PVE has logged a call, also one that had to wait for a lock. */
+/** PVE logs a call within this time, even one that had to wait for a lock. */
 const loggedWithinSec = 60
 
 /** A rollback or a restore may account for any setting. An edit that was logged after it takes precedence. */
@@ -148,7 +148,7 @@ export const afterOwnCall = (log: CallReply<'clusterLog'>, by: By): CallReply<'c
   by?.run ? log.filter(({ time }) => time > by.at + loggedWithinSec) : log
 
 /**
- * PVE's own page and `qm set` change a VM without a task, but the cluster's log names the person and the settings
+ * PVE's own page and `qm set` change a VM without a task, but the cluster's log names the user and the settings
  * (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api). undefined: the log does not mention this change.
  */
 export function whoInLog(

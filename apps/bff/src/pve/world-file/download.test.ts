@@ -27,7 +27,7 @@ test('only users who may see the whole cluster get a copy of it', async () => {
   await eventually(async () => (await guestsOf(auditor, params.cluster)).length > 0, 'the first reading')
   const file = await auditor.call('readWorld', { params })
   expect(file).toMatchObject({ format: 'steward-world', pve: '9.2', world: { nodes: [{ name: 'node-1' }, {}, {}] } })
-  // Missing parts are named without texts from PVE.
+  // Omitted sections are named without PVE's error messages.
   expect(file.leftOut.map(({ part }) => part)).toContain('storage contents')
 
   for (const person of ['mia@pve', 'nobody@pve']) {

@@ -4,7 +4,7 @@ import type { Renaming } from './renaming.ts'
 
 type Write = (text: string, names: Renaming) => string | null
 
-/** As long as a real key, so that it is accepted as one. */
+/** A placeholder SSH key with the length of a real one, so that it is accepted. */
 const madeUpKey = (count: string) =>
   `ssh-ed25519 ${Buffer.from(`\0\0\0\u000bssh-ed25519\0\0\0 ${count.padEnd(32, '.')}`, 'latin1').toString('base64')} ${count}`
 
@@ -104,7 +104,7 @@ const keys: Readonly<Record<string, Write>> = {
   hookscript: volume,
   vmstatestorage: (text, names) => names.name('storage', text),
   timezone: (text, names) => (text === 'host' ? text : names.name('timezone', text)),
-  // Only two facts matter: that there are arguments, and whether they choose the processor.
+  // Only two things matter: that there are arguments, and whether they choose the processor.
   args: (text) => (text.includes('-cpu') ? '-cpu host' : '-no-user-config'),
 }
 
@@ -126,7 +126,7 @@ const isNumbered = (key: string) => /^[a-z]+\d{1,3}$/.test(key) && Object.hasOwn
 const known = /^(iso|img|qcow2|raw|vmdk|ova|ovf|yaml|yml|(tar|vma)(\.(gz|xz|zst|lzo))?)$/
 const folders = new Set(['iso', 'vztmpl', 'backup', 'snippets', 'import', 'images', 'vm', 'ct', 'host'])
 
-/** PVE's own volume names show the guest and the type; other names are files that people named. */
+/** PVE's own volume names show the guest and the type; other names are files that users named. */
 export function writeVolume(text: string, names: Renaming): string {
   const parsed = parseVolume(text)
   if (parsed === null)

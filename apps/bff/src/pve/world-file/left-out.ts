@@ -1,6 +1,6 @@
 import { isMissing, type RuleInputs } from '@steward/diagnostics'
 
-/** Parts that neither the overview nor the rules read, so they are never in the file. */
+/** Data that neither the overview nor the rules read, so it is never in the file. */
 const always = [
   { part: 'storage contents', why: 'backups, ISO images and templates are not read' },
   { part: 'task logs, permissions, firewall, SDN, resource mappings', why: 'not read' },
@@ -13,7 +13,7 @@ const reasons = {
   'not-in-this-version': 'not in this version of Proxmox VE',
 } as const
 
-/** The parts that could not be read. PVE's error texts are left out, because they name nodes and paths. */
+/** The inputs that could not be read. PVE's error messages are omitted, because they name nodes and paths. */
 export function leftOutOf(parts: RuleInputs): { part: string; why: string }[] {
   const found = Object.entries(parts).flatMap(([part, value]) => {
     if (isMissing(value)) return [{ part, why: reasons[value.reason] }]

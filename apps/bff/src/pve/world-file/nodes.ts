@@ -13,7 +13,7 @@ type Context = {
   storages: readonly StorageRow[]
 }
 
-/** Longer than any test or person waits. */
+/** Longer than any test or user waits. */
 const someTime = 3600
 
 const zfsStates = ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']
@@ -110,7 +110,7 @@ export function writeNode(row: NodeRow, context: Context): WorldEntry {
   })
 }
 
-/** The load of a node without its guests, so that both together give the real figures. */
+/** The load of a node without its guests, so that both together give the real metrics. */
 function ownLoad({ name, cpu, cpuMax, memory }: NodeRow, { guests }: Context): WorldEntry {
   const here = guests.filter(({ node, state }) => node === name && state !== 'stopped')
   const busy = here.reduce((sum, guest) => sum + (guest.cpu ?? 0) * (guest.cpuMax ?? 0), 0)

@@ -1,6 +1,6 @@
 /**
- * The words that PVE itself writes into configurations, according to its API's schema of VMs and containers: names of
- * options and their possible values. All other words may be the owner's.
+ * The keywords that PVE itself writes into configurations, from its API schema for VMs and containers: option names and
+ * their possible values. Any other word may be private.
  */
 const words = new Set(
   `0 1 1024 2 2011 2023 2023k 2023w 2m 4m AC97 aarch64 acl aio all alpine always amd64 any archlinux arm64 armhf auto aw-bits

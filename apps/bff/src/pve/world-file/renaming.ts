@@ -24,7 +24,7 @@ export type Kind =
   | 'cpu'
   | 'disk'
 
-/** Names that PVE and Linux choose themselves: they reveal nothing about the owner, and rules and people know them. */
+/** Names that PVE and Linux choose themselves: they reveal nothing about the owner, and rules and users know them. */
 const usual: Partial<Record<Kind, RegExp>> = {
   storage: /^local(-lvm|-zfs|-btrfs)?$/,
   // Without enx…, which contains the network card's address.

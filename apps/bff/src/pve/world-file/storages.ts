@@ -11,7 +11,7 @@ type Context = { source: Source; names: Renaming; now: number }
 const types = ['dir', 'nfs', 'lvmthin', 'zfspool', 'btrfs', 'pbs', 'cifs', 'lvm', 'rbd', 'cephfs', 'iscsi', 'zfs']
 const contents = ['images', 'rootdir', 'iso', 'vztmpl', 'backup', 'snippets', 'import', 'none']
 
-/** Uses `GET /storage`, or without the right to it, each node's row of the storage. */
+/** Uses `GET /storage`, or without the permission to it, each node's row of the storage. */
 export function writeStorages(context: Context): WorldEntry[] {
   const { source } = context
   const rows = Map.groupBy(source.picture().storages.values(), ({ storage }) => storage)

@@ -2,7 +2,7 @@ import type { TaskRow } from '@steward/contracts'
 import type { WorldEntry } from './guests.ts'
 import type { Renaming } from './renaming.ts'
 
-/** The parts of error texts that distinguish failures; the rest may contain any name. */
+/** The error message fragments that identify a kind of failure. The rest of a message may contain private names. */
 const reasons = [
   'OK',
   'unexpected status',

@@ -13,7 +13,7 @@ import { writeTask } from './tasks.ts'
 
 /**
  * Writes the cluster, as far as it was read for the overview and the rules, to a file that the demo can load
- * (docs/world-file.md). Only words that are known to be PVE's own are kept; names, addresses and everything that people
+ * (docs/world-file.md). Only words that are known to be PVE's own are kept; names, addresses and everything that users
  * have written are replaced.
  *
  * @param now Unix seconds.
@@ -102,7 +102,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
 
 const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : 1)
 
-/** Long parts without names that people chose. */
+/** Large readings that contain no user-chosen names. */
 const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeServices', 'nodeStatus'])
 
 /** All text that was read, without structure, to compare new names with. */

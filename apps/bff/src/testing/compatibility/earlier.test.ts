@@ -12,7 +12,7 @@ import { namesIn } from './names.ts'
 import { play, type Step } from './play.ts'
 import { lostFrom, type Shape, shapeOf } from './shape.ts'
 
-/** A recording by `tools/record-release.ts`: the replies to a program, and the data folder after a power failure. */
+/** A recording by `tools/record-release.ts`: the replies to a program, and the data directory after a power failure. */
 type Release = {
   recordedAt: number
   cookies: Record<string, string>
@@ -116,7 +116,7 @@ describe.each(releases)('since release %s', (name) => {
     expect(lost.filter((what) => !(what in corrected) && !byRule.test(what))).toEqual([])
   })
 
-  test('its data folder opens completely, and unfinished runs continue or say what they wait for', async () => {
+  test('its data directory opens completely, and unfinished runs continue or say what they wait for', async () => {
     const { files, recordedAt, cookies, answers } = open(name)
     const hadBoards = answers.some(({ step }) => step.call.startsWith('PUT /api/boards'))
     simulator = await openSimulator(['--speed', '20'])
@@ -195,7 +195,7 @@ type StoredRun = {
   }
 }
 
-/** Adapts the data folder to the ports and certificates of the new simulated cluster. Returns the runs. */
+/** Adapts the data directory to the ports and certificates of the new simulated cluster. Returns the runs. */
 function moved(dataDir: string, { nodes }: Simulator): StoredRun[] {
   const database = new SQLite(join(dataDir, 'steward.db'))
   const { endpoints } = database.prepare('select endpoints from connections').get() as { endpoints: string }

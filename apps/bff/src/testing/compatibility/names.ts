@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Names that people and programs use of the release in this folder. */
+/** Names that users and programs use of the release in this directory. */
 export function namesIn(folder: string): Record<'scripts' | 'variables' | 'pages' | 'flags', string[]> {
   const read = (file: string) => readFileSync(join(folder, file), 'utf8')
   const all = (text: string, sought: RegExp) => [...new Set([...text.matchAll(sought)].map(([, name = '']) => name))]

@@ -1,10 +1,9 @@
 /**
- * The parts of a reply that programs rely on: the fields with their types, and the words in fields that name a kind or
- * a state.
+ * The structure of a reply that API clients rely on: the fields with their types, and the values of enum-like fields.
  */
 export type Shape = {
   types: string[]
-  /** The words in fields that name a kind or a state. */
+  /** The values seen in a field that names a kind or a state. */
   words?: string[]
   fields?: Record<string, Shape>
   /** Fields that were sometimes missing. */
@@ -72,8 +71,8 @@ export function merge(one: Shape, other: Shape): Shape {
 }
 
 /**
- * The differences that break a program written for the former shape; new fields do not. `wordsToo`: also compares
- * words, but not in lists that are still filling, where the kinds depend on chance.
+ * The differences that would break a client written for the former shape; new fields do not. `wordsToo`: also compare
+ * enum values, except in lists that are still filling, where the kinds depend on chance.
  */
 export function lostFrom(former: Shape, now: Shape, wordsToo: boolean, place = ''): string[] {
   const lost: string[] = []

@@ -41,7 +41,7 @@ afterEach(async () => {
   await Promise.all([simulator.stop(), foreign.stop()])
 })
 
-test('the right to change settings is not enough to send passwords elsewhere', async () => {
+test('the permission to change settings is not enough to send passwords elsewhere', async () => {
   const endpoints = [addressOf(foreign)]
   const attempt = (proof?: { password: string } | { code: string }) =>
     root.refusal('updateConnection', { params, body: { endpoints, ...(proof ? { proof } : {}) } })

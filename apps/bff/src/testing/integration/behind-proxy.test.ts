@@ -109,7 +109,7 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
         cookie: cookies.join('; '),
       })
       const trust = { host: '127.0.0.1', port: proxy, servername: name, rejectUnauthorized: false }
-      /** `until`: the part of an endless answer that is sufficient. */
+      /** `until`: stop reading an endless response once it matches this. */
       const ask = (method: string, path: string, body?: Buffer | object, until?: RegExp) =>
         new Promise<string>((done, fail) => {
           const bytes = Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body ?? {}))

@@ -8,7 +8,7 @@ beforeAll(async () => {
 })
 afterAll(() => world.end())
 
-test("one person's plans for fifty guests and calls to agents do not stop the monitoring", async () => {
+test("one user's plans for fifty guests and calls to agents do not stop the monitoring", async () => {
   const greedy = world.steward.browser()
   await greedy.signIn(cluster, 'lena@pve')
   const guests = (await guestsOf(greedy, cluster)).slice(0, 50)

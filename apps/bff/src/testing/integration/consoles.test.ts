@@ -49,7 +49,7 @@ test('the consoles of a VM, a container and a node answer, on any node', async (
   }
 })
 
-test('a console opens once, for the person who requested it, and not for foreign pages', async () => {
+test('a console opens once, for the user who requested it, and not for foreign pages', async () => {
   const [guest] = await running()
   const body = { vmid: guest?.vmid ?? 0 }
   const open = async () => (await world.root.call('openConsole', { params, body })).console

@@ -16,7 +16,7 @@ const backup = (version: number, storage = 'nas') => ({
   typed: { vmid: '101', storage, mode: 'stop', other: 'of no field' },
 })
 
-test('a draft is kept for its person, without values that the form does not have', async () => {
+test('a draft is kept for its user, without values that the form does not have', async () => {
   await world.root.call('saveDraft', { params: at('a'), body: backup(0) })
   expect(await world.root.call('readDraft', { params: at('a') })).toMatchObject({
     version: 1,

@@ -184,7 +184,7 @@ test('users can list and end their own sessions, but not those of others', async
   expect((await here.call('readSession')).session).not.toBeNull()
 })
 
-test('only the owner can read the data folder, even if it had wider rights before', async () => {
+test('only the owner can read the data directory, even if it had wider permissions before', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-open-'))
   chmodSync(dataDir, 0o755)
   for (const name of ['steward.key', 'steward.db.before-x', 'steward-key.pem']) {

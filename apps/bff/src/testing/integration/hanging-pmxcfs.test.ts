@@ -23,7 +23,7 @@ const blockedOn = async ({ simulator }: World): Promise<Record<string, number>> 
   return Object.fromEntries(nodes.map(({ name, blockedWorkers }) => [name, blockedWorkers]))
 }
 
-/** People use the node's pages for two minutes. Returns the highest number of blocked workers on each node. */
+/** Users use the node's pages for two minutes. Returns the highest number of blocked workers on each node. */
 async function look(world: World, vmid: number) {
   const { steward, cluster, node, browsers } = world
   const paths = ['status', 'services', 'storage/local/content', `qemu/${vmid}/config`, 'storage']
@@ -64,7 +64,7 @@ test.each([
       'a guest of the node',
     )
     const vmid = guest.vmid
-    // The first look also has slow calls, which may run beside a quick one.
+    // The initial scan also makes slow calls, which may run beside a quick one.
     await eventually(async () => (await clusterStatusOf(root, cluster)).judgement.complete, 'the first look')
     const params = { cluster }
     const input = { vmid, action: 'stop' }
@@ -72,7 +72,7 @@ test.each([
 
     // Cluster-wide readings are sent together, a moment after one of them was answered.
     await idle()
-    // People are using their pages.
+    // Users are using their pages.
     for (const browser of [root, auditor])
       for (const path of ['status', 'services', 'storage'])
         void browser.get(`/api/clusters/${cluster}/pve/nodes/${node}/${path}`)

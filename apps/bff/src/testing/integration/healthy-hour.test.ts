@@ -15,7 +15,7 @@ import {
   type TestSteward,
 } from '../steward.ts'
 
-/** An hour of PVE's time with a running Steward: its reports while people work, and when a guest ignores a shutdown. */
+/** An hour of PVE's time with a running Steward: its reports while users work, and when a guest ignores a shutdown. */
 
 const cluster = 'cluster'
 let simulator: Simulator

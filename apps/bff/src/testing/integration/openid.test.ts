@@ -46,7 +46,7 @@ async function atProvider(url: string, login: string): Promise<string> {
   return new URL(page.headers.location ?? '', 'http://localhost').searchParams.get('openid') ?? ''
 }
 
-test('signs in with the rights of PVE’s user, and returns to the requested page', async () => {
+test('signs in with the permissions of PVE’s user, and returns to the requested page', async () => {
   const browser = world.steward.browser()
   const { url } = await begin(browser, '/c/cluster/nodes')
   const answer = await atProvider(url, 'lena')
@@ -73,7 +73,7 @@ test('works only in the browser that started it, and for ten minutes', async () 
   expect((await browser.refusal('finishOpenId', { body: { answer } })).code).toBe('openid-expired')
 })
 
-test('reports the cause of a failure: refused there, unknown in PVE, no answer from the provider, address not allowed', async () => {
+test('reports the cause of a failure: refused there, unknown in PVE, no response from the provider, address not allowed', async () => {
   const attempt = async (login: string) => {
     const browser = world.steward.browser()
     const answer = await atProvider((await begin(browser)).url, login)
@@ -88,7 +88,7 @@ test('reports the cause of a failure: refused there, unknown in PVE, no answer f
   expect((await fetch((await begin(browser)).url)).status).toBe(400)
 })
 
-test('uses the node that started it, and reports if that node does not answer', async () => {
+test('uses the node that started it, and reports if that node does not respond', async () => {
   const browser = world.steward.browser()
   const answer = await atProvider((await begin(browser)).url, 'lena')
   const node = (await asked('/access/openid/auth-url'))?.node

@@ -103,7 +103,7 @@ test('a lock that cannot be written is not taken for another server', async () =
   expect(ended.output).not.toContain('Another Steward')
 })
 
-test('a data folder that is a file is reported with a solution', async () => {
+test('a data directory that is a file is reported with a solution', async () => {
   const file = join(folder(), 'file')
   writeFileSync(file, 'not a folder')
   chmodSync(file, 0o600)

@@ -43,7 +43,7 @@ const account = (username: string) => {
 }
 
 describe('sign-in', () => {
-  test('with a connection from the environment, no set-up code is needed', async () => {
+  test('with a connection from the environment, no setup code is needed', async () => {
     expect((await steward.browser().call('readSession')).setup).toBe('done')
   })
 
@@ -166,15 +166,15 @@ describe('tickets', () => {
     steward.clock.jump(3 * 3600)
     await steward.keepAlive()
     expect((await lena.call('readSession')).session).toMatchObject({ mode: 'known', readOnly: true })
-    // Her rights are unknown now, so she is not told that she lacks one.
+    // Her permissions are unknown now, so she is not told that she lacks one.
     for (const route of ['listTargets', 'listConnections', 'readOwnData'] as const)
       expect((await lena.refusal(route)).code, route).toBe('signed-out')
     expect((await guestsOf(lena, cluster)).length).toBeGreaterThan(5)
   })
 })
 
-describe('whose rights', () => {
-  test('users see what their own PVE rights let them see', async () => {
+describe('whose permissions', () => {
+  test('users see what their own PVE permissions let them see', async () => {
     const [root, mia, nobody] = [steward.browser(), steward.browser(), steward.browser()]
     await root.signIn(cluster)
     await mia.signIn(cluster, 'mia@pve')
@@ -198,7 +198,7 @@ describe('whose rights', () => {
     expect((await mia.call('listStorages', { params: { cluster } })).rows).toEqual([])
   })
 
-  test('data that needs further rights is read with the person’s own ticket', async () => {
+  test('data that needs further permissions is read with the user’s own ticket', async () => {
     const [root, mia] = [steward.browser(), steward.browser()]
     await root.signIn(cluster)
     await mia.signIn(cluster, 'mia@pve')
@@ -223,7 +223,7 @@ describe('whose rights', () => {
     ).toBe('forbidden')
   })
 
-  test('users can see their own rights and the commands that extend them', async () => {
+  test('users can see their own permissions and the commands that extend them', async () => {
     const mia = steward.browser()
     await mia.signIn(cluster, 'mia@pve')
     const check = await mia.call('checkPermissions', { params: { cluster }, query: { of: 'me' } })
@@ -283,7 +283,7 @@ describe('the live stream of an open page', () => {
     url = await steward.app.listen({ host: '127.0.0.1', port: 0 })
   })
 
-  test('ends when the person’s rights change', async () => {
+  test('ends when the user’s permissions change', async () => {
     const lena = steward.browser()
     await lena.signIn(cluster, 'lena@pve')
     const before = (await guestsOf(lena, cluster)).length
@@ -318,7 +318,7 @@ describe('the live stream of an open page', () => {
 })
 
 describe('after a restart', () => {
-  test('a session without a ticket sees the last known state read-only, with its own rights, while signing in to PVE is impossible', async () => {
+  test('a session without a ticket sees the last known state read-only, with its own permissions, while signing in to PVE is impossible', async () => {
     const lost = await openSimulator(['--speed', '50'])
     const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
     writeFileSync(tokenFile, lost.readingToken)

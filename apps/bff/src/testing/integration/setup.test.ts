@@ -34,7 +34,7 @@ describe('first start', () => {
     await steward.end()
   })
 
-  test('a reading token is created with audit rights only, and each call is shown before and audited after', async () => {
+  test('a reading token is created with audit permissions only, and each call is shown before and audited after', async () => {
     const { steward, browser, cluster } = await unlocked()
     const plan = await browser.call('planReader', { params: { cluster } })
     expect(plan.map((call) => call.purpose)).toEqual([
@@ -78,7 +78,7 @@ describe('first start', () => {
     const after = await admin.call('readSession')
     expect(after).toMatchObject({ setup: 'needed', session: null })
     expect(steward.log()).not.toContain('steward-demo')
-    // The earlier set-up session has lost its access, and a new code is in the log.
+    // The earlier setup session has lost its access, and a new code is in the log.
     expect((await browser.call('readSession')).setup).toBe('needed')
     expect(steward.log()).toContain(steward.door.code() ?? 'no code')
     await steward.end()
@@ -122,7 +122,7 @@ describe('first start', () => {
     await steward.end()
   })
 
-  test('without the right to create users, the set-up stops at the first refusal and names it', async () => {
+  test('without the permission to create users, the setup stops at the first refusal and names it', async () => {
     const { steward, browser, cluster } = await unlocked()
     const made = await browser.call('makeReader', {
       params: { cluster },
@@ -159,7 +159,7 @@ describe('first start', () => {
     await steward.end()
   })
 
-  test('in sign-in mode, each person reads with their own ticket, and the readings are private to them', async () => {
+  test('in sign-in mode, each user reads with their own ticket, and the readings are private to them', async () => {
     const { steward, browser, cluster } = await unlocked()
     await browser.call('readWithSignIn', { params: { cluster } })
     const mia = steward.browser()
@@ -210,7 +210,7 @@ describe('first start', () => {
     await again.end()
   })
 
-  test('refuses an invalid address, a forbidden one, and one that does not answer', async () => {
+  test('refuses an invalid address, a forbidden one, and one that does not respond', async () => {
     const { steward, browser } = await unlocked()
     expect((await browser.refusal('probeAddress', { body: { address: 'http://127.0.0.1:8006' } })).code).toBe(
       'address-invalid',

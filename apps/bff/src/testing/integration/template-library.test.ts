@@ -69,7 +69,7 @@ test('a template with linked clones is not removed, and the clones are named', a
   expect((await world.plan('guest-delete', { vmid: 901 })).blocked).toBe(false)
 })
 
-test('a newer image is found, remembered for hours, and not reported when the vendor does not answer', async () => {
+test('a newer image is found, remembered for hours, and not reported when the vendor does not respond', async () => {
   expect(await newsOf('debian-13', { build: '20260814-2201' })).toMatchObject({
     state: 'outdated',
     build: '20261026-2643',
@@ -85,7 +85,7 @@ test('a newer image is found, remembered for hours, and not reported when the ve
     trouble: { key: 'outside.refused' },
   })
   await world.simulator.event('vendor-trouble', { host: 'ubuntu' })
-  // After a failure the vendor is asked again soon, after an answer only hours later.
+  // After a failure the vendor is asked again soon, after a response only hours later.
   world.steward.clock.jump(10 * 60)
   expect((await newsOf('ubuntu-24.04', { build: '20260905' })).state).toBe('outdated')
   const refusal = await world.root.refusal('readImageNews', { params: { cluster, image: 'windows' }, query: {} })

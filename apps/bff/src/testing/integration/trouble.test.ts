@@ -35,7 +35,7 @@ const nodeRow = async (name: string) =>
 
 beforeEach(() => setUp('50'))
 
-/** `speed` shortens PVE's own waits: time-outs, and the five minutes until its figures expire. */
+/** `speed` shortens PVE's own waits: timeouts, and the five minutes until its metrics expire. */
 async function setUp(speed: string, scenario = 'home-lab') {
   simulator = await openSimulator(['--speed', speed, '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
@@ -69,7 +69,7 @@ test('a single node without a running pvedaemon is reported with the service to 
   }, 'its end')
 })
 
-describe('when PVE does not answer', () => {
+describe('when PVE does not respond', () => {
   test('the last known values stay with their age, and PVE gets few requests', async () => {
     for (const node of simulator.nodes) await simulator.event('node-power-off', { node: node.name })
     await pass(6)
@@ -178,7 +178,7 @@ test('a changed certificate stops the reading until it is confirmed', async () =
   expect(await requests()).toBe(before)
   const node = simulator.nodes[0]
   const wanted = { host: node?.host ?? '', port: node?.port ?? 0, fingerprint: facts.connection.seen }
-  // The cluster cannot confirm the certificate over a trusted connection, but the person is signed in as root.
+  // The cluster cannot confirm the certificate over a trusted connection, but the user is signed in as root.
   await root.call('repinEndpoint', { params: { cluster }, body: wanted })
   const { session, clusters } = await root.call('readSession')
   expect(session).toBeNull()

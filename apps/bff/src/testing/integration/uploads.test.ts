@@ -143,7 +143,7 @@ test('a file that is shorter than announced is the fault of the request, not of 
   expect([status, body]).toEqual([400, expect.stringContaining('1048576 bytes, but 2097152 were announced')])
 })
 
-// Last, because Steward may go on seeing the storage as full until PVE's next figures.
+// Last, because Steward may go on seeing the storage as full until PVE's next metrics.
 test('a node or storage that becomes full during an upload is named', async () => {
   await world.simulator.event('root-fill', { node: 'ash', free: 5 * piece.length })
   const first = await world.root.call('announceUpload', wish('large.iso', 20))

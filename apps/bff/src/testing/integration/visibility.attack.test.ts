@@ -44,7 +44,7 @@ async function listen(browser: Browser) {
   return heard
 }
 
-describe('a person with few rights', () => {
+describe('a user with few permissions', () => {
   /** Each guest has a finding that names another guest, a disk on a hidden storage, or both. */
   const own = [102, 114, 122, 125, 132]
   const vocabulary = JSON.stringify(rules)
@@ -178,7 +178,7 @@ describe('what changes', () => {
     await Promise.all([hers.leave(), roots.leave()])
   })
 
-  test('a withdrawn right ends within a minute, for an open page and for the next request', async () => {
+  test('a withdrawn permission ends within a minute, for an open page and for the next request', async () => {
     const auditor = world.steward.browser()
     await auditor.signIn(cluster, 'auditor@pve')
     expect((await guestsOf(auditor, cluster)).length).toBeGreaterThan(10)
@@ -199,7 +199,7 @@ describe('what changes', () => {
     }
     expect(await later()).toContain(113)
     expect(await later()).toContain(113)
-    // PVE's list of permissions leaves out a path without any right, whether or not it has rules for others.
+    // PVE's list of permissions leaves out a path without any permission, whether or not it has rules for others.
     for (const isKnown of [false, true]) {
       if (isKnown) await grant('/vms/113', 'lena@pve', 'PVEVMUser')
       if (isKnown) expect(await later()).toContain(113)
@@ -235,7 +235,7 @@ describe('what changes', () => {
     expect(await asked()).toBe(before)
   })
 
-  test('the reading token checks the rights of a user without a ticket', async () => {
+  test('the reading token checks the permissions of a user without a ticket', async () => {
     const lena = world.steward.browser()
     await lena.signIn(cluster, 'lena@pve')
     await world.restart()

@@ -11,15 +11,20 @@ import { isOutdatedKey, may, outdatedKey } from './visibility.ts'
 import type { GuestRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
 
-/** A person's known rights may be this old when something is shown to them: a withdrawn right ends within a minute. */
+/**
+ * The maximum age of a user's cached permissions when data is shown to them, so that a revoked permission takes effect
+ * within a minute.
+ */
 const accessLifeMs = 55_000
-/** When one person's rights are due, those of all others are read too if they are this old: they share one request. */
+/**
+ * When one user's permissions are due, those of all others are read too if they are this old: they share one request.
+ */
 const togetherMs = 20_000
-/** A user without any rights has none to lose, so an open page only waits for new ones. */
+/** A user without any permissions has none to lose, so an open page only waits for new ones. */
 const emptyLifeMs = 5 * 60_000
-/** So long, people share what was read for all of them. */
+/** How long the data that is read for all users together is cached. */
 const sharedLifeMs = 3_000
-/** After a failed check the person sees no new objects, and PVE is not asked again for a while. */
+/** After a failed check the user sees no new objects, and PVE is not asked again for a while. */
 const retryMs = 10_000
 const answerMs = 8_000
 
@@ -30,8 +35,8 @@ export async function readOwnAccess(cluster: Cluster, user: string, api: PveApi,
 }
 
 /**
- * A person's rights, and the guests and storages that PVE leaves out of their own list although the rights seem to
- * allow them (docs/pve-behaviour.md §3.6: NoAccess paths are not listed). Stores nothing, so it also serves scripts'
+ * A user's permissions, and the guests and storages that PVE leaves out of their own list although the permissions seem
+ * to allow them (docs/pve-behaviour.md §3.6: NoAccess paths are not listed). Stores nothing, so it also serves scripts'
  * tokens.
  */
 export async function readAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
@@ -43,7 +48,7 @@ type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; rights
 async function withOwnList({ cluster, user, api, clock, rights }: Asked): Promise<UserAccess> {
   const poller = cluster.sharedPoller()
   const denied: string[] = []
-  // Without a shared poller people see only their own readings, so nothing must be hidden.
+  // Without a shared poller users see only their own readings, so nothing must be hidden.
   if (poller) {
     const own = new Map((await api.call('clusterResources', {}, { answerMs })).data.map((row) => [row.id, row]))
     const known = poller.picture()
@@ -65,8 +70,8 @@ const mayBeAnother = (known: GuestRow, { name, pool }: Pick<PveResource, 'name' 
 const readRights = async (api: PveApi) => withRoots((await api.call('accessPermissions', {}, { answerMs })).data)
 
 /**
- * PVE always checks these paths and lists them unless there is no right at all (pve-access-control: RPCEnvironment.pm,
- * get_effective_permissions). So a missing path takes away the rights that come from above it.
+ * PVE always checks these paths and lists them unless the user has no permission there at all (pve-access-control:
+ * RPCEnvironment.pm, get_effective_permissions). So a missing path cancels the permissions inherited from above it.
  */
 const withRoots = (rights: UserAccess['rights']): UserAccess['rights'] => ({
   '/nodes': {},
@@ -75,7 +80,7 @@ const withRoots = (rights: UserAccess['rights']): UserAccess['rights'] => ({
   ...rights,
 })
 
-/** Objects that the rights deny anyway are left out, so that people with equal rights share a view. */
+/** Objects that the permissions deny anyway are left out, so that users with equal permissions share a view. */
 function onlyUnexpected(denied: readonly string[], rights: UserAccess['rights']): string[] {
   return denied.filter((id) => {
     if (isOutdatedKey(id)) return true
@@ -87,13 +92,13 @@ function onlyUnexpected(denied: readonly string[], rights: UserAccess['rights'])
 }
 
 /**
- * Keeps access in step with PVE: about one small call a minute for each person with a page open and one for all of them
- * together, none for others.
+ * Keeps users' permissions in sync with PVE: about one small call a minute for each user with a page open and one for
+ * all of them together, none for others.
  */
 export type AccessKeeper = {
-  /** Called before each answer to this person. */
+  /** Refreshes the user's permissions if they are stale. Called before each response to this user. */
   freshen(cluster: Cluster, user: string): Promise<void>
-  /** Called every second or so for people with a page open, whose view may change without a request. */
+  /** Called every second or so for users with a page open, whose view may change without a request. */
   round(): Promise<void>
 }
 
@@ -105,9 +110,9 @@ type Deps = {
   sessions: Pick<Sessions, 'ticketOf' | 'dropTicket'>
 }
 type Judged = {
-  /** Up to which count of new objects the person's access was read. */
+  /** The value of `newObjects.count` when the user's permissions were read. */
   count: number
-  /** The paths with rules of their own when the person's list was last read; null if it has to be read again. */
+  /** The paths with rules of their own when the user's list was last read; null if it has to be read again. */
   paths: string | null
   failedAtMs: number
   busy: Promise<void> | null
@@ -126,9 +131,9 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   }
 
   /**
-   * The paths for which PVE has rules. It checks the same ones for everybody and leaves out those without any right
-   * (pve-access-control: src/PVE/RPCEnvironment.pm, get_effective_permissions). The token has a right to all that it
-   * shows, so a NoAccess for a user is among its own paths.
+   * The paths that have ACL entries. PVE checks the same paths for everybody and omits those without any permission
+   * (pve-access-control: src/PVE/RPCEnvironment.pm, get_effective_permissions). The token has a permission on
+   * everything it shows, so a user's NoAccess entry is among the token's paths.
    */
   function pathsOf(cluster: Cluster): Promise<string | null> {
     const held = shared.get(cluster)
@@ -146,7 +151,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   function isDue(cluster: Cluster, user: string, lifeMs: number): boolean {
     const judged = judgedOf(cluster, user)
     const viewer = cluster.userAccess.get(user)
-    // Without PVE nothing new can appear, so the last known rights stay with the last known state.
+    // Without PVE nothing new can appear, so the last known permissions stay with the last known state.
     if (cluster.sharedPoller()?.facts().connection.state !== 'connected') return false
     if (clock.monotonic() - judged.failedAtMs < retryMs) return false
     // Root may do everything, whatever the access list contains.
@@ -154,10 +159,10 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) > lifeMs
   }
 
-  /** The person's own list is long, and cannot change while neither their rights nor the paths have changed. */
+  /** The user's own list is long, and cannot change while neither their permissions nor the paths have changed. */
   async function lookAsPerson(cluster: Cluster, user: string, judged: Judged, auth: PveAuth) {
     const { count } = cluster.newObjects
-    // Asked first: what changes from now on is noticed the next time.
+    // Read the paths first, so that any change from now on is noticed next time.
     const paths = await pathsOf(cluster)
     const api = cluster.api(auth)
     const rights = await readRights(api)
@@ -182,7 +187,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
       const kind = error instanceof PveError ? error.kind : null
       log.info({ cluster: cluster.record.id, kind }, 'the rights of a person could not be read')
       if (auth && kind === 'unauthorized') {
-        // PVE no longer accepts this ticket: from now on the token reads the person's rights.
+        // PVE no longer accepts this ticket: from now on the token reads the user's permissions.
         sessions.dropTicket(cluster.record.id, auth)
         judged.failedAtMs = -retryMs
       }
@@ -191,7 +196,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     judged.count = count
   }
 
-  /** For a person without a ticket, the reading token asks for their rights but cannot read as that person. */
+  /** For a user without a ticket, the reading token asks for their permissions but cannot read as that user. */
   async function lookFromOutside(cluster: Cluster, user: string, judged: Judged) {
     const { data } = (await cluster.reader()?.call('accessPermissions', { userid: user }, { answerMs })) ?? {}
     if (data) await hideNewObjects(cluster, user, judged, withRoots(data))
@@ -218,11 +223,11 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     await judged.busy
   }
 
-  /** How old the rights of a user with an open page may be. `isTurn`: the rights of another person are due. */
+  /** How old the permissions of a user with an open page may be. `isTurn`: the permissions of another user are due. */
   function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
     const rights = cluster.userAccess.get(user)?.rights
     const isEmpty = rights && Object.values(rights).every((one) => Object.keys(one).length === 0)
-    // Read a little earlier with the others, whose rights would be read out of turn otherwise.
+    // Refresh a little early, together with other users, to avoid a separate request later.
     if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs
     return isTurn ? togetherMs : accessLifeMs
   }

@@ -5,7 +5,7 @@ import { may, type Rights } from './visibility.ts'
 type Need = { path: string; privilege: string }
 
 /**
- * The rights that each part of Steward needs. PVEAuditor on `/` grants all but the last two (pve-access-control:
+ * The privileges that each feature of Steward needs. PVEAuditor on `/` grants all but the last two (pve-access-control:
  * src/PVE/AccessControl.pm).
  */
 const needs: Readonly<Record<FeatureId, readonly Need[]>> = {
@@ -27,7 +27,7 @@ const featureIds = Object.keys(needs).filter((id): id is FeatureId => id in need
 export type Judged = {
   identity: string
   rights: Rights
-  /** The rights of the token's user; null if the token may not read them. */
+  /** The permissions of the token's user; null if the token may not read them. */
   owner: Rights | null
   roles: Roles
   major: number | null
@@ -61,14 +61,14 @@ function checkFeature(feature: FeatureId, judged: Judged): FeatureCheck {
     feature,
     state: missing.length === 0 ? 'on' : partly ? 'partly' : 'off',
     needs: checked,
-    // A token and its user may want the same role, which can be added once only.
+    // A token and its user may need the same role, which can be added only once.
     commands: [
       ...new Set(missing.flatMap((need) => [...ownersLines(judged, need), ...linesFor(judged, rights, need)])),
     ],
   }
 }
 
-/** Rights of PVEAuditor are granted on `/`, for everything at once, unless a deeper entry would hide them. */
+/** Permissions of PVEAuditor are granted on `/`, for everything at once, unless a deeper entry would hide them. */
 function linesFor({ identity, roles }: Pick<Judged, 'identity' | 'roles'>, rights: Rights, need: Need): string[] {
   const { privilege } = need
   const nothingNearer = [...heldAt(rights, need.path)].every((name) => may(rights, '/', name))
@@ -77,8 +77,8 @@ function linesFor({ identity, roles }: Pick<Judged, 'identity' | 'roles'>, right
 }
 
 /**
- * A privilege-separated token may do only what both it and its user may. If the user's rights cannot be read, only a
- * line for `/` is safe: a deeper one might replace rights that are not known.
+ * A privilege-separated token may do only what both it and its user may. If the user's permissions cannot be read, only
+ * a line for `/` is safe: a deeper one might replace permissions that are not known.
  */
 function ownersLines({ identity, owner, roles }: Judged, need: Need): string[] {
   const [user = identity] = identity.split('!')

@@ -37,7 +37,7 @@ async function run(line: string) {
 
 const all = async (api: PveApi) => (await api.call('accessPermissions', {})).data
 
-/** Checks that no right was lost anywhere. */
+/** Checks that no permission was lost anywhere. */
 async function losesNothing(api: PveApi, before: Awaited<ReturnType<typeof all>>) {
   for (const [path, rights] of Object.entries(before)) {
     const now = (await api.call('accessPermissions', { path })).data[path] ?? {}

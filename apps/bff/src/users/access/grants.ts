@@ -10,15 +10,15 @@ export type Grant = {
   identity: string
   path: string
   privilege: string
-  /** The rights that it already has on that path, from any source. */
+  /** The privileges that the identity already has on that path, from any source. */
   held: ReadonlySet<string>
   roles: Roles
 }
 
 /**
- * The lines that add a right and take none away. An entry on a path replaces everything inherited from above, and a
- * user's entry everything that groups grant there (pve-access-control: src/PVE/AccessControl.pm, roles), so existing
- * rights are granted again.
+ * The shell commands that add a privilege without removing any. An entry on a path replaces everything inherited from
+ * above, and a user's entry replaces everything that groups grant there (pve-access-control: src/PVE/AccessControl.pm,
+ * roles), so existing privileges are granted again.
  */
 export function grantLines({ identity, path, privilege, held, roles }: Grant): string[] {
   const auditor = roles.get('PVEAuditor')
@@ -40,7 +40,7 @@ export function grantLines({ identity, path, privilege, held, roles }: Grant): s
   return [...made, `pveum acl modify ${path} --${option} ${shellWord(identity)} --roles ${[...names].join(',')}`]
 }
 
-/** The fewest roles that together grant only rights that are already held. */
+/** The fewest roles that together grant only permissions that are already held. */
 function rolesWithin(held: ReadonlySet<string>, roles: Roles): string[] {
   const chosen: string[] = []
   const left = new Set(held)
@@ -54,7 +54,7 @@ function rolesWithin(held: ReadonlySet<string>, roles: Roles): string[] {
   return chosen
 }
 
-/** The rights on a path according to a listing: those listed there or inherited. */
+/** The permissions on a path according to a listing: those listed there or inherited. */
 export function heldAt(rights: Rights, path: string): Set<string> {
   const names = new Set(Object.values(rights).flatMap((privileges) => Object.keys(privileges)))
   return new Set([...names].filter((name) => may(rights, path, name)))
@@ -65,7 +65,7 @@ export async function readRoles(api: PveApi): Promise<Roles> {
   return new Map(data.map(({ roleid, privs }) => [roleid, new Set((privs ?? '').split(',').filter(Boolean))]))
 }
 
-/** As `grantLines`, with the rights and roles as PVE has them now. */
+/** The shell commands that add a privilege, based on the permissions and roles that PVE has now. */
 export async function grantFor(api: PveApi, wanted: Pick<Grant, 'identity' | 'path' | 'privilege'>): Promise<string[]> {
   const [roles, rights] = await Promise.all([readRoles(api), api.call('accessPermissions', { path: wanted.path })])
   return grantLines({ ...wanted, roles, held: new Set(Object.keys(rights.data[wanted.path] ?? {})) })

@@ -9,8 +9,8 @@ const auditor: Rights = Object.fromEntries(
   ['/', '/vms', '/nodes', '/storage'].map((path) => [path, { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }]),
 )
 
-describe('rights', () => {
-  test('the nearest listed path decides, and only propagating rights are inherited', () => {
+describe('permissions', () => {
+  test('the nearest listed path decides, and only propagating permissions are inherited', () => {
     const rights: Rights = { '/': { 'Sys.Audit': 0 }, '/vms': { 'VM.Audit': 1 }, '/vms/100': { 'VM.PowerMgmt': 1 } }
     expect(may(rights, '/', 'Sys.Audit')).toBe(true)
     expect(may(rights, '/nodes/a', 'Sys.Audit')).toBe(false)
@@ -18,7 +18,7 @@ describe('rights', () => {
     expect(may(rights, '/vms/100', 'VM.Audit')).toBe(false)
   })
 
-  test('without rights nothing is visible', () => {
+  test('without permissions nothing is visible', () => {
     const access = accessFilterOf('nobody@pve', {}, new Set())
     expect(access.row.guests(guest('100'))).toBeNull()
     expect(access.row.tasks({ user: 'root@pam' } as TaskRow)).toBeNull()
@@ -30,22 +30,22 @@ describe('rights', () => {
     })
   })
 
-  test('users who may see everything share a view, and so do users with equal rights', () => {
+  test('users who may see everything share a view, and so do users with equal permissions', () => {
     expect(accessFilterOf('a@pve', auditor, new Set())).toBe(fullAccess)
     expect(accessFilterOf('b@pve', auditor, new Set())).toBe(fullAccess)
     const some: Rights = { '/vms/100': { 'VM.Audit': 1 } }
     expect(accessFilterOf('a@pve', some, new Set()).key).toBe(accessFilterOf('a@pve', { ...some }, new Set()).key)
-    // Their own tasks differ, so people without Sys.Audit are never one class.
+    // Users see their own tasks, so those without Sys.Audit never share a view.
     expect(accessFilterOf('a@pve', some, new Set()).key).not.toBe(accessFilterOf('b@pve', some, new Set()).key)
   })
 
-  test('objects that PVE leaves out of a user’s own list stay hidden, even if the rights would allow them', () => {
+  test('objects that PVE leaves out of a user’s own list stay hidden, even if the permissions would allow them', () => {
     const access = accessFilterOf('a@pve', auditor, new Set(['guest/100']))
     expect(access.row.guests(guest('100'))).toBeNull()
     expect(access.row.guests(guest('101'))).not.toBeNull()
   })
 
-  test('data from a guest agent is visible only with the right to ask the agent', () => {
+  test('data from a guest agent is visible only with the permission to ask the agent', () => {
     const address = { text: '192.0.2.7', toldAt: 5 }
     const told = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
     const seenBy = (rights: Rights['']) => accessFilterOf('a@pve', { '/vms': rights ?? {} }, new Set()).row.guests(told)
@@ -53,11 +53,11 @@ describe('rights', () => {
     const auditor = accessFilterOf('a@pve', { '/vms': { 'VM.Audit': 1 } }, new Set())
     expect(auditor.row.guests({ ...told, kind: 'lxc' })?.addresses).toEqual([address])
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 })?.address?.text).toBe('192.0.2.7')
-    // The right to run commands in a guest includes the lesser agent rights.
+    // The permission to run commands in a guest includes the lesser agent permissions.
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Unrestricted': 1 })?.address?.text).toBe('192.0.2.7')
   })
 
-  test('a right on a pool covers its members', () => {
+  test('a permission on a pool covers its members', () => {
     const access = accessFilterOf('a@pve', { '/pool/family': { 'VM.Audit': 1 } }, new Set())
     expect(access.row.guests(guest('100', 'family'))).not.toBeNull()
     expect(access.row.guests(guest('101', 'work'))).toBeNull()
@@ -91,7 +91,7 @@ describe('features', () => {
     ])
   })
 
-  test('the right to ask the agent has another name before PVE 9', () => {
+  test('the permission to ask the agent has another name before PVE 9', () => {
     const agent = (major: number) =>
       checkFeatures({ identity: 'a@pam', rights: {}, owner: null, roles, major, now: 1 }).features.find(
         (item) => item.feature === 'agent',

@@ -14,11 +14,11 @@ import type {
 export type Rights = Record<string, Record<string, number>>
 
 /**
- * The filter for a person's view of a cluster. People with equal access share a view and its messages. Rows are dropped
- * or shortened exactly as PVE does it (pve-manager: PVE/API2/Cluster.pm resources).
+ * The filter for a user's view of a cluster. Users with equal access share a view and its messages. Rows are dropped or
+ * shortened exactly as PVE does it (pve-manager: PVE/API2/Cluster.pm resources).
  */
 export type AccessFilter = {
-  /** Equal for people with the same access. */
+  /** Equal for users with the same access. */
   key: string
   row: { [N in CollectionName]: (row: Collections[N]) => Collections[N] | null }
   cluster(facts: ClusterStatus): ClusterStatus
@@ -26,13 +26,13 @@ export type AccessFilter = {
 
 const outdated = 'outdated '
 /**
- * Denies a guest only while its row is like this. A user's rights may be newer than Steward's list, in which the VMID
- * still belongs to a removed guest.
+ * A deny key that only matches a guest while it has this name and pool. A user's permissions may be newer than
+ * Steward's list, in which the VMID still belongs to a removed guest.
  */
 export const outdatedKey = ({ id, name, pool }: GuestRow): string => `${outdated}${id} ${name} ${pool}`
 export const isOutdatedKey = (key: string): boolean => key.startsWith(outdated)
 
-/** Shows everything: for the command line, and for readings made with the person's own ticket. */
+/** Shows everything: for the command line, and for readings made with the user's own ticket. */
 export const fullAccess: AccessFilter = {
   key: 'all',
   row: {
@@ -46,8 +46,8 @@ export const fullAccess: AccessFilter = {
 }
 
 /**
- * The filter for a person's own rights. `denied` are guests and storages that PVE left out of the person's own
- * `/cluster/resources`: `/access/permissions` leaves out paths without any right, so a NoAccess below a wide grant
+ * The filter for a user's own permissions. `denied` are guests and storages that PVE left out of the user's own
+ * `/cluster/resources`: `/access/permissions` leaves out paths without any permission, so a NoAccess below a wide grant
  * shows only there.
  */
 export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet<string>): AccessFilter {
@@ -80,7 +80,7 @@ export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet
             quorum: {
               ...facts.quorum,
               // Everybody sees whether there is quorum, because all work depends on it. Votes are visible only with
-              // rights on the cluster.
+              // permissions on the cluster.
               unknown: 'no-right',
               votes: [],
               views: [],
@@ -99,14 +99,14 @@ export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet
   }
 }
 
-/** PVE's error texts may name objects that this person may not see. */
+/** Strips PVE's error messages, which may name objects that this user may not see. */
 const withoutWords = (facts: ClusterStatus): ClusterStatus => ({
   ...facts,
   judgement: { ...facts.judgement, unchecked: facts.judgement.unchecked.map((part) => ({ ...part, message: '' })) },
   parts: facts.parts.map((part) => ({ ...part, error: part.error && { ...part.error, message: '' } })),
 })
 
-/** Whether a path has fewer rights than the default path above it, because of a narrower role. */
+/** Whether a path has fewer permissions than the default path above it, because of a narrower role. */
 function hasOverrides(rights: Rights): boolean {
   return (
     Object.keys(rights).some((path) => path.startsWith('/vms/') && !may(rights, path, 'VM.Audit')) ||
@@ -120,11 +120,12 @@ const canonical = (rights: Rights) =>
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 /**
- * PVE's rule: the nearest listed path decides, and only propagating rights are inherited (pve-access-control:
+ * PVE's rule: the nearest listed path decides, and only propagating permissions are inherited (pve-access-control:
  * src/PVE/AccessControl.pm).
  */
 export function may(rights: Rights, path: string, privilege: string): boolean {
-  // The right to run commands in a guest includes the lesser agent rights (qemu-server: src/PVE/API2/Qemu/Agent.pm).
+  // The permission to run commands in a guest includes the lesser agent permissions (qemu-server:
+  // src/PVE/API2/Qemu/Agent.pm).
   const isAgents = privilege.startsWith('VM.GuestAgent.') && privilege !== 'VM.GuestAgent.Unrestricted'
   return grants(rights, path, privilege) || (isAgents && grants(rights, path, 'VM.GuestAgent.Unrestricted'))
 }
@@ -154,7 +155,7 @@ function seesGuest(rights: Rights, denied: ReadonlySet<string>, row: GuestRow): 
   return row.pool !== null && may(rights, `/pool/${row.pool}`, 'VM.Audit')
 }
 
-/** PVE has a separate right for data from the agent; before 9 it was VM.Monitor. */
+/** PVE has a separate permission for data from the agent; before 9 it was VM.Monitor. */
 export const agentRights = ['VM.GuestAgent.Audit', 'VM.Monitor']
 
 /** The addresses of a container need no more than VM.Audit. */
@@ -162,7 +163,7 @@ function withoutAgent(rights: Rights, row: GuestRow): GuestRow {
   if (row.kind === 'lxc' || row.addresses.every(({ toldAt }) => toldAt === null)) return row
   if (agentRights.some((privilege) => may(rights, `/vms/${row.id}`, privilege))) return row
   const addresses = row.addresses.filter(({ toldAt }) => toldAt === null)
-  // A proposal may have been made from the address.
+  // A suggested web page link may be derived from the address, and would reveal it.
   const isRevealing = row.addresses.some(({ text, toldAt }) => toldAt !== null && row.proposedWebPage?.includes(text))
   return { ...row, addresses, address: addresses[0] ?? null, proposedWebPage: isRevealing ? null : row.proposedWebPage }
 }
@@ -173,7 +174,7 @@ function seesStorage(rights: Rights, denied: ReadonlySet<string>, row: StorageRo
   return may(rights, path, 'Datastore.Audit') || may(rights, path, 'Datastore.AllocateSpace')
 }
 
-/** Node names and states are shown to everybody; figures need Sys.Audit on the node. */
+/** Node names and states are shown to everybody; metrics need Sys.Audit on the node. */
 function bareNode(row: NodeRow, audit: boolean): NodeRow {
   const figures = {
     startedAt: null,
@@ -201,7 +202,7 @@ function bareNode(row: NodeRow, audit: boolean): NodeRow {
   }
 }
 
-/** A finding is visible to people who may see its subject. */
+/** A finding is visible to users who may see its subject. */
 function seesSubject(
   rights: Rights,
   denied: ReadonlySet<string>,

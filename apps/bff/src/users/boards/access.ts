@@ -13,7 +13,7 @@ import { readAccess } from '../access/access-keeper.ts'
 import { compare, isBoardToken, removeToken, tokenSteps } from './account.ts'
 import { isReplaced } from './replaced-guests.ts'
 
-/** The tokens with which boards act: one for each board and cluster, with rights on exactly its guests. */
+/** The tokens with which boards act: one for each board and cluster, with permissions on exactly its guests. */
 export type BoardTokens = {
   /** For running changes, also after a restart. */
   ticketOf(cluster: string, identity: string): PveAuth | null
@@ -21,7 +21,7 @@ export type BoardTokens = {
   actorOf(board: string, at: { cluster: string; address: string }): Promise<Actor | null>
   has(board: string, cluster: string): boolean
   list(board: StoredBoard): Promise<BoardAccess[]>
-  /** Creates the token with an administrator's own rights. */
+  /** Creates the token with an administrator's own permissions. */
   make(board: StoredBoard, cluster: Cluster, admin: PveApi): Promise<MadeAccess>
   paste(board: StoredBoard, cluster: Cluster, text: string): Promise<string>
   /** Deletes a board's tokens, in PVE too where that is possible now. */

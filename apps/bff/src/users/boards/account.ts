@@ -3,7 +3,7 @@ import { shellWord, toWire, type Act } from '@steward/runbooks'
 import { createUser, plan, quiet, type AccountStep } from '../../pve/connections/reader-account.ts'
 import type { Rights } from '../access/visibility.ts'
 
-/** The owner of all boards' tokens. It has no password, and each token has only its own rights. */
+/** The owner of all boards' tokens. It has no password, and each token has only its own permissions. */
 const user = 'steward-board@pve'
 const role = 'StewardBoard'
 const privileges = ['VM.Audit', 'VM.PowerMgmt']
@@ -43,7 +43,7 @@ export function tokenSteps(tokenId: string, guests: readonly string[]): AccountS
     ...guests.map((guest): AccountStep => {
       const path = `/vms/${guest}`
       return {
-        // A token has only rights that its user has too.
+        // A token has only permissions that its user has too.
         planned: plan(
           'grant-guest',
           'PUT',
@@ -60,7 +60,7 @@ export function tokenSteps(tokenId: string, guests: readonly string[]): AccountS
 export const removeToken = (api: PveApi, identity: string) =>
   api.call('tokenDelete', { userid: user, tokenid: identity.slice(user.length + 1) })
 
-/** The rights that the token lacks on these guests, and those it has beyond them. */
+/** The permissions that the token lacks on these guests, and those it has beyond them. */
 export function compare(rights: Rights, guests: readonly string[]): { missing: string[]; excess: string[] } {
   const wanted = new Set(guests.map((guest) => `/vms/${guest}`))
   const missing = guests.filter((guest) => !privileges.every((name) => name in (rights[`/vms/${guest}`] ?? {})))

@@ -29,7 +29,7 @@ type Deps = {
   tokens: BoardTokens
 }
 
-/** The household's boards: their content, and the actions of their tiles. */
+/** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createHousehold(deps: Deps) {
   const { clock, log, config, build, store, note, registry, runs, devices, tokens } = deps
   const seen = (id: string): Seen | null => {

@@ -17,7 +17,7 @@ export type Backups = { guests: ReadonlyMap<string, LastBackup>; jobs: ReadonlyM
 export type BackupWatch = (cluster: string) => Backups | null
 
 const everySec = 300
-/** Older readings would hide a missed night. */
+/** Readings older than this could hide a missed nightly backup. */
 const freshSec = 3 * 3600
 /** A job with many guests takes hours, and may have to wait for another. */
 const lateSec = 12 * 3600

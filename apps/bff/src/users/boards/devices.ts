@@ -8,12 +8,12 @@ import type { Seal } from '../../data/store/seal.ts'
 import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { generationOf, newDeviceKey } from './device-keys.ts'
 
-/** Without characters that look alike from three metres away. */
+/** The alphabet of pairing codes, without characters that look alike from three metres away. */
 const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
 const waitsSec = 15 * 60
-/** More tablets than this are never paired at a time, from one address and in all; more codes would be abuse. */
+/** The most devices that may wait for pairing, per address and in total. More would be abuse. */
 const waitingAtMost = { each: 5, all: 200 }
-/** An answer may still be on its way when the next key is already in use. */
+/** The grace period for a device's old key: a response may still be in flight when the next key is already in use. */
 const graceSec = 60
 
 export type Devices = {
@@ -25,7 +25,7 @@ export type Devices = {
   /** Checks a PIN that was typed on a device, one at a time however many arrive at once. */
   tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer>
   remove(id: string): Promise<void>
-  /** After Steward's data has gone back in time. Returns the names of the devices that were paired. */
+  /** Unpairs all devices after Steward's data was rolled back, and returns their names. */
   unpairAll(): Promise<string[]>
   /** Devices whose key was copied, as rule input: the same object while nothing has changed. */
   locked(): OwnInput['lockedDevices']
@@ -53,9 +53,9 @@ type Deps = {
 }
 
 /**
- * Tablets on a wall. Each visit changes a tablet's key. If an older key is used again, it was copied, and both devices
- * are locked until an administrator has checked. A newer key than the stored one means that Steward's data has gone back
- * in time instead.
+ * Manages the wall tablets that show boards. Each visit rotates a tablet's key. If an older key is used again, it was
+ * copied, and both devices are locked until an administrator has checked. A key newer than the stored one means that
+ * Steward's data was rolled back.
  */
 export function createDevices({ store, clock, seal, onRollback }: Deps): Devices {
   let locked: OwnInput['lockedDevices'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
@@ -97,7 +97,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
     approve: (code, name, board) => turns.add(() => approve(code, name, board)),
     tryPin: (id, isRight) => turns.add(() => tryPin(id, isRight)),
     unpairAll: () => turns.add(unpairAll),
-    // Also in turn: a read that is under way would bring the device back.
+    // Queued too: a read in progress would otherwise re-create the device.
     remove: (id) =>
       turns.add(async () => {
         await store.removeDevice(id)
@@ -105,7 +105,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
       }),
   }
 
-  /** All of them: a device that was lost and removed in the meantime would be paired again otherwise. */
+  /** Unpairs every device: one that was lost and removed since the restored state would otherwise be paired again. */
   async function unpairAll(): Promise<string[]> {
     const all = await store.devices()
     for (const { id } of all) await store.removeDevice(id)
@@ -128,7 +128,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
     const device = (await store.devices()).find((one) => one.id === id)
     if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
     const now = seconds(clock)
-    // A clock that was set back must not lock a device for ever.
+    // A clock that was set back must not lock a device forever.
     if (device.pinLockedUntil > now && device.pinLockedUntil <= now + longestLockSec)
       return { isRight: false, until: device.pinLockedUntil, isNew: false }
     if (await isRight()) {

@@ -9,7 +9,7 @@ import { seconds, type Clock } from '../../runtime/clock.ts'
 /** Boards inside other pages, each at an address with its own key. */
 export type Embeds = {
   list(board: string): Promise<BoardEmbed[]>
-  /** The key is returned only here. */
+  /** Creates an embed. Its key is only ever returned here. */
   create(
     wanted: { board: string; name: string; origins: string[] },
     actor: Requester,
@@ -21,7 +21,7 @@ export type Embeds = {
 }
 
 const most = 30
-/** The last visit is only shown to people; writing it at each visit would wear out a home server's disk. */
+/** The last visit is only shown to users; writing it at each visit would wear out a home server's disk. */
 const seenEverySec = 600
 
 const hash = (key: string) => createHash('sha256').update(key).digest('hex')

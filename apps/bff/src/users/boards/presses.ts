@@ -13,7 +13,9 @@ import type { Seen } from './seen.ts'
 const reportedSec = 10 * 60
 /** If PVE cannot start the action within this time, it is dropped: it must not happen an hour later, unexpected. */
 const patienceSec = 120
-/** After a successful start the tile shows the action for this long, until the picture has the guest's new state. */
+/**
+ * After a successful start the tile shows the action for this long, until the cluster state has the guest's new state.
+ */
 const pictureSec = 20
 
 type Asked = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
@@ -40,11 +42,11 @@ type Deps = {
 
 const isOn = ({ state }: GuestRow) => state === 'running' || state === 'paused'
 
-/** The call for a guest in its present state; null: none. A restart also starts guests that are off. */
+/** The call for a guest in its current state; null: none. A restart also starts guests that are off. */
 function powerFor(action: TileAction, guest: GuestRow): 'start' | 'reboot' | 'shutdown' | null {
   if (guest.unknown !== null || guest.template) return null
   if (guest.state === 'stopped') return action === 'shutdown' ? null : 'start'
-  // Nothing on the board could start Steward again.
+  // Never shut down Steward's own guest: nothing on the board could start it again.
   if (!isOn(guest) || (action === 'shutdown' && guest.runsSteward)) return null
   return action === 'start' ? null : action === 'restart' ? 'reboot' : 'shutdown'
 }
@@ -66,7 +68,7 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
       throw new AppError('forbidden', 'This board has no token for the cluster.', { reason: { key: 'board-no-token' } })
     const wanted = { runbook: 'guest-power', input }
     const plan = await service.plan(actor, wanted)
-    // HA ends a shutdown with a stop, whose consequences a person at a tablet cannot judge.
+    // HA ends a shutdown with a stop, whose consequences a user at a tablet cannot judge.
     if (plan.impact.data !== 'none') throw new AppError('run-blocked', 'It could cost data that is not saved.')
     return service.start(actor, { ...wanted, hash: plan.hash, key: `${key}-${input.vmid}` })
   }

@@ -1,6 +1,6 @@
 import type { BoardTile, TileSubject } from '@steward/contracts'
 
-/** When the present guest took over its VMID from another one; 0 if it is the first. */
+/** When the current guest took over its VMID from another one; 0 if it is the first. */
 export type GuestSince = (cluster: string, vmid: string) => number
 
 type Tiled = { tiles: BoardTile[] }

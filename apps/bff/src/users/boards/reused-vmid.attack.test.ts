@@ -46,7 +46,7 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
   })
   await world.saveBoard({ tiles: inOpenEditor })
   expect(await shown()).toMatchObject({ state: 'unknown', actions: [], backupAt: null })
-  // A new token would get no rights on it.
+  // A new token would get no permissions on it.
   expect(await world.root.call('listBoardAccess', { params: { board } })).toEqual([])
 
   await world.saveBoard({ tiles: [films] })
@@ -54,7 +54,7 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
   await until('the chosen guest', async () => (await shown())?.state === 'works')
   expect((await shown())?.actions).toEqual(['restart', 'shutdown'])
 
-  // Even a token with rights on the VMID does nothing for the former guest's tile.
+  // Even a token with permissions on the VMID does nothing for the former guest's tile.
   await world.saveBoard({ tiles: inOpenEditor })
   const body = { tile: films.id, action: 'shutdown', pin, key: 'press0000000000000001' } as const
   expect(await tablet.call('pressTile', { body })).toEqual({ result: 'not-now' })

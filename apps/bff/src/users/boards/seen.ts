@@ -8,6 +8,6 @@ export type Seen = {
   quorum?: Pick<QuorumStatus, 'views'>
   /** Whether there are signs that the VMID has just passed to another guest. */
   isSuspect?: (vmid: string) => boolean
-  /** Unix seconds; null: never. */
+  /** When the cluster was last read (Unix seconds); null: never. */
   readAt: number | null
 }

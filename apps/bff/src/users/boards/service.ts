@@ -40,7 +40,7 @@ type Pressed = { tile: string; action: TileAction; pin: string; key: string }
 export type BoardService = {
   /** Called when a tablet opens its page. */
   open(key: string | undefined, address: string): Promise<{ key: string; reply: BoardReply }>
-  /** `photos`: the version whose pictures the device already has. */
+  /** `photos`: the version of the photos that the device already has. */
   read(key: string | undefined, photos?: number): Promise<BoardReply>
   press(key: string | undefined, pressed: Pressed, address: string): Promise<PressReply>
   list(): Promise<Board[]>
@@ -123,7 +123,7 @@ export function createBoards(deps: Deps): BoardService {
     return { found, stopped, isMaintained: [...nodes.values()].some((work) => work !== null) }
   }
 
-  /** Only the household's own words leave the server: no names, numbers or addresses of PVE. */
+  /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
   async function view(
     { name, locale, notices, tiles }: TypedBoard,
     board: StoredBoard | null,

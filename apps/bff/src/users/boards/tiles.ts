@@ -20,7 +20,7 @@ const freshSec = 90
 
 const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
-/** A tile has the worst state of its objects. A broken object that is being repaired counts as cared for. */
+/** A tile has the worst state of its objects. A broken object that is being repaired counts as under maintenance. */
 export function stateOf({ watches, isCaredFor }: Pick<BoardTile, 'watches' | 'isCaredFor'>, question: Question) {
   const states = watches.map((subject) => stateOfOne(subject, question))
   const state: TileState = worst.find((one) => states.includes(one)) ?? 'unknown'
@@ -52,7 +52,7 @@ function stateOfOne(subject: TileSubject, question: Question): TileState {
   if (!cluster || isReplaced(subject) || cluster.readAt === null || now - cluster.readAt > freshSec) return 'unknown'
   const works = worksOf(subject, cluster)
   const work = workOn(subject)
-  // No change brings back what has failed with its node, unless the change has switched that node off.
+  // An object that failed with its node is down, not under maintenance, unless a run switched that node off.
   if (works === false && isLost(subject, cluster) && !stopsNode(subject)) return 'broken'
   // PVE calls a guest running while it restarts.
   if (work === 'restart' || work === 'off') return 'cared-for'
@@ -73,7 +73,7 @@ const mayRun = ({ node, unknown }: GuestRow, { quorum }: Seen): boolean =>
   (unknown === 'node-offline' &&
     (quorum?.views ?? []).some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null)))
 
-/** null: not known. */
+/** Whether a tile's object is up; null if unknown. */
 function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: Seen): boolean | null {
   const { guests, nodes, storages } = cluster
   if (kind === 'guest') {

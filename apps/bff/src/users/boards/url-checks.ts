@@ -3,7 +3,7 @@ import { OutsideError } from '@steward/runbooks'
 import { createOutside } from '../../outbound/internet/outside.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 
-/** How long an answer counts. Addresses are checked only while a board is open. */
+/** How long a check's result is cached. URLs are checked only while a board is open. */
 const everySec = 20
 const againSec = 5
 const freshSec = 90

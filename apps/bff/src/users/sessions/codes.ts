@@ -1,9 +1,11 @@
 import { randomInt, timingSafeEqual } from 'node:crypto'
 
-/** Without letters and digits that look alike. */
+/** The alphabet of codes, without letters and digits that look alike. */
 const alphabet = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 
-/** A code that people read from a terminal and type: about 59 bits, enough against guessing through a rate-limited page. */
+/**
+ * A code that users read from a terminal and type: about 59 bits, enough against guessing through a rate-limited page.
+ */
 export const newCode = () =>
   Array.from({ length: 3 }, () => Array.from({ length: 4 }, () => alphabet[randomInt(alphabet.length)]).join('')).join(
     '-',

@@ -23,7 +23,7 @@ export function sessionOpener({ clock, registry, sessions, cookies, requestAuth 
     if (holder?.auth) {
       const cluster = registry.get(holder.cluster)
       cluster.attend(holder.user)
-      // Without known rights people see nothing, so the rights are read before the first list is sent.
+      // Without known permissions users see nothing, so the permissions are read before the first list is sent.
       await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch((error: unknown) =>
         request.log.warn({ err: error }, 'the rights of a person could not be read'),
       )

@@ -14,18 +14,18 @@ const pendingAtMost = 1000
 type Pending = {
   cluster: string
   realm: string
-  /** The node that started the sign-in; no other node knows it. Its name may be learnt while the person is away. */
+  /** The node that started the sign-in; no other node knows it. Its name may be learnt while the user is away. */
   via: string
   address: string
   state: string | null
   redirectUrl: string
-  /** The page that the person wanted to open. */
+  /** The page that the user wanted to open. */
   from: string | null
   untilMs: number
 }
 
 /**
- * Sign-in with an OpenID realm: PVE talks to the provider, and Steward forwards the two addresses and the answer. A
+ * Sign-in with an OpenID realm: PVE talks to the provider, and Steward forwards the two addresses and the response. A
  * cookie proves that the same browser started the sign-in, and each sign-in can be used once.
  */
 export type OpenIdService = {
@@ -89,7 +89,7 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
   }
 }
 
-/** Until its node's name is learnt, which may be during this very call, an endpoint is called by its address. */
+/** Until its node's name is known, which may happen during this very call, an endpoint is identified by its address. */
 function addressOf(transport: PveTransport, via: string): string {
   const endpoint = transport.endpoints().find(({ name }) => name === via)
   return endpoint ? `${endpoint.host}:${endpoint.port}` : via
@@ -97,7 +97,7 @@ function addressOf(transport: PveTransport, via: string): string {
 
 const saidBy = ({ status, path, reason }: PveError) => ({ pve: { status, path, message: reason } })
 
-/** PVE contacts the provider before it answers. If that fails, its error says little. */
+/** PVE contacts the OpenID provider before it responds. If that fails, PVE's error says little, so it is replaced. */
 const asAway = (error: unknown): unknown =>
   error instanceof PveError && error.kind === 'failed'
     ? new AppError('openid-away', `PVE could not reach the OpenID provider: ${error.reason}`, saidBy(error))

@@ -42,7 +42,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     const { count } = cluster.newObjects
     if (held && held.untilMs > clock.monotonic() && (held.access === null || held.count === count))
       return held.access ?? refuse()
-    // Without PVE nothing new can appear, and monitoring must be able to learn that PVE does not answer.
+    // Without PVE nothing new can appear, and monitoring must be able to learn that PVE does not respond.
     const isAway = () => cluster.sharedPoller()?.facts().connection.state === 'away'
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.

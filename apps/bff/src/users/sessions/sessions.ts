@@ -31,18 +31,18 @@ export type LiveSession = {
   /** Opened with the code from the terminal: may read the last known state of every cluster and change nothing. */
   terminal: boolean
   place: SignInOrigin
-  /** Belongs to no browser: it is kept for this planned run. */
+  /** Set for a session without a browser: the id of the scheduled run that it is kept for. */
   run: number | null
 }
-/** The origin of a sign-in, for the person's own list of sessions. */
+/** The origin of a sign-in, for the user's own list of sessions. */
 export type SignInOrigin = { address: string | null; device: string | null }
 
-/** PVE's own limit, which starts again with each renewal. */
+/** The lifetime of a PVE ticket, which restarts with each renewal. */
 export const ticketLifeMs = 2 * 60 * minute
 
 /**
  * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
- * browsers are kept only in memory; after a restart the person is still known, but read-only. A session for a planned
+ * browsers are kept only in memory; after a restart the user is still known, but read-only. A session for a scheduled
  * run survives with its ticket, sealed (docs/dev/decisions/0020-scheduled-changes-keep-a-sign-in.md).
  */
 export type Sessions = {
@@ -55,14 +55,14 @@ export type Sessions = {
     previous: LiveSession | null,
     place: SignInOrigin,
   ): Promise<{ id: string; session: LiveSession }>
-  /** `used`: a person caused the request. Requests that a page sends by itself do not extend a session. */
+  /** `used`: a user caused the request. Requests that a page sends by itself do not extend a session. */
   find(id: string | undefined, used: boolean): LiveSession | null
   /** Whether the session was ended because its user opened too many. */
   wasReplaced(id: string | undefined): boolean
   end(session: LiveSession): Promise<void>
   /** Ends all sessions of this user on this cluster. */
   endAllOf(cluster: string, user: string): Promise<void>
-  /** The other sessions of the same person. */
+  /** The other sessions of the same user. */
   others(session: LiveSession): readonly LiveSession[]
   all(): readonly LiveSession[]
   /**
@@ -71,13 +71,13 @@ export type Sessions = {
    */
   ticketOf(cluster: string, user: string, run?: number): TicketAuth | null
   /**
-   * Keeps people signed in for one run, independent of their browsers and of this process. The session is in their list
+   * Keeps users signed in for one run, independent of their browsers and of this process. The session is in their list
    * and ends when they end all sessions. @throws AppError when one of them is not signed in
    */
   keepFor(run: number, people: readonly Pick<Holder, 'cluster' | 'user'>[], untilMs: number): Promise<void>
   /**
-   * `signed-out`: Steward was off for longer than a ticket is valid, or PVE refuses it; the next sign-in of the person
-   * renews it. `ended`: the session was ended by a person.
+   * `signed-out`: Steward was off for longer than a ticket is valid, or PVE refuses it; the next sign-in of the user
+   * renews it. `ended`: the session was ended by a user.
    */
   kept(run: number): 'signed-in' | 'signed-out' | 'ended'
   release(run: number): Promise<void>
@@ -265,7 +265,7 @@ export async function createSessions(deps: {
     },
     async save(session) {
       if (session.terminal) return
-      // A session that has just ended is not saved again.
+      // A session that has just ended must not be saved again.
       if (session.run !== null) return sessions.has(session.idHash) ? saveKept(session, session.run) : undefined
       savedSeen.set(session, session.lastSeenAtMs)
       const holders = [...session.holders.values()].map(({ cluster, user }) => ({ cluster, user }))

@@ -3,16 +3,16 @@ import { AppError } from '../../http/app-error.ts'
 import { newCode, sameCode } from './codes.ts'
 
 /**
- * The first start: a code from the terminal opens the set-up page for one browser. Set-up ends when a cluster is
- * connected. If the last cluster is disconnected, it opens again with a new code.
+ * Guards the setup page: a code from the terminal opens it for one browser. Setup ends when a cluster is connected. If
+ * the last cluster is disconnected, it opens again with a new code.
  */
 export type SetupDoor = {
-  /** The code to print at the start; null if set-up is complete. */
+  /** The code to print at the start; null if setup is complete. */
   code(): string | null
   needed(): boolean
   unlock(code: string): string
   isOpenFor(key: string | undefined): boolean
-  /** Called when the last cluster was removed: earlier set-up sessions lose their access, and a new code is printed. */
+  /** Called when the last cluster was removed: earlier setup sessions lose their access, and a new code is printed. */
   reopen(): void
 }
 

@@ -12,10 +12,10 @@ import { ticketLifeMs, type Holder, type Sessions } from './sessions.ts'
 const challengeLifeMs = 5 * 60_000
 /**
  * PVE's tickets are valid for two hours, and its own page renews them every 15 minutes. Renewing early leaves time if a
- * node does not answer.
+ * node does not respond.
  */
 const renewAfterMs = 45 * 60_000
-/** Realms can be read without a sign-in, so one answer or failure is used for all requests within this time. */
+/** Realms can be read without a sign-in, so one response or failure is used for all requests within this time. */
 const realmsLifeMs = 5000
 
 type Challenge = { cluster: string; user: string; challenge: string; untilMs: number }
@@ -25,7 +25,7 @@ export type SignInOutcome =
 
 export type SignInService = {
   realms(cluster: Cluster): Promise<Realm[]>
-  /** `address`: the person's address. Wrong passwords are also counted by account. */
+  /** `address`: the user's address. Wrong passwords are also counted by account. */
   start(
     cluster: Cluster,
     requestAuth: { username: string; realm: string; password: string },
@@ -42,7 +42,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
   const asked = new WeakMap<Cluster, { atMs: number; answer: Promise<Realm[]> }>()
 
   const guessing = createGuessing(clock)
-  /** One attempt with an account. After too many failures it is refused without asking PVE. */
+  /** Runs one sign-in attempt for an account. After too many failures it is refused without contacting PVE. */
   async function attempt(account: string, address: string, ask: () => Promise<SignInOutcome>): Promise<SignInOutcome> {
     guessing.check(account, address)
     try {
@@ -114,7 +114,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
         )
       } catch (error) {
         const failure = refused(error, 'second-factor-refused')
-        // PVE accepts the same partial ticket again: after a mistyped digit, people need not repeat the password.
+        // PVE accepts the same partial ticket again: after a mistyped digit, users need not repeat the password.
         if (failure instanceof AppError && failure.code === 'second-factor-refused') challenges.set(id, held)
         throw failure
       }
@@ -126,7 +126,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
         for (const holder of session.holders.values()) {
           const { auth } = holder
           await keepHolder(deps, holder)
-          // After a restart, a planned run needs the ticket that PVE then accepts.
+          // After a restart, a scheduled run needs the ticket that PVE then accepts.
           if (session.run !== null && holder.auth !== auth) await sessions.save(session)
         }
       for (const cluster of registry.all()) cluster.prune()
@@ -149,8 +149,8 @@ async function keepHolder(deps: { clock: Clock; registry: Registry; log: Log }, 
   } catch (error) {
     const kind = error instanceof PveError ? error.kind : null
     log.info({ cluster: holder.cluster, kind }, 'a ticket could not be renewed')
-    // The ticket was refused or is too old: the person is still known, but must sign in again before further requests
-    // in their name.
+    // The ticket was refused or is too old: the user is still known, but must sign in again before further requests in
+    // their name.
     if (kind === 'unauthorized' || age > ticketLifeMs) holder.auth = null
   }
 }
@@ -163,7 +163,7 @@ async function readRealms(cluster: Cluster): Promise<Realm[]> {
 
 /**
  * PVE lists realms in a different order each time. Like PVE's own page, this prefers pam if none is marked, which fits
- * people who type "root".
+ * users who type "root".
  */
 export function inOrder(realms: readonly Realm[]): Realm[] {
   const first = realms.find(({ isDefault, usable }) => isDefault && usable)?.realm ?? 'pam'

@@ -15,7 +15,7 @@ const saltBytes = 16
 const nonceBytes = 12
 const tagBytes = 16
 const headBytes = magic.length + saltBytes + nonceBytes
-/** 64 digits and a line break. */
+/** The key line: 64 hex digits and a line break. */
 const keyBytes = 65
 const gzipStart = Buffer.from([0x1f, 0x8b, 0x08, 0x00])
 
@@ -24,7 +24,7 @@ const deriveKey = (password: string, salt: Buffer) =>
     scrypt(password, salt, 32, (error, key) => (error ? reject(error) : resolve(key))),
   )
 
-/** The last stream of a pipeline throws its error to the reader. */
+/** A no-op pipeline callback: errors reach whoever reads the pipeline's last stream. */
 const thrownByReading = () => {}
 
 export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>
@@ -55,7 +55,7 @@ async function readEnds(file: string): Promise<{ size: number; head: Buffer; tag
   }
 }
 
-/** Identifies one backup among all other files, without its password. */
+/** A fingerprint that identifies a backup file. It can be computed without the password. */
 export const fingerprintOf = async (file: string): Promise<string> => (await readEnds(file)).tag.toString('hex')
 
 /**
@@ -87,14 +87,17 @@ export async function decodeBackup(
     } catch (error) {
       throw error instanceof Error && 'syscall' in error ? unreadable(error) : damaged
     }
-    // Gzip ends by itself, possibly before the tag was checked.
+    // The gzip stream can end before the authentication tag has been checked.
     if (!decipher.readableEnded) throw damaged
   }
   await consume(database())
   return Buffer.from(keyLine.toString().trim(), 'hex')
 }
 
-/** The right password reveals the start of gzip, which distinguishes a wrong one from damage further on. */
+/**
+ * The correct password decrypts to a gzip header, which distinguishes a wrong password from corruption later in the
+ * file.
+ */
 async function findDecipher(head: Buffer, passwords: readonly string[]) {
   const salt = head.subarray(magic.length, magic.length + saltBytes)
   const nonce = head.subarray(headBytes - nonceBytes, headBytes)

@@ -2,7 +2,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Database } from 'better-sqlite3'
 
-/** Copies of the database from before an update that changed no table. The newest are enough to go back. */
+/** How many database copies to keep from updates that had no migration. A downgrade only needs the newest ones. */
 const kept = 3
 const key = 'last-build'
 

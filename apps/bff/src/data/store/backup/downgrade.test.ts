@@ -17,7 +17,7 @@ afterEach(() => rmSync(dataDir, { recursive: true, force: true }))
 const place = () => ({ dataDir, keyFile: null })
 const copies = () => readdirSync(dataDir).filter((name) => name.includes('.before-'))
 
-/** Runs a release for a moment, in which the user does one thing. */
+/** Simulates running a release briefly, during which the user performs one action. */
 async function use(build: string, action: string, steps = migrations) {
   const database = await openDatabase(dataDir, steps, build)
   const entry = { user: 'root@pam', address: '', calls: [], outcome: 'done' as const, cluster: 'home' }
@@ -111,7 +111,7 @@ test('an update that never opened the data does not go back to the update before
   await use('two', 'second')
   expect(await downgrade(place(), 'three')).toBe('unused')
   expect(settings()).toEqual(['first', 'second'])
-  // With the release before installed again, the copy is the right one.
+  // Once the previous release is installed again, the copy is the correct one to restore.
   expect((await restore('one'))?.lost).toHaveLength(1)
   await use('one', 'third')
   expect(await downgrade(place(), 'three')).toBe('unused')

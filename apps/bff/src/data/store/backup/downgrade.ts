@@ -21,8 +21,8 @@ export type DowngradeResult = Restored & {
 type Action = { at: number; user: string; action: string; detail: string }
 
 /**
- * Puts back the newest copy from before an update that this release understands, and lists the actions since then. Null:
- * there is none. `build`: the installed one.
+ * Restores the newest pre-update copy of the database that this release can read, and lists the actions that are lost.
+ * Returns null if there is no such copy. `build` is the installed build.
  */
 export function downgrade(
   place: DataLocation,
@@ -56,7 +56,7 @@ export function downgrade(
 function isUnusedBy(build: string, file: string, copy: string | undefined): boolean {
   if (!existsSync(file) || !isUnderstood(file)) return false
   if (reading(file, lastBuild) === build) return false
-  // The release before may be installed again already.
+  // The previous release may already have been reinstalled.
   return copy === undefined || reading(copy, lastBuild) !== build
 }
 
@@ -65,13 +65,15 @@ function isUnderstood(copy: string): boolean {
     const applied = reading(copy, (sqlite) => (findDamage(sqlite) === null ? appliedMigrations(sqlite) : []))
     return applied.length > 0 && applied.every((name) => name in migrations)
   } catch (error) {
-    // A damaged copy must not hide an older one that is whole, but a full disk must not pass for damage.
+    // Skip a damaged copy in favour of an older intact one, but do not mistake a full disk for damage.
     if (fileProblemOf(error, dirname(copy)) === 'disk-full') throw error
     return false
   }
 }
 
-/** The audit log names every change of a cluster and of the settings. */
+/**
+ * Lists the actions that a downgrade loses, from the audit log, which records every change to a cluster or a setting.
+ */
 function doneSince(now: string, copy: string): DowngradeResult['lost'] {
   const last = reading(copy, (sqlite) => Number(sqlite.prepare('select max(seq) from audit').pluck().get() ?? 0))
   const query = 'select at, user, action, detail from audit where seq > ? order by seq'

@@ -7,7 +7,7 @@ import { fileProblemOf } from '../file-errors.ts'
 import { removeQuietly, type DataLocation } from '../files.ts'
 import { writeBackup } from './write-backup.ts'
 
-/** Backups that wait to be downloaded. */
+/** On-demand backups of Steward's data that are waiting to be downloaded. */
 export type OwnBackups = {
   make(password: string): Promise<OwnBackup>
   /** The path of the backup; the caller removes it after sending. */
@@ -32,7 +32,7 @@ export function createOwnBackups(place: DataLocation, database: Database): OwnBa
         return await makeIn(place.dataDir, password)
       } catch (error) {
         if (fileProblemOf(error, place.dataDir) !== 'disk-full') throw error
-        // The file is encrypted, so it may wait on another disk.
+        // The backup is encrypted, so it is safe to fall back to the system's temporary directory.
         return makeIn(tmpdir(), password).catch(() => Promise.reject(error))
       }
     },

@@ -26,7 +26,10 @@ export async function withDataLocked<T>(place: DataLocation, work: (prepared: st
   }
 }
 
-/** Makes the database one complete file. This also notices a release that is too old to take the lock. */
+/**
+ * Merges the write-ahead log into the database file. This also detects a running release that is too old to take the
+ * lock.
+ */
 function mergeLog(file: string): 'in-use' | 'free' {
   if (!existsSync(`${file}-wal`)) return 'free'
   let sqlite: SQLite.Database | undefined
@@ -53,7 +56,7 @@ export async function replaceDatabase(place: DataLocation, prepared: string): Pr
   await giveToOwner(prepared, place.dataDir)
   try {
     if (hasPrevious) await keepAs(file, beside)
-    // SQLite would apply the log of a damaged database to the new one.
+    // Move the old logs aside, or SQLite would apply the damaged database's log to the new one.
     for (const log of ['-wal', '-journal']) if (existsSync(file + log)) await rename(file + log, beside + log)
     await rm(`${file}-shm`, { force: true })
     await moveFile(prepared, file)

@@ -33,19 +33,20 @@ type Wanted = {
   passwords: () => Promise<readonly string[]>
 }
 
-/** The backup's key waits here until the database has been replaced. */
+/** Where the backup's key is staged until the database has been replaced. */
 const stagedKeyPath = (place: DataLocation) => `${keyPath(place)}.restoring`
 
 /**
- * Replaces the data with a backup. Everything is prepared and checked first; the rename of the database then decides
- * whether the restore has happened.
+ * Replaces the data with a backup. Everything is prepared and verified first; renaming the database is the commit
+ * point.
  */
 export function restoreBackup(place: DataLocation, { file, passwords }: Wanted): Promise<Restored> {
   return withDataLocked(place, async (prepared) => {
     const key = await decodeBackup(file, await passwords(), (database) => writePrivate(prepared, database))
     const present = readKey(keyPath(place))
     const isSame = typeof present !== 'string' && present.equals(key)
-    // A separate key file is the administrator's and often a read-only secret, so the data is adapted to it.
+    // A separate key file is managed by the administrator and often read-only, so the restored data is re-encrypted
+    // with its key.
     const keptKey = place.keyFile !== null && typeof present !== 'string' && !isSame ? present : null
     const rollback = prepare(prepared, { file, key, keptKey })
     if (isSame || keptKey) return { rollback, beside: await replaceDatabase(place, prepared) }
@@ -89,7 +90,8 @@ async function stageKey(place: DataLocation, key: Buffer) {
   await rm(staged, { force: true })
   await writePrivate(staged, keyText(key))
   await giveToOwner(staged, place.dataDir)
-  // If a file without a usable key cannot be moved, as a mounted one, this shows before the database is replaced.
+  // Move an unusable key file aside first: if that fails, as for a mounted file, the database has not been replaced
+  // yet.
   if (typeof readKey(keyPath(place)) === 'string') await setAside(keyPath(place), '.before-restore')
   await syncFolder(dirname(staged))
 }

@@ -2,9 +2,9 @@ import type { DataRollback } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
 import { hasTable } from '../integrity.ts'
 
-/** The setting that holds the last `DataRollback`. */
+/** The key of the setting that holds the last `DataRollback`. */
 export const rollbackKey = 'data-rollback'
-/** The settings, one per cluster, with the start time of the newest task that this data has seen. */
+/** The key of the per-cluster setting that holds the start time of the newest PVE task seen so far. */
 export const seenTasksKey = (cluster: string): string => `seen-tasks/${cluster}`
 
 /** The time of the newest record in the data; null if there is none. */
@@ -14,7 +14,10 @@ export function lastStoredAt(sqlite: SQLite.Database): number | null {
   return sqlite.prepare<[], number | null>(query).pluck().get() ?? null
 }
 
-/** The lost data has used the next numbers, and links in its notifications must not lead to other runs. */
+/**
+ * Skips ahead in the run ids. The lost data already used the next ones, and links in its notifications must not open
+ * other runs.
+ */
 export function skipRunIds(sqlite: SQLite.Database): void {
   if (!hasTable(sqlite, 'runs')) return
   const { changes } = sqlite.prepare("update sqlite_sequence set seq = seq + 1000 where name = 'runs'").run()

@@ -6,8 +6,8 @@ import { databasePath, giveToOwner, removeQuietly, withTemporary } from '../file
 const prefix = 'tmp-steward-'
 
 /**
- * Runs `work` with a private folder for unencrypted copies. It is in the data folder, which holds the same data anyway,
- * and is locked, so that another process can tell whether it is still in use.
+ * Runs `work` with a private directory for unencrypted copies. It is in the data directory, which holds the same data
+ * anyway, and is locked, so that another process can tell whether it is still in use.
  */
 export async function withWorkFolder<T>(dataDir: string, work: (folder: string) => Promise<T>): Promise<T> {
   const folder = await mkdtemp(join(dataDir, prefix))
@@ -23,7 +23,7 @@ export async function withWorkFolder<T>(dataDir: string, work: (folder: string) 
   })
 }
 
-/** Removes the work folders of commands that were killed. */
+/** Removes the work directories of commands that were killed. */
 export async function removeAbandonedFolders(dataDir: string): Promise<void> {
   for (const name of await readdir(dataDir)) {
     const folder = join(dataDir, name)
@@ -37,22 +37,24 @@ function isAbandoned(folder: string): boolean {
     unlock?.()
     return unlock !== null
   } catch {
-    // A lock that cannot even be opened is held by no process of this user.
+    // If the lock file cannot even be opened, no process of this user holds it.
     return true
   }
 }
 
-/** Backups that were never downloaded, and the temporary files of earlier releases. */
+/** Matches backups that were never downloaded, and the temporary files of earlier releases. */
 const leftover = /^(steward-backup-[0-9a-f]{24}(\.db)?|steward-restore-[A-Za-z0-9]{6}|steward\.db\.before-.*\.taken)$/
 
-/** Removes everything that an interrupted backup or restore has left. The caller holds the lock of the data folder. */
+/**
+ * Removes everything that an interrupted backup or restore has left. The caller holds the lock of the data directory.
+ */
 export async function removeLeftovers(dataDir: string): Promise<void> {
   await removeAbandonedFolders(dataDir)
   const inodeOf = async (file: string) => (await stat(file, { bigint: true }).catch(() => null))?.ino
   const database = await inodeOf(databasePath({ dataDir }))
   for (const name of await readdir(dataDir)) {
     const file = join(dataDir, name)
-    // A restore was killed before it replaced the database, so this is only a second name of the live one.
+    // A restore that was killed before it replaced the database leaves a hard link to the live one.
     const isAlias = /^steward\.db\.before-restore(-\d+)?$/.test(name) && database && (await inodeOf(file)) === database
     if (isAlias || leftover.test(name)) await removeQuietly(file)
   }

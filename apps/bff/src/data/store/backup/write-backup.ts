@@ -23,12 +23,12 @@ import { removeAbandonedFolders, withWorkFolder } from './work-folder.ts'
 export type WrittenBackup = { bytes: number; fingerprint: string }
 export type BackupOptions = {
   password: string
-  /** The connection of the server, if it writes the backup itself. */
+  /** The server's database connection, if the server writes the backup itself. */
   live?: SQLite.Database
 }
 type Wanted = BackupOptions & {
   file: string
-  /** Called when the backup has been verified, before it gets its name. */
+  /** Called after the backup has been verified and before it gets its final name. */
   onVerified?: (backup: WrittenBackup) => Promise<void>
 }
 
@@ -50,7 +50,7 @@ export function writeBackup(place: DataLocation, wanted: Wanted): Promise<Writte
 
 type UseCopy = (sqlite: SQLite.Database, content: () => Chunks) => Promise<WrittenBackup>
 
-/** Copies the database into a work folder, or into memory if the data folder is full or read-only. */
+/** Copies the database into a work directory, or into memory if the data directory is full or read-only. */
 async function withCopy(place: DataLocation, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
   const file = databasePath(place)
   // After a start on a full disk, no second connection can read.
@@ -77,7 +77,7 @@ async function withCopy(place: DataLocation, live: SQLite.Database | undefined, 
 }
 
 function withImage(image: Buffer, use: UseCopy): Promise<WrittenBackup> {
-  // These two bytes mean WAL mode, which a database in memory cannot have.
+  // Header bytes 18 and 19 select WAL mode, which an in-memory database does not support.
   if (image.length > 20) image.fill(1, 18, 20)
   return withDatabase(new SQLite(image), (sqlite) => use(sqlite, () => [image]))
 }
@@ -85,7 +85,7 @@ function withImage(image: Buffer, use: UseCopy): Promise<WrittenBackup> {
 async function readImage(file: string): Promise<Buffer> {
   try {
     return await withDatabase(new SQLite(file, { readonly: true }), async (source) => {
-      // Unlike `serialize`, this says why the file cannot be read.
+      // Unlike `serialize`, this query throws an error that says why the file cannot be read.
       source.pragma('user_version')
       return source.serialize()
     })
@@ -111,7 +111,10 @@ const damaged = (place: DataLocation, detail: string) =>
     `The database ${databasePath(place)} is damaged (${detail}), so no backup was written. Keep your earlier backups, and restore one with "steward restore FILE".`,
   )
 
-/** Returns the key. A backup that cannot be restored would take the place of good ones, so none is written. */
+/**
+ * Verifies a database copy and returns its key. Throws if it could not be restored, so that a bad backup never
+ * displaces good ones.
+ */
 function checkCopy(place: DataLocation, sqlite: SQLite.Database): Buffer {
   sqlite.pragma('cache_size = -2048')
   const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
@@ -146,7 +149,10 @@ async function digestOf(chunks: Chunks): Promise<string> {
   return hash.digest('hex')
 }
 
-/** A link fails if the name is taken, while a rename would replace that file. Not every file system has links. */
+/**
+ * Gives the backup its final name. A hard link fails if the name is taken, whereas a rename would overwrite. Not every
+ * file system has links.
+ */
 async function publish(partial: string, file: string) {
   try {
     await link(partial, file)
@@ -162,7 +168,7 @@ const abandonedAfterMs = 3_600_000
 /** A recent partial file of another name may belong to a backup that is still being written. */
 async function removePartialFiles(file: string) {
   const folder = dirname(file)
-  // A drop folder may be writable without being readable.
+  // A drop directory may be writable without being readable.
   for (const name of await readdir(folder).catch(() => [])) {
     const target = /^\.(.+)\.[0-9a-f]{12}\.steward-partial$/.exec(name)?.[1]
     if (target === undefined) continue

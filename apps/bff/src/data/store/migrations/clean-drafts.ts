@@ -25,6 +25,6 @@ export function cleanDrafts(sqlite: SQLite.Database): void {
     write.run(text, cluster, user, id)
     cleaned += 1
   }
-  // Until then the log still contains the overwritten values.
+  // Truncate the write-ahead log, which still contains the overwritten values.
   if (cleaned > 0) sqlite.pragma('wal_checkpoint(TRUNCATE)')
 }

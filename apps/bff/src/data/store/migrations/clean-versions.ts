@@ -13,7 +13,7 @@ export function cleanVersions(sqlite: SQLite.Database): void {
   const cleaned = sqlite.transaction(
     () => clean(sqlite, 'version_subjects', 'settings', ofSettings) + clean(sqlite, 'versions', 'changes', ofChanges),
   )()
-  // Until then the log still contains the overwritten values.
+  // Truncate the write-ahead log, which still contains the overwritten values.
   if (cleaned > 0) sqlite.pragma('wal_checkpoint(TRUNCATE)')
 }
 

@@ -5,7 +5,10 @@ import { z } from 'zod'
 const Settings = z.record(z.string(), z.string())
 type Versioned = { cluster: string; subject: string; settings: string; since: number; guests: number }
 
-/** A migration. The stored versions show which guests existed, and which of them had replaced another one. */
+/**
+ * Migration: fills `guest_identities` from the stored versions, which show which guests existed and which replaced
+ * another.
+ */
 export async function createGuestIdentities(db: Kysely<unknown>): Promise<void> {
   await sql`create table guest_identities (cluster text not null, vmid text not null, kind text not null, name text, pool text, config text, removed_at integer not null, since integer not null, last_run integer not null, primary key (cluster, vmid)) strict`.execute(
     db,

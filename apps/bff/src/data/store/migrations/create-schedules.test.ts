@@ -27,7 +27,7 @@ const waiting = {
   planned,
 }
 
-/** Stores the runs in the format before schedules, with ids from 1, and opens the database in today's. */
+/** Stores the runs in the pre-schedule format, with ids from 1, and then migrates the database. */
 async function migrate(...runs: { active: number; record: object }[]) {
   const folder = mkdtempSync(join(tmpdir(), 'steward-schedules-'))
   const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 22)))

@@ -3,7 +3,10 @@ import { sql, type Kysely } from 'kysely'
 /** Earlier releases stored a scheduled change as a paused run. One that is being cancelled stays a run, and ends. */
 const isWaitingForItsTime = sql`active != 0 and record ->> '$.planned.hasBegun' = 0 and not record ->> '$.cancelling'`
 
-/** A migration. Each schedule keeps its run's id, under which the log and the user's sign-in are stored. */
+/**
+ * Migration: turns paused scheduled runs into schedules. Each keeps its run's id, under which the log and the user's
+ * sign-in are stored.
+ */
 export async function createSchedules(db: Kysely<unknown>): Promise<void> {
   const changes = [
     sql`create table schedules (id integer primary key autoincrement, cluster text not null, runbook text not null,

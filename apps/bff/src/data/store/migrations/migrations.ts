@@ -75,7 +75,7 @@ export const migrations: Record<string, Migration> = {
         sql`create table run_holds (run integer not null, cluster text not null, subject text not null, shared integer not null, primary key (run, cluster, subject)) strict`,
         sql`create index run_holds_subject on run_holds (cluster, subject)`,
         sql`insert into run_holds select id, cluster, subject, 0 from runs`,
-        // The only rule for conflicts between runs. A run with many parts does not conflict with its parts.
+        // The single definition of a conflict between runs. A parent run does not conflict with its child runs.
         sql`create view run_conflicts as select own.id as run, other.id as other from runs own join run_holds mine on mine.run = own.id join run_holds theirs on theirs.cluster = mine.cluster and theirs.subject = mine.subject and theirs.run <> own.id join runs other on other.id = theirs.run where other.active = 1 and not (mine.shared = 1 and theirs.shared = 1) and other.id is not own.parent and own.id is not other.parent`,
         // Prevents two runs on one object at the same time, even if two requests arrive together.
         sql`create trigger run_holds_busy after insert on run_holds when (select active from runs where id = new.run) = 1 begin select raise(abort, 'busy') from run_conflicts where run = new.run; end`,
@@ -170,7 +170,7 @@ export const migrations: Record<string, Migration> = {
   },
   '0015-planned-runs': {
     async up(db) {
-      // Planned runs are searched every few seconds among all runs.
+      // Scheduled runs are searched every few seconds among all runs.
       await sql`create index runs_planned on runs (started_at) where json_extract(record, '$.planned.from') is not null`.execute(
         db,
       )

@@ -16,7 +16,7 @@ const container = (hostname: string, mac: string, memory = '512') => ({
   net0: `name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:${mac}`,
 })
 
-/** Stores the settings, read 100 s apart, as one guest's in the format before, and opens them in today's. */
+/** Stores the settings as versions of one guest, 100 s apart, in the old format, and then migrates the database. */
 async function updated(first: VersionSettings, ...later: VersionSettings[]) {
   const folder = mkdtempSync(join(tmpdir(), 'steward-vmids-'))
   const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 17)))

@@ -8,9 +8,10 @@ type Version = { id: number; at: number; after: number; changes: string }
 type Step = { guest: number; first: Version; last: Version; former: Settings; later: Settings }
 
 /**
- * A migration. The first release with versions took a guest that got the VMID of a removed one for that guest, so its
- * settings could be "put back" to those of a stranger. The former guest keeps its versions, apart from the new one.
- * That release also kept the nearly empty configuration that PVE writes during a restore or a clone.
+ * Migration: splits the version history of reused VMIDs. The first release with versions treated a guest that got a
+ * removed guest's VMID as the same guest, so it could be reverted to an unrelated guest's settings. Each guest now
+ * keeps its own versions. That release also stored the nearly empty configuration that PVE writes during a restore or a
+ * clone.
  */
 export async function separateReusedVmids(db: Kysely<unknown>): Promise<void> {
   const suspects = await sql<Guest>`select id, settings from version_subjects as own where kind = 'guest'
@@ -55,7 +56,7 @@ const nameIn = ({ name, hostname }: Settings) => name ?? hostname
 const isOtherGuest = (former: Settings, later: Settings) =>
   'rootfs' in former !== 'rootfs' in later || (nameIn(former) !== nameIn(later) && isSameGuest(former, later) === false)
 
-/** One version with the difference between the two ends, or none if there is no difference. */
+/** Merges intermediate versions into one that holds the overall difference, or none if there is no difference. */
 async function join(db: Kysely<unknown>, { guest, first, last, former, later }: Step) {
   const changes = Object.keys({ ...former, ...later })
     .toSorted()
@@ -67,7 +68,7 @@ async function join(db: Kysely<unknown>, { guest, first, last, former, later }: 
   )
 }
 
-/** The later row of a VMID is its present guest. */
+/** Splits a VMID's history between two guests. The later row is the current guest. */
 async function cut(db: Kysely<unknown>, { guest, first, last, former }: Step) {
   const { insertId } = await sql`insert into version_subjects (cluster, kind, subject, since, read_at, settings)
     select cluster, kind, subject, ${last.at}, read_at, settings from version_subjects where id = ${guest}`.execute(db)

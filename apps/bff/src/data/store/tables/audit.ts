@@ -35,7 +35,7 @@ export function auditLog(database: Database): AuditLog {
   let tail: Promise<unknown> = Promise.resolve()
   return {
     append(entry) {
-      // In turn: each row needs the previous row's hash.
+      // Appends are serialised, because each row needs the previous row's hash.
       const written = tail.then(() => appendRow(database, entry))
       tail = written.catch(() => undefined)
       return written
@@ -67,7 +67,7 @@ export function auditLog(database: Database): AuditLog {
   }
 }
 
-/** The run of a row, whose detail begins with the run's number. */
+/** The id of the run that an audit row is about, parsed from the start of its detail. */
 export function runOf({ action, detail }: Pick<AuditRow, 'action' | 'detail'>): number | null {
   const number = action.startsWith('run-') ? /^R-(\d+)\b/.exec(detail)?.[1] : undefined
   return number === undefined ? null : Number(number)

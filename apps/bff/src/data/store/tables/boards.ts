@@ -8,7 +8,7 @@ export type StoredDevice = {
   id: string
   createdAt: number
   name: string
-  /** null: it waits for an administrator to type its code. */
+  /** The id of the board that the device shows; null until an administrator enters its pairing code. */
   board: string | null
   code: string
   keyHash: string
@@ -34,9 +34,9 @@ export type StoredAccess = { board: string; cluster: string; identity: string; t
 
 export type BoardStore = {
   list(): Promise<StoredBoard[]>
-  /** Returns false if the board was saved by another person since `version` was read. */
+  /** Returns false if another user has saved the board since `version` was read. */
   save(board: StoredBoard): Promise<boolean>
-  /** Also removes its devices and tokens. */
+  /** Removes a board with its devices and tokens. */
   remove(id: string): Promise<void>
   access(): Promise<StoredAccess[]>
   saveAccess(access: StoredAccess): Promise<void>

@@ -24,7 +24,7 @@ export type ChannelStore = {
   save(channel: StoredChannel): Promise<void>
   remove(cluster: string, node: string): Promise<void>
   key(): Promise<ChannelKey | null>
-  /** Stores the first key that is given, and returns the stored one. */
+  /** Stores the key unless one exists already, and returns the stored key. */
   keepKey(key: ChannelKey): Promise<ChannelKey>
 }
 

@@ -6,7 +6,7 @@ import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 
 /**
- * A person's rights as PVE last reported them, so that a session without a ticket still sees only what the person may
+ * A user's permissions as PVE last reported them, so that a session without a ticket still sees only what the user may
  * see.
  */
 export type StoredUserAccess = {
@@ -39,7 +39,7 @@ const Hangs = z.array(
 export type ClusterStore = {
   userAccess(): Promise<StoredUserAccess[]>
   saveViewer(viewer: StoredUserAccess): Promise<void>
-  /** The last picture of a cluster as text; null if there is none. */
+  /** The last saved cluster state, serialised; null if there is none. */
   picture(cluster: string): Promise<{ at: number; text: string } | null>
   savePicture(cluster: string, at: number, text: string): Promise<void>
   /** Calls to nodes that never returned. */

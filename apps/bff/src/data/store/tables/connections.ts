@@ -10,7 +10,7 @@ export type StoredEndpoint = {
   port: number
   fingerprint: string | null
   from: 'person' | 'cluster' | 'system'
-  /** When the cluster first no longer listed this node (Unix seconds). */
+  /** When the cluster stopped listing this node (Unix seconds). */
   removedAt?: number | undefined
 }
 export type StoredConnection = {
@@ -76,7 +76,7 @@ export function connectionStore(database: Database, seal: Seal): ConnectionStore
     async remove(id) {
       for (const table of ['viewers', 'pictures', 'findings', 'channels'] as const)
         await database.deleteFrom(table).where('cluster', '=', id).execute()
-      // Settings of a cluster are named `<what>/<cluster>`.
+      // Per-cluster settings have keys of the form `<name>/<cluster>`.
       await database
         .deleteFrom('settings')
         .where(sql<boolean>`substr(key, instr(key, '/') + 1) = ${id} and instr(key, '/') > 0`)

@@ -17,7 +17,7 @@ export type DraftStore = {
   forget(cluster: string): Promise<void>
 }
 
-/** More than a person fills in at a time; the oldest one is replaced. */
+/** The draft limit per user. Beyond it, the oldest draft is replaced. */
 const perPerson = 20
 
 const Kept = z.record(z.string(), z.union([z.string(), z.boolean(), z.array(z.string())]))

@@ -22,7 +22,7 @@ export function freezeStore(database: Database): FreezeStore {
     },
     async save(cluster, freeze) {
       if (freeze === null) return void (await database.deleteFrom('freezes').where('cluster', '=', cluster).execute())
-      // In one statement: a process that ends between two statements must not have ended the pause.
+      // Use a single statement: a crash between a delete and an insert would end the pause.
       const text = JSON.stringify(freeze)
       await database
         .insertInto('freezes')

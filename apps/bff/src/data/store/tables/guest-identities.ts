@@ -12,7 +12,7 @@ export type GuestIdentity = {
   config: string | null
   /** The end of the last task that removed a guest with this VMID, by PVE's clock; 0: none is known. */
   removedAt: number
-  /** When it was found to have replaced another guest; 0: it is the first one. */
+  /** When this guest was found to have replaced another with the same VMID; 0 if it is the first. */
   since: number
   /** Runs up to this number belong to former guests. null: the newest run, which `save` looks up. */
   lastRun: number | null
@@ -20,7 +20,7 @@ export type GuestIdentity = {
 
 export type GuestIdentityStore = {
   list(cluster: string): Promise<GuestIdentity[]>
-  /** Returns the number of the newest run. */
+  /** Saves the identities and returns the id of the newest run. */
   save(cluster: string, guests: readonly GuestIdentity[]): Promise<number>
   forget(cluster: string): Promise<void>
 }

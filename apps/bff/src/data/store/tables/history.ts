@@ -23,7 +23,7 @@ export type Written = {
   /** All present objects, by `keyOf`. */
   now: ReadonlyMap<string, Followed>
   begun: readonly BegunProblem[]
-  /** The end times, by `finding`. */
+  /** When each problem ended, by `finding`. */
   ended: ReadonlyMap<string, number>
 }
 export type Measured = {
@@ -55,18 +55,18 @@ export type HistoryStore = {
   write(written: Written): Promise<void>
   measure(cluster: string, measured: readonly Measured[]): Promise<void>
   watched(cluster: string, since: number): Promise<Watch[]>
-  /** The last object with this id. */
+  /** The most recent object with this id. */
   subject(cluster: string, kind: HistoryKind, id: string): Promise<KeptSubject | null>
   subjects(cluster: string, ids: readonly number[]): Promise<KeptSubject[]>
   ofKind(cluster: string, kind: HistoryKind): Promise<KeptSubject[]>
-  /** Objects that appeared or disappeared since. */
+  /** Objects that were added or removed after `since`. */
   comeAndGone(cluster: string, since: number): Promise<KeptSubject[]>
-  /** Oldest first, including the state at `since`. */
+  /** An object's states, oldest first, starting with its state at `since`. */
   states(subject: number, since: number): Promise<HistoryState[]>
-  /** Without unknown states: missing readings are not a change of the object. */
+  /** The state changes after `since`. Unknown states are omitted: a missing reading is not a change of the object. */
   stateChanges(cluster: string, since: number): Promise<StateChange[]>
   series(subject: number, since: number): Promise<KeptSeries[]>
-  /** Newest first: all problems that existed at any time since. */
+  /** All problems that existed at any time after `since`, newest first. */
   problems(cluster: string, since: number, about?: { kind: string; subject: string }): Promise<HistoryProblem[]>
   removeOlderThan(at: number): Promise<void>
   forget(cluster: string): Promise<void>
@@ -272,7 +272,7 @@ export function historyStore(database: Database): HistoryStore {
     removeOlderThan: (at) =>
       database.transaction().execute(async (transaction) => {
         const old = [
-          // The state at that time is still needed.
+          // Keep each object's last state before the cut-off: it still applies at that time.
           sql`delete from history_states where at < ${at} and exists (select 1 from history_states later where later.subject = history_states.subject and later.at > history_states.at and later.at <= ${at})`,
           sql`delete from history_values where block < ${blockOf(at)}`,
           sql`delete from history_problems where ended_at < ${at}`,

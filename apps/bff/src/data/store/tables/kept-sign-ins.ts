@@ -3,17 +3,17 @@ import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 import type { Seal } from '../seal.ts'
 
-/** A person's sign-in to one cluster, kept for one run. `ticket` is null once PVE no longer accepts it. */
+/** A user's sign-in to one cluster, kept for one run. `ticket` is null once PVE no longer accepts it. */
 export type KeptHolder = { cluster: string; user: string; ticket: TicketAuth | null; ticketAt: number }
 export type KeptSignIn = { run: number; until: number; holders: readonly KeptHolder[] }
 
 /**
- * The sealed tickets of planned runs, so that a restart does not lose the sign-in. A ticket expires two hours after its
- * last renewal, and its row is removed with the run.
+ * The sealed tickets of scheduled runs, so that a restart does not lose the sign-in. A ticket expires two hours after
+ * its last renewal, and its row is removed with the run.
  */
 export type KeptSignInStore = {
   list(): Promise<KeptSignIn[]>
-  /** Replaces everything that was kept for this run. */
+  /** Replaces all sign-ins stored for this run. */
   save(kept: KeptSignIn): Promise<void>
   remove(run: number): Promise<void>
 }
@@ -54,7 +54,7 @@ export const keptSignInStore = (database: Database, seal: Seal): KeptSignInStore
   },
 })
 
-/** Null if another key has sealed the ticket: the person must sign in again, but Steward still starts. */
+/** Null if another key has sealed the ticket: the user must sign in again, but Steward still starts. */
 function ticketIn(seal: Seal, sealed: string, of: string): TicketAuth | null {
   try {
     const [ticket, csrf] = JSON.parse(seal.open(sealed, of))

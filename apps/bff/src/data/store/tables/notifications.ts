@@ -10,14 +10,14 @@ import type { Seal } from '../seal.ts'
 /** Secrets are sealed on disk and readable only in memory. */
 export type StoredTarget = {
   id: string
-  /** `isExpired`: the browser no longer accepts messages until the person allows them again. */
+  /** `isExpired`: the browser no longer accepts messages until the user allows them again. */
   choices: TargetChoices & { isExpired?: boolean }
   secrets: Record<string, string>
-  /** Steward's address in the browser of the person who saved the target; links lead there. */
+  /** Steward's address in the browser of the user who saved the target; links lead there. */
   origin: string | null
 }
 
-/** The problems in one cluster that a target knows after a message. */
+/** The problems of one cluster that a target has been notified of, after a message was delivered. */
 export type Learned = { target: string; cluster: string; told: readonly KnownProblem[]; over: readonly string[] }
 
 export type NotificationStore = {
@@ -31,16 +31,16 @@ export type NotificationStore = {
   drop(target: string, cluster: string, findings: readonly string[]): Promise<void>
   list(): Promise<Notification[]>
   lastOf(target: string): Promise<Notification | null>
-  /** The month of the last report; null if there was none. */
+  /** The month of the target's last monthly report; null if there was none. */
   reported(target: string): Promise<string | null>
   noteReported(target: string, month: string): Promise<void>
-  /** The entry of a refused report, which does not show whether problems get through. */
+  /** The log entry of a refused monthly report. Such a failure says nothing about whether alerts get through. */
   failedReport(target: string): Promise<number | null>
   noteFailedReport(target: string, notification: number): Promise<void>
   forget(cluster: string): Promise<void>
 }
 
-/** Targets that were saved before routes existed have none. */
+/** The default filter for targets that were saved before filters existed. */
 const everything = { clusters: [], areas: [], tags: [] }
 const Choices = z.custom<TargetChoices>((value) => typeof value === 'object' && value !== null && 'kind' in value)
 const Secrets = z.record(z.string(), z.string())
@@ -149,7 +149,8 @@ export function notificationStore(database: Database, seal: Seal): NotificationS
       return rows.map(({ finding, at, row }) => ({ id: finding, at, ...ToldRow.parse(JSON.parse(row)) }))
     },
     async note(attempt, learned) {
-      // The message that the disk is full must be sent, and only once. Of failed attempts, the last is enough.
+      // The "disk is full" notification must be sent exactly once, so every delivery is queued. Of failed attempts,
+      // only the last is kept.
       const key = `notification/${attempt.target}/${learned ? randomUUID() : 'last'}`
       // No entry has the id 0, so the next attempt gets a new one.
       return (await writeOrDefer(database, key, () => record(attempt, learned))) ?? attempt.id ?? 0

@@ -3,7 +3,7 @@ import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 
 const Kept = z.object({ address: z.string(), at: z.number() })
-/** The address at which people reach Steward, and when it was last used (Unix seconds). */
+/** The address at which users reach Steward, and when it was last used (Unix seconds). */
 export type UsedAddress = z.infer<typeof Kept>
 export type OwnAddressStore = { read(): Promise<UsedAddress | null>; save(used: UsedAddress): Promise<void> }
 

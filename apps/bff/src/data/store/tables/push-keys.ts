@@ -5,7 +5,7 @@ import type { Seal } from '../seal.ts'
 const Keys = z.object({ publicKey: z.string(), privateKey: z.string() })
 export type VapidKeys = z.infer<typeof Keys>
 
-/** Steward's own key pair, sealed. Browsers accept messages only from this one. */
+/** Steward's VAPID key pair for web push, sealed. Browsers only accept messages signed with it. */
 export type PushKeyStore = { read(): Promise<VapidKeys | null>; save(keys: VapidKeys): Promise<void> }
 
 const key = 'push-keys'

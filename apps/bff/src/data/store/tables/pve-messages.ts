@@ -8,7 +8,7 @@ export type PveMessageStore = {
   keys(): Promise<Map<string, string>>
   saveKey(cluster: string, key: string): Promise<void>
   messages(): Promise<{ cluster: string; message: PveMessage }[]>
-  /** Replaces the earlier message about the same matter. */
+  /** Saves a message, replacing an earlier one on the same topic. */
   save(cluster: string, message: PveMessage): Promise<void>
   drop(cluster: string, topics: readonly string[]): Promise<void>
   forget(cluster: string): Promise<void>

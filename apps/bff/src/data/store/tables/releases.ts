@@ -2,7 +2,7 @@ import type { ReleaseNews } from '@steward/contracts'
 import type { Database } from '../database.ts'
 
 type Kept = Omit<ReleaseNews, 'isNewer'>
-/** The address that lists new versions, and its last answer. */
+/** Stores the URL of the release feed and its last response. */
 export type ReleaseStore = { read(): Promise<Kept | null>; save(kept: Kept): Promise<void> }
 
 const key = 'releases'

@@ -65,7 +65,7 @@ test('two runs cannot work on the same guest, and a repeated request makes one r
   const id = await create(first)
   expect(await store.create(newRun(101))).toEqual({ kind: 'busy', id })
   expect(await store.create(first)).toEqual({ kind: 'same', id })
-  // Another person's key is a different key, and another cluster's guest a different guest.
+  // Another user's key is a different key, and another cluster's guest a different guest.
   expect((await store.create(newRun(102, { key: first.record.key, user: 'mia@pve' }))).kind).toBe('created')
   expect((await store.create(newRun(101, { cluster: 'other' }))).kind).toBe('created')
   await store.save({ ...first.record, id, state: 'failed' })
@@ -83,7 +83,7 @@ test('a run reserves several objects, some of them shared', async () => {
   await create(clone(203))
   expect(await store.create(newRun(9000))).toMatchObject({ kind: 'busy' })
   expect(await store.busy('cluster', [{ kind: 'guest', id: '9000', shared: true }])).toBeNull()
-  // A part of the run may use its reserved objects; other runs may not.
+  // A child run may use the objects that its parent has locked; other runs may not.
   expect(await store.create(newRun(202))).toEqual({ kind: 'busy', id })
   expect(await store.create(newRun(202, { parent: id }))).toMatchObject({ kind: 'created' })
   const far = newRun(300, { cluster: 'other' })

@@ -9,7 +9,7 @@ import type { Database } from '../database.ts'
 export type StoredPlan = {
   title: Said
   subject: RunSubject
-  /** All objects that the run reserves. Missing in older plans, which reserve only their subject. */
+  /** All objects that the run locks. Missing in older plans, which lock only their subject. */
   holds?: readonly RunLock[]
   checks: RunCheck[]
   impact: RunImpact
@@ -18,12 +18,15 @@ export type StoredRun = { record: RunRecord; plan: StoredPlan }
 export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
 
 /**
- * Why a run could not be stored: the same request already exists, another run is working on the subject, or one has
- * been since the plan was begun.
+ * Why a run could not be stored: the same request already exists (`same`), another run has locked the subject (`busy`),
+ * or another run has changed it since planning began.
  */
 export type Taken = { kind: 'same'; id: number } | { kind: 'busy'; id: number } | { kind: 'touched'; id: number }
 
-/** The newest run, and those that were working or waiting at that moment: this shows later which runs have worked since. */
+/**
+ * A checkpoint: the id of the newest run, and the runs that were active or waiting then. It later shows which runs have
+ * made changes since.
+ */
 export type Moment = { last: number; active: ReadonlyMap<number, number> }
 
 export type Transaction = Pick<Database, 'updateTable' | 'deleteFrom'>
@@ -31,7 +34,7 @@ export type Transaction = Pick<Database, 'updateTable' | 'deleteFrom'>
 type CreateOptions = {
   /** An id from `reserveId`. */
   reserved?: number
-  /** The run is refused if another one has worked on its objects after this moment. */
+  /** Refuse the run if another run has changed its objects after this checkpoint. */
   since?: Moment
   /** Further writes that succeed or fail together with the insert. */
   also?: (transaction: Transaction) => Promise<void>
@@ -41,7 +44,7 @@ type CreateOptions = {
 export type RunStore = {
   create(run: NewRun, options?: CreateOptions): Promise<{ kind: 'created'; id: number } | Taken>
   moment(): Promise<Moment>
-  /** A run that has worked on one of these objects since: readings from that time may be outdated. */
+  /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
   touchedBy(cluster: string, holds: readonly RunLock[], since: Moment): Promise<number | null>
   save(record: RunRecord): Promise<void>
   /** Runs from schedules that are unfinished or began after this time. */
@@ -54,8 +57,8 @@ export type RunStore = {
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
   /**
-   * Newest first, including active ones of any age. A run with many parts is listed instead of its parts, unless a part
-   * waits separately.
+   * Lists runs, newest first, including active ones of any age. A parent run is listed instead of its child runs,
+   * unless a child is waiting separately.
    */
   list(cluster: string): Promise<StoredRun[]>
   childrenOf(parent: number): Promise<StoredRun[]>
@@ -64,19 +67,19 @@ export type RunStore = {
   titles(runs: readonly number[]): Promise<Map<number, Said>>
   /** Runs of all clusters that were active when the process ended. */
   unfinished(): Promise<StoredRun[]>
-  /** A run that is working on one of these objects. */
+  /** The id of a run that has locked one of these objects. */
   busy(cluster: string, holds: readonly RunLock[]): Promise<number | null>
   /**
    * The VMIDs in the plans of unfinished runs and of schedules, including those of guests that they have yet to create.
    */
   heldGuests(cluster: string): Promise<ReadonlySet<string>>
-  /** Runs on a subject that wait for a person. */
+  /** Runs on a subject that wait for a user. */
   waitingOn(cluster: string, subject: RunSubject): Promise<StoredRun[]>
   /** Removes the runs of a removed cluster, because another one may later get its id. The audit log keeps what was done. */
   forget(cluster: string): Promise<void>
-  /** Reserves a number for a run that needs it before it is stored. */
+  /** Reserves an id for a run that needs it before it is stored. */
   reserveId(): Promise<number>
-  /** The run that this request of this person has started. */
+  /** The id of the run that this user started with this idempotency key. */
   byKey(cluster: string, user: string, key: string): Promise<number | null>
 }
 
@@ -87,7 +90,10 @@ export const recordIn = (row: { id: number; record: string }): RunRecord =>
 const listed = 300
 const listedParts = 50
 
-/** How a run reserves its objects. Only one run may work on an object, which the database enforces (`run_conflicts`). */
+/**
+ * The values of `runs.active`: how a run locks its objects. Only one run may change an object at a time, which the
+ * database enforces (`run_conflicts`).
+ */
 const holds = { nothing: 0, subject: 1, waits: 2 } as const
 const holdOf = (record: Omit<RunRecord, 'id'>) =>
   isOver(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
@@ -95,7 +101,7 @@ const holdOf = (record: Omit<RunRecord, 'id'>) =>
 const subjectText = ({ kind, id }: Pick<RunLock, 'kind' | 'id'>) => `${kind}/${id}`
 export const locksOf = ({ holds, subject }: StoredPlan): readonly RunLock[] => holds ?? [subject]
 
-/** The rule of `run_conflicts` for runs that are in memory. */
+/** Whether two runs conflict: the in-memory equivalent of the `run_conflicts` view. */
 export function areInTheWay(one: StoredRun, other: StoredRun): boolean {
   const [a, b] = [one.record, other.record]
   if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
@@ -170,7 +176,7 @@ export function runStore(database: Database): RunStore {
         .where('run_holds.cluster', '=', hold.cluster ?? cluster)
         .where('run_holds.subject', '=', subjectText(hold))
         .where('run_holds.shared', '<=', hold.shared ? 0 : 1)
-        // Active runs already keep others away.
+        // Active runs are excluded: their locks already block other runs.
         .where('runs.active', '!=', holds.subject)
         .where('runs.id', '>=', oldest)
         .where('runs.id', '!=', own)
@@ -183,7 +189,10 @@ export function runStore(database: Database): RunStore {
     return null
   }
 
-  /** Checked after the objects are reserved: from then on no other run can work on them. */
+  /**
+   * Throws if another run has changed the objects. Checked after they are locked, so that no run can slip in
+   * afterwards.
+   */
   async function refuseTouched(transaction: Pick<Database, 'selectFrom'>, touch: Touch & { own: number }) {
     const other = await findTouch(transaction, touch)
     if (other !== null) throw new Touched(other)
@@ -238,7 +247,7 @@ export function runStore(database: Database): RunStore {
     },
     reserveId: () =>
       database.transaction().execute(async (transaction) => {
-        // Numbers are never reused, so adding and removing a row reserves its number.
+        // Ids are never reused, so inserting and deleting a row reserves its id.
         const empty = { cluster: '', user: '', parent: null, subject: '', active: 0, started_at: 0 }
         const { id } = await transaction
           .insertInto('runs')
@@ -291,7 +300,8 @@ export function runStore(database: Database): RunStore {
       try {
         await write(hold)
       } catch (error) {
-        // The run only follows its own task while another run has the subject; before each write this is checked again.
+        // While another run has locked the subject, this run only follows its own task. The lock is checked again
+        // before each write.
         if (hold !== holds.subject) throw error
         await write(holds.waits)
       }
@@ -321,7 +331,7 @@ export function runStore(database: Database): RunStore {
       return rows.map((row) => read(row).record)
     },
     async note(run, at, user, { step, kind, text }) {
-      // In one statement: the engine and a person may add a line at the same moment.
+      // In one statement: the engine and a user may add a line at the same moment.
       await sql`insert into run_log (run, seq, at, step, kind, text, user)
         select ${run}, coalesce(max(seq), 0) + 1, ${at}, ${step}, ${kind}, ${text.slice(0, 4000)}, ${user}
         from run_log where run = ${run}`.execute(database)
@@ -333,7 +343,7 @@ export function runStore(database: Database): RunStore {
     async list(cluster) {
       const newest = () => select().where('cluster', '=', cluster).orderBy('active', 'desc').orderBy('id', 'desc')
       const rows = await newest().where('parent', 'is', null).limit(listed).execute()
-      // Waiting parts must not hide other runs, however many there are.
+      // Waiting child runs are queried separately, so that they cannot crowd other runs out of the list.
       const waiting = newest().where('parent', 'is not', null).where('active', '=', holds.waits)
       const parts = await waiting.limit(listedParts).execute()
       return [...rows, ...parts].toSorted((a, b) => b.id - a.id).map(read)

@@ -6,9 +6,9 @@ export type SecretOwner = { cluster: string; user: string }
 
 /** Passwords, keys and tokens that were typed for runs: sealed, and stored apart from the runs. */
 export type SecretStore = {
-  /** Stores a secret and returns the id that replaces it. */
+  /** Stores a secret and returns an id to use in its place. */
   keep(owner: SecretOwner, text: string, at: number): Promise<string>
-  /** Whether all of them exist and belong to this person. */
+  /** Whether all these secrets exist and belong to this user. */
   has(owner: SecretOwner, ids: readonly string[]): Promise<boolean>
   /** The secrets by id, without removed ones. */
   open(ids: readonly string[]): Promise<ReadonlyMap<string, string>>

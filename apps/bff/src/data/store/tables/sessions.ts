@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 
-/** The part of a session that survives a restart: the user, but never a ticket. */
+/** The session data that survives a restart: the user, but never a ticket. */
 export type StoredSession = {
   idHash: string
   createdAt: number

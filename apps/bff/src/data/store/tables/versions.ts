@@ -13,11 +13,11 @@ import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
 import { recordIn } from './runs.ts'
 
-/** An object whose settings are kept. */
+/** An object whose settings are versioned. */
 export type KeptSettings = {
   id: number
   since: number
-  /** When these settings were last read, as far as it was saved. */
+  /** When these settings were last read. Saved lazily, so it may lag. */
   readAt: number
   settings: VersionSettings
   /** The settings are from a release that kept no `lxc.*` lines. */
@@ -30,14 +30,14 @@ export type FirstSettings = { object: Versioned; settings: VersionSettings; at: 
 
 export type VersionStore = {
   find(object: Versioned): Promise<KeptSettings | null>
-  /** The present objects of all clusters. */
+  /** The current objects of all clusters. */
   all(): Promise<(Versioned & KeptSettings)[]>
-  /** Begins to keep an object. Another one that had its name keeps its versions apart. */
+  /** Starts versioning an object. An earlier object with the same name keeps its own versions. */
   begin(object: Versioned, settings: VersionSettings, at: number): Promise<number>
-  /** The same for many objects in one write: each write waits for the disk. */
+  /** Like `begin`, for many objects in one transaction, because each commit waits for the disk. */
   beginAll(firsts: readonly FirstSettings[]): Promise<void>
   add(id: number, settings: VersionSettings, version: NewVersion): Promise<void>
-  /** The newest first. */
+  /** An object's versions, newest first. */
   versions(id: number): Promise<SettingsVersion[]>
   /** Steward's own changes of an object (`guest/101`) in this time, the newest first. */
   runsOn(cluster: string, subjects: readonly string[], time: { after: number; until: number }): Promise<RunRecord[]>
@@ -58,7 +58,7 @@ export type VersionStore = {
   forget(cluster: string): Promise<void>
 }
 
-/** A change that was started earlier has hardly written just now. */
+/** A run that started longer ago than this is unlikely to have caused a new version. */
 const longestRunSec = 3600
 const Kind = z.enum(versionKinds)
 const Settings = z.record(z.string(), z.string())
@@ -66,7 +66,7 @@ const Changes = z.array(z.tuple([z.string(), z.string().nullable(), z.string().n
 const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable() }).nullable()
 const PartlyBy = z.array(z.object({ user: z.string(), at: z.number(), keys: z.array(z.string()) }))
 
-/** The column has either the one person, or the list of those who are named for a part. */
+/** Parses the author column: either a single author, or a list of users who each made some of the changes. */
 function authorsIn(text: string | null): Authors {
   const stored: unknown = text === null ? null : JSON.parse(text)
   return Array.isArray(stored) ? { by: null, partlyBy: PartlyBy.parse(stored) } : { by: By.parse(stored) }
@@ -159,7 +159,8 @@ export function versionStore(database: Database): VersionStore {
       return rows.map(toVersion)
     },
     async latest(cluster, objects, { before, most }) {
-      // "+" keeps SQLite from the index. It would sort the versions of all guests otherwise, instead of taking the last.
+      // The unary "+" stops SQLite from using the index, with which it would sort the versions of all guests instead of
+      // reading only the last ones.
       const isAboutMost = objects.some(({ kind, subject }) => kind === 'guest' && subject === undefined)
       const rows = await database
         .selectFrom('versions')
@@ -232,7 +233,7 @@ export function versionStore(database: Database): VersionStore {
     async noteRead(cluster, kind, times) {
       if (times.size === 0) return
       const noted = JSON.stringify(Object.fromEntries(times))
-      // "cross join" makes SQLite begin with the list. It would search the whole list for each guest otherwise.
+      // "cross join" forces SQLite to loop over the list first. Otherwise it would scan the whole list for each guest.
       await sql`update version_subjects set read_at = noted.at from (
         select own.id, times.value as at from json_each(${noted}) as times cross join version_subjects as own
         where own.cluster = ${cluster} and own.kind = ${kind} and own.subject = times.key) as noted

@@ -11,14 +11,14 @@ import { databasePath, type DataLocation } from '../files.ts'
 import { openSeal } from '../seal.ts'
 import { connectionStore } from '../tables/connections.ts'
 
-/** A folder that is removed after the test. */
+/** A directory that is removed after the test. */
 export function testFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'steward-data-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
 
-/** Creates data with one cluster, whose sealed token identifies the data folder. */
+/** Creates data with one cluster, whose sealed token identifies the data directory. */
 export async function createData(place: DataLocation, token: string): Promise<DataLocation> {
   const database = await openDatabase(place.dataDir)
   const record = { id: 'home', name: 'Home', createdAt: 0, reading: 'token' as const, madeReader: false, endpoints: [] }

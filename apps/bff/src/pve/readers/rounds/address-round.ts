@@ -10,7 +10,10 @@ const hour = 3600
 /** A guest is asked at these times after its start, because its agent and its DHCP lease take a while. */
 const afterStartSec = [5, 20, 60, 300]
 const bootedSec = Math.max(...afterStartSec)
-/** A dead agent blocks a worker of its node for three seconds, and a permission is rarely added. */
+/**
+ * The pause after a failed or refused query. A dead agent blocks a worker of its node for three seconds, and
+ * permissions rarely change.
+ */
 const pauseSec = 6 * hour
 
 /** Asks running containers and guest agents for their IP addresses, which rarely change while a guest runs. */
@@ -32,7 +35,7 @@ export const addressRound: Round = {
   },
 }
 
-/** Without an address in the answer, the last known ones stay. */
+/** Without an address in the response, the last known ones stay. */
 export function noteAddresses(
   { reportedAddresses, facts }: Gathered,
   id: string,
@@ -78,8 +81,8 @@ const askContainer = async ({ node, vmid }: GuestRow, { api, signal }: RoundCont
   (await api.call('lxcInterfaces', { node, vmid }, { signal })).data ?? []
 
 /**
- * Before PVE 9 this needs VM.Monitor, which also runs commands in the guest. The reading token never has it, so the
- * question waits for a signed-in user who does.
+ * Queries a VM's agent for its addresses. Before PVE 9 this needs VM.Monitor, which also allows running commands in the
+ * guest. The reading token never has it, so the query waits for a signed-in user who does.
  */
 async function askAgent(guest: GuestRow, context: RoundContext): Promise<readonly GuestInterface[]> {
   const { id, node, vmid } = guest

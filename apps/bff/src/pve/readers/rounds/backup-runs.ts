@@ -6,7 +6,7 @@ import { noRightRetryMs } from '../scheduler/backoff.ts'
 import type { Round } from '../scheduler/round.ts'
 import { isThere } from '../sources/own-views.ts'
 
-/** Per node: older tasks say nothing about the present. */
+/** The most backup tasks to read per node. Older ones say nothing about the present. */
 const tasksAtMost = 40
 const logsAtMost = 4
 const linesAtOnce = 5000

@@ -31,7 +31,7 @@ test('damaged backups are found once a user signs in who may see them', async ()
   const root = steward.browser()
   await root.signIn(cluster)
   const finding = await eventually(() => {
-    // Without an open page, what a sign-in has made due is looked up every ten seconds only.
+    // Without an open page, readings made due by a sign-in are only noticed every ten seconds.
     steward.clock.jump(1)
     return found(root)
   }, 'the damaged backups')

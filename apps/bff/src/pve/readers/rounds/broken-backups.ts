@@ -14,7 +14,7 @@ export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map
   return servers
 }
 
-/** A storage becomes due at once when a person signs in who may see its backups. */
+/** A storage becomes due at once when a user signs in who may see its backups. */
 export const serversToRead = ({ picture, backupViewerOf }: RoundContext): Target[] =>
   [...backupServers(picture)].flatMap(([storage, row]) => {
     if (!row) return []

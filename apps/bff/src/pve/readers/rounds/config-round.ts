@@ -116,7 +116,10 @@ function configTargets(picture: ClusterState, { outdatedAt, changedAt }: Gathere
   })
 }
 
-/** Under these locks a configuration is incomplete: disks, password and keys are added at the end. */
+/**
+ * Whether a lock means that the guest is still being created. Its configuration is incomplete: disks, password and keys
+ * are added last.
+ */
 export const isBeingMade = (lock: string | null | undefined) =>
   lock === 'clone' || lock === 'create' || lock === 'restore'
 

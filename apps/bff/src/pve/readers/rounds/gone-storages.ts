@@ -20,7 +20,10 @@ function unlisted({ gathered, picture }: RoundContext): string[] {
 /** Due as soon as a guest refers to another missing storage. */
 export const whenUnlisted = (context: RoundContext): Target[] => [{ id: whole, due: unlisted(context).join() }]
 
-/** The error shows which: PVE checks the right before it looks for the storage. */
+/**
+ * Finds the storages that were removed rather than hidden. PVE's error shows which, because it checks the permission
+ * before it looks up the storage.
+ */
 export async function readGoneStorages(_: string, context: RoundContext): Promise<string[]> {
   const node = [...context.picture.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
   const asked = unlisted(context).map(async (storage) => {

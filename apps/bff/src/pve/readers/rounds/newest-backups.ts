@@ -14,7 +14,7 @@ export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Ma
   return found
 }
 
-/** While a person is signed in who may see its backups, a storage is due at once, and again after each backup. */
+/** While a user is signed in who may see its backups, a storage is due at once, and again after each backup. */
 export function storagesToRead({ picture, backupViewerOf }: RoundContext): Target[] {
   const backups = [...picture.tasks.values()].filter(({ type }) => type === 'vzdump')
   return [...backupStorages(picture)].flatMap(([id, row]): Target[] => {

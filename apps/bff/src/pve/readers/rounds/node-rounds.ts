@@ -10,7 +10,7 @@ import { isThere } from '../sources/own-views.ts'
 const nodesThere = (context: RoundContext) =>
   [...context.picture.nodes.values()].filter(isThere).map(({ name }) => name)
 
-/** Both the picture and the rules need them. */
+/** Reads each node's status, which both the cluster state and the rules need. */
 export const detailsRound: Round = {
   id: 'nodeDetails',
   part: 'nodeDetails',
@@ -46,7 +46,7 @@ export const historyRound: Round = {
   },
 }
 
-/** Older load figures are worthless, and a figure without an age would be taken for the current one. */
+/** Load metrics older than this are dropped: they are shown without an age, and would be mistaken for current ones. */
 const detailsLifeSec = 60
 
 async function readDetails({ id: node }: Target, context: RoundContext) {

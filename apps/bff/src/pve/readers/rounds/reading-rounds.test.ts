@@ -33,7 +33,7 @@ const picture = assemble(
 )
 const executor = { ide2: 'local-lvm:vm-1-cloudinit,media=cdrom' }
 
-/** Three guests with these configurations. Calls get the answer of their name, or fail with it. */
+/** Three guests with these configurations. Calls get the response of their name, or fail with it. */
 function setUp(configs: Record<string, Record<string, string>>, answers: Record<string, unknown>) {
   const asked: string[] = []
   const gathered = nothingGathered()
@@ -116,7 +116,7 @@ test('only services that PVE needs are read again and again while they are down'
     return round('nodeServices')?.targets(context)
   }
   expect(duesWith('pvescheduler')).toEqual([{ id: 'alder', due: 'down 500' }])
-  // A node without a cluster has it installed, and never runs it.
+  // A standalone node has corosync installed, but never runs it.
   expect(duesWith('corosync')).toEqual([{ id: 'alder' }])
   expect(duesWith('ksmtuned')).toEqual([{ id: 'alder' }])
 })

@@ -27,16 +27,16 @@ import { readGoneStorages, whenUnlisted } from './gone-storages.ts'
 import { readNewestBackups, storagesToRead } from './newest-backups.ts'
 
 type Reading<Name extends ReadingName> = {
-  /** By default every node, guest or storage that the fact is read for. */
+  /** Defaults to every node, guest or storage in the reading's scope. */
   targets?: (context: RoundContext) => readonly Target[]
   read?: (id: string, context: RoundContext) => Promise<ReadingValues[Name]>
-  /** The calls as they are shown to people; by default the call in the table. */
+  /** The calls as they are shown to users; by default the call in the table. */
   source?: (id: string) => string
 }
 type FromCall = {
   [Name in ReadingName]: (typeof readingDefinitions)[Name] extends { call: CallName } ? Name : never
 }[ReadingName]
-/** Facts without a call in the table must say how they are read. */
+/** Readings without a call in the table must say how they are read. */
 type Readings = { [Name in FromCall]?: Reading<Name> } & {
   [Name in Exclude<ReadingName, FromCall | 'guestConfigs'>]: Required<Pick<Reading<Name>, 'read' | 'source'>> &
     Reading<Name>
@@ -151,7 +151,7 @@ const readCall =
   async (id: string, { api, signal }: RoundContext): Promise<ReadingValues[Name]> => {
     if (call === undefined) throw new Error('this fact has no call of its own')
     const { data } = await api.call(call, id === whole ? {} : { node: id }, { signal })
-    // The table's type holds the reply against the fact's.
+    // Safe cast: the table's type checks that the call's reply matches the reading's value.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return data as ReadingValues[Name]
   }
@@ -165,7 +165,7 @@ function ofNode(path: string) {
   return (node: string) => `GET /nodes/${node}/${path}`
 }
 
-/** pvestatd writes every 10 s: after two missing figures it may have stopped. */
+/** pvestatd writes every 10 s, so after two missed updates it may have stopped. */
 const doubtAfterSec = 20
 
 /**
@@ -240,7 +240,7 @@ async function readQemuAnswers(id: string, { api, signal, picture }: RoundContex
 }
 
 /**
- * A QEMU that does not answer reports no disk figures, and pvestatd then reports that it has never read or written
+ * A QEMU that does not respond reports no disk metrics, and pvestatd then reports that it has never read or written
  * (qemu-server: src/PVE/QemuServer.pm vmstatus). A frozen QEMU is asked until it answers.
  */
 export const silentMachines = (picture: ClusterState) =>
@@ -286,7 +286,7 @@ async function readVnets(_: string, { api, signal }: RoundContext) {
   }
 }
 
-/** Each fact as a round of the poller; together they are reported as one part, "diagnosis". */
+/** One poller round per reading. Together they are reported as the section "diagnosis". */
 export const readingRounds: readonly Round[] = readingNames.flatMap((name) =>
   // These also serve the lists of guests and nodes, and have their own rounds.
   name === 'guestConfigs' || name === 'nodeStatus' ? [] : factRound(name, readings[name] ?? {}),

@@ -38,7 +38,7 @@ test('details are dropped when a node has not reported them for a minute', async
   expect(gathered.nodeDetails.has('alder')).toBe(true)
 })
 
-test('details are dropped at once when the right to see them is gone', async () => {
+test('details are dropped at once when the permission to see them is gone', async () => {
   const { world, gathered, read } = setUp()
   await read()
   world.error = refusal('forbidden')
@@ -146,7 +146,7 @@ test('a node that refused connections just before the cluster lost it is off, wi
   const neverEnds = () => new Promise<boolean>(() => {})
   await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: neverEnds })
   expect(gathered.answers.get('alder')).toMatchObject({ notAsked: 'offline', askedAt: 1005 })
-  // This holds only once: later the node is tried again.
+  // The shortcut applies only once: later the node is tried again.
   await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: async () => true })
   expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
 })

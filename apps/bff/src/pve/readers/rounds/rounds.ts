@@ -10,7 +10,7 @@ import { connectionRound, lostViewRound, ownViewRound } from './view-rounds.ts'
 
 const isAboutBackups = ({ id }: Round): boolean => id === 'brokenBackups' || id === 'newestBackups'
 
-/** The most important first: the picture, then rule input, as far as the budget allows. */
+/** The most important first: the cluster state, then rule input, as far as the budget allows. */
 export const rounds: readonly Round[] = [
   ownViewRound,
   detailsRound,
@@ -24,7 +24,7 @@ export const rounds: readonly Round[] = [
   // One call per storage or node, which must not wait for the addresses of all guests.
   ...readingRounds.filter(isAboutBackups),
   backupRunsRound,
-  // Users look for these in the list of guests, so they come before the facts that no one waits for.
+  // Users expect addresses in the guest list, so they come before readings that nobody is waiting for.
   addressRound,
   ...readingRounds.filter((round) => round.last && !isAboutBackups(round)),
   storageRoom,

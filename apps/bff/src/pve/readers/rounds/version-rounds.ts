@@ -23,7 +23,7 @@ const listRound = (name: keyof VersionedLists): Round => ({
   },
 })
 
-/** Lists that are read for their versions: rarely, when a person looks at these, and around a change. */
+/** Reads lists for the settings history: rarely, when a user opens the history, and before and after a run. */
 export const versionRounds: readonly Round[] = (
   ['acl', 'roles', 'groups', 'haRules', 'clusterConfigNodes'] as const
 ).map(listRound)

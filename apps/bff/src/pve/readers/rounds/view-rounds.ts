@@ -9,7 +9,7 @@ export const isLost = (node: NodeRow | undefined) => node?.state === 'offline' |
 const lostAnswerMs = 20_000
 const silentAfterMs = 3_000
 /**
- * While corosync recovers, a node that was cut off fails some calls. For this long after its last answer it still
+ * While corosync recovers, a node that was cut off fails some calls. For this long after its last response it still
  * counts as on.
  */
 const trustedForSec = 45
@@ -17,8 +17,8 @@ const trustedForSec = 45
 export const noticedBeforeSec = 15
 
 /**
- * The node has named a stopped service. Each such answer takes seconds, so waiting for the next one is no news: only an
- * answer, a time limit or a refused connection replaces it.
+ * Whether the node has reported a stopped service. Each such response takes seconds, so a slow one means nothing new:
+ * only a response, a timeout or a refused connection replaces it.
  */
 const isExplained = (answer: NodeAnswer | undefined) =>
   answer?.notAsked === 'no-file-system' || answer?.notAsked === 'no-daemon'
@@ -32,10 +32,10 @@ const fellSilent = ({ name }: NodeRow, { gathered, answeredBefore }: RoundContex
 /** Nodes without any view yet are asked at the same time: one after the other, 32 of them would take 12 s. */
 const isNew = ({ name }: NodeRow, { gathered }: RoundContext) => !gathered.answers.has(name)
 
-/** `isUrgent`: only nodes that must be asked at once, or only the others. */
+/** The nodes to ask for their own view. `isUrgent` selects those that must be asked at once, or else the others. */
 function viewTargets(context: RoundContext, isUrgent: boolean): Target[] {
   const { picture, endpoints, mainEndpoint } = context
-  // When the node that is read from has lost quorum, the earlier answers of the others are outdated.
+  // When the node that is read from has lost quorum, the earlier responses of the others are outdated.
   const alone = picture.quorum.views.some(({ node, quorate }) => node === mainEndpoint && quorate === false)
   return [...picture.nodes.values()]
     .filter((node) => endpoints.has(node.name) && node.name !== mainEndpoint)
@@ -89,7 +89,7 @@ export const connectionRound: Round = {
     }
     // Without its cluster file system a node accepts connections and leaves them waiting, so it is still on.
     const noticed = connects ? gathered.hung : gathered.unreached
-    // Only the first failure is news, after which the cluster is asked each second.
+    // Only the first failure is recorded. After it, the cluster is polled every second.
     if (!noticed.has(node)) noticed.set(node, nowSec())
     if (connects && isExplained(answer)) return
     gathered.answers.set(node, { ...answer, status: null, ha: null, readAt: null, notAsked: 'failed' })
@@ -109,7 +109,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
   const again = isUrgent && !lost
   const options = { signal, via: node, evenIfPaused: again, ...(lost ? { answerMs: lostAnswerMs } : {}) }
   const askedAt = nowSec()
-  /** A slow answer may arrive after that of a later request. */
+  /** A slow response may arrive after that of a later request. */
   const note = (answer: Omit<NodeAnswer, 'node'>) => {
     if ((gathered.answers.get(node)?.askedAt ?? 0) <= askedAt) gathered.answers.set(node, { node, askedAt, ...answer })
   }
@@ -127,7 +127,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
     return
   }
   if (lost && noticed(gathered.hung) && !isExplained(gathered.answers.get(node))) noteFailure('silent')
-  // A node that accepts connections, or was silent before, is reported as silent before PVE has an answer for it.
+  // A node that accepts connections, or was silent before, is reported as silent before PVE has a response for it.
   const before = gathered.answers.get(node)?.unreachable ? ({ unreachable: true } as const) : {}
   const noteSilent = () => {
     if (isExplained(gathered.answers.get(node))) return
@@ -142,7 +142,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
       lost || again || !isQuorate(status.data) || picture.quorum.state !== 'quorate'
         ? await api.call('clusterHaStatus', {}, options).catch(() => null)
         : null
-    // The other nodes' figures of a lost node are outdated.
+    // The other nodes' metrics of a lost node are outdated.
     const own = lost ? await api.call('clusterResources', {}, options).catch(() => null) : null
     const rows = own ? { resources: own.data, ownAt: nowSec() } : ownBefore(null)
     note({ status: status.data, ha: ha?.data ?? null, ...rows, readAt: nowSec(), notAsked: null })
@@ -160,7 +160,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
   }
 }
 
-/** The node answers, but a person must first compare its certificate, which is reported separately. */
+/** The node answers, but a user must first compare its certificate, which is reported separately. */
 const isCertificateDoubted = (error: unknown) =>
   error instanceof PveError && (error.kind === 'certificate-changed' || error.kind === 'certificate-untrusted')
 

@@ -4,7 +4,7 @@
  */
 export const backoffMs = (failures: number) => Math.min(60_000, 5000 * 1.5 ** Math.max(0, failures - 1))
 
-/** A part that PVE refuses for lack of rights is tried again only this often: the right may be granted later. */
+/** The retry interval for a section that PVE refuses for lack of permission, which may be granted later. */
 export const noRightRetryMs = 120_000
 
 /**

@@ -1,21 +1,23 @@
-/** Counts the requests of the last minute, and says whether there is room for one that can wait. */
+/**
+ * The request budget: counts the requests of the last minute, and says whether there is room for a low-priority one.
+ */
 export type Budget = {
   perMinute: number
-  /** `own`: sent by Steward's own reading, not for a person. */
+  /** `own`: sent by Steward's own reading, not for a user. */
   note(atMs: number, own: boolean): void
   lastMinute(nowMs: number): number
   /**
-   * Steward's reading has its own share, which requests of people cannot use up. While no page is open, half of it is
+   * Steward's reading has its own share, which requests of users cannot use up. While no page is open, half of it is
    * enough.
    */
   hasRoom(nowMs: number, watched: boolean): boolean
-  /** How many requests that can wait may be sent for people now. */
+  /** How many low-priority requests may be sent for users now. */
   room(nowMs: number): number
   /** Until the returned function is called, Steward's own requests are counted without using up any room. */
   open(): () => void
 }
 
-/** A fifth of the budget is kept for people who click. */
+/** The share of the budget for polling. A fifth is reserved for interactive requests. */
 const shareOfReaders = 0.8
 
 export function createBudget(perMinute: number): Budget {

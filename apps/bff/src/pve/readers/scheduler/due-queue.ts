@@ -1,8 +1,8 @@
 import type { Clock } from '../../../runtime/clock.ts'
 
-/** The due readings are looked up this often, even if the picture of the cluster is the same. */
+/** How often the list of due readings is recomputed even if the cluster state is unchanged. */
 const lookAgainMs = { watched: 1000, idle: 60_000 }
-/** More than can be read until then. */
+/** The most due readings to cache: more than can be read before the list is recomputed. */
 const mostKept = 200
 
 type Deps<Turn> = {
@@ -12,13 +12,13 @@ type Deps<Turn> = {
   /** Everything that is due now, the most important first. */
   look: () => Turn[]
   isDue: (turn: Turn) => boolean
-  /** The node that has to answer. */
+  /** The node that has to respond. */
   nodeOf: (turn: Turn) => string
 }
 
 /**
- * The next target that is due. With thousands of guests, looking through all of them for each reading took more processor
- * time than the readings.
+ * A queue of due readings. It is cached because, with thousands of guests, scanning them all for each reading took more
+ * CPU time than the readings.
  */
 export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nodeOf }: Deps<Turn>): () => Turn | null {
   let waiting: Turn[] = []
@@ -34,14 +34,17 @@ export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nod
     waiting = inOrder(due.slice(0, mostKept)).toReversed()
   }
 
-  /** While no page is open, one node after the other answers all its questions, over a single connection. */
+  /**
+   * While no page is open, readings are grouped by node, so that each node serves its requests over a single
+   * connection.
+   */
   const inOrder = (due: Turn[]) => (watched() ? due : [...Map.groupBy(due, nodeOf).values()].flat())
 
   return () => {
     const ageMs = clock.monotonic() - lookedAtMs
     const isOld = ageMs >= lookAgainMs[watched() ? 'watched' : 'idle']
     const isEmpty = waiting.length === 0
-    // While no page is open, a new picture matters only when there is nothing left to do.
+    // While no page is open, a new cluster state matters only when there is nothing left to do.
     const isOutdated = lookedAt !== picture() && (isEmpty || watched())
     if (isOld || isOutdated || (isEmpty && !isComplete)) lookUp()
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) if (isDue(next)) return next

@@ -18,7 +18,7 @@ function setUp(known: readonly Hang[] = []) {
     })
   const hang = (what: Partial<GuardedCall<string>> = {}) =>
     ask({ send: () => Promise.reject(new Error('no answer')), hung: () => true, ...what }).catch(() => undefined)
-  /** Figures move every ten seconds, as pvestatd makes them. */
+  /** Metrics move every ten seconds, as pvestatd makes them. */
   const pass = (ms: number, { moving = true } = {}) => {
     for (const end = state.now + ms; state.now < end; state.now += 10_000)
       if (moving) guard.observe('alder', { figuresMovedAt: state.now / 1000, startedAt: 1, returnedAt: 0 })
@@ -34,7 +34,7 @@ test('after a call hung, no slow call is sent to that node until something shows
   await hang()
   await expect(ask()).rejects.toMatchObject(resting)
   expect(await ask({ node: 'birch' })).toBe('x')
-  // The figures never stopped: LVM hangs, and the statistics do not use it. The worker is still blocked.
+  // The metrics never stopped: LVM hangs, and the statistics do not use it. The worker is still blocked.
   pass(10 * minute)
   await expect(ask({ own: true })).rejects.toMatchObject(resting)
   expect(await ask({ slow: false })).toBe('x')
@@ -50,7 +50,7 @@ test('metrics that change again after a standstill end the hang', async () => {
   expect(await ask()).toBe('x')
 })
 
-test("a restart of the node or a person's word ends the pause", async () => {
+test("a restart of the node or a user's word ends the pause", async () => {
   const { state, guard, ask, hang } = setUp()
   await hang()
   guard.observe('alder', { figuresMovedAt: null, startedAt: state.now / 1000 + 60, returnedAt: null })

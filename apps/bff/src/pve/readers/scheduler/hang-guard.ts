@@ -11,9 +11,9 @@ export type HangGuard = {
   run<T>(call: GuardedCall<T>): Promise<T>
   /** Since when slow calls to the node are paused; null when they are not. */
   restingSince(node: string): number | null
-  /** Takes in when the node's figures last moved, when it was started, and when the cluster saw it again (Unix seconds). */
+  /** Records when the node's metrics last changed, when it started, and when it rejoined the cluster (Unix seconds). */
   observe(node: string, seen: Seen): void
-  /** A person has confirmed that nothing hangs there. */
+  /** Clears a node's hangs after a user has confirmed that nothing hangs there. */
   forget(node: string): void
 }
 
@@ -22,14 +22,14 @@ export type Seen = { figuresMovedAt: number | null; startedAt: number | null; re
 export type GuardedCall<T> = {
   node: string
   /**
-   * The part that has to answer: `guest/105`, `storage` for a storage's state, `content` for its content, `system` for
-   * services, packages and the journal, or `node` for its disks.
+   * The component that has to respond: `guest/105`, `storage` for a storage's state, `content` for its content,
+   * `system` for services, packages and the journal, or `node` for its disks.
    */
   about: string
   /** The one storage that the call opens. */
   storage?: string | undefined
   slow: boolean
-  /** Steward's own reading goes before requests of people. */
+  /** Whether this is Steward's own polling, which takes priority over users' requests. */
   own: boolean
   send(): Promise<T>
   /** Whether the call still hangs on the node, judged by its ending; null if it was not sent. */
@@ -47,8 +47,8 @@ export type Hang = {
   /** Quick calls were late at that time too: the node was busy, and the call has probably ended since. */
   wasBusy?: boolean
   /**
-   * The node's statistics have since had an answer to the same question. The entry remains only to make the next pause
-   * longer.
+   * Whether pvestatd has since queried the same component successfully. The entry remains only to lengthen the next
+   * pause.
    */
   isOver?: boolean
 }
@@ -61,13 +61,16 @@ type Deps = {
 
 const maxWaiting = 4
 /**
- * Figures come every 10 s. A gap of three rounds shows that the node's statistics hung too; figures after it show that
+ * Metrics come every 10 s. A gap of three rounds shows that the node's statistics hung too; metrics after it show that
  * the hang is over.
  */
 const standstillSec = 30
-/** A round of ten seconds may have begun before the call, and its figures arrive up to ten seconds late. */
+/** A round of ten seconds may have begun before the call, and its metrics arrive up to ten seconds late. */
 const storagesAskedMs = 25_000
-/** A long list may be late each time although its storage answers: it must not block one worker after the other. */
+/**
+ * The back-off factor per hang. A long list may time out every time although its storage responds, and must not block
+ * one worker after another.
+ */
 const longerEachTime = 10
 /** PVE gives up waiting for a guest after some seconds, which frees the worker. */
 const guestHoldsWorkerMs = 30_000
@@ -80,11 +83,11 @@ const nodeRestMs = 24 * 3600_000
 const lateMs = 2_000
 const busyMs = 60_000
 const busyRestMs = 2 * 60_000
-/** A call without an answer after this time is saved, in case the process dies before the call ends. */
+/** A call without a response after this time is saved, in case the process dies before the call ends. */
 const unansweredMs = 5_000
 
 const isOfNode = (about: string) => about !== 'api' && !about.startsWith('guest/')
-/** The statistics do not read disks, so their figures may move while a disk hangs. */
+/** The statistics do not read disks, so their metrics may move while a disk hangs. */
 const isAskedByStatistics = (about: string) => isOfNode(about) && about !== 'node'
 
 const restMs = ({ about, tries, wasBusy }: Hang) => {
@@ -99,7 +102,7 @@ export function createHangGuard(deps: Deps): HangGuard {
   /** Late calls: not yet a hang for this process, but treated as one after a restart. */
   const unanswered = new Set<Hang>()
   const queues = new Map<string, PQueue>()
-  /** When each node's figures last moved. */
+  /** When each node's metrics last moved. */
   const moved = new Map<string, number | null>()
   /** When a quick call to each node was last late. */
   const late = new Map<string, number>()
@@ -200,9 +203,10 @@ export function createHangGuard(deps: Deps): HangGuard {
           figuresMovedAt !== null && hang.movedAt !== null && figuresMovedAt - hang.movedAt >= standstillSec
         const movedSince = figuresMovedAt !== null && figuresMovedAt * 1000 > hang.at
         const bootedSince = startedAt !== null && startedAt * 1000 > hang.at
-        // Calls that did not return while the network was cut hung on the way.
+        // A call that did not return during a network outage was stuck in transit, not on the node.
         const cutSince = returnedAt !== null && returnedAt * 1000 > hang.at
-        // pvestatd asks all storages between two figures: a whole round has passed since.
+        // pvestatd queries all storages between two metric updates, so wait until a whole round has passed since the
+        // hang.
         const askedMs = storagesAskedMs * longerEachTime ** (hang.tries - 1)
         const answersAgain =
           isAskedByStatistics(hang.about) && figuresMovedAt !== null && figuresMovedAt * 1000 > hang.at + askedMs

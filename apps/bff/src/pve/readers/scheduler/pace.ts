@@ -1,15 +1,18 @@
 import type { ClusterState } from '@steward/cluster-state'
 
 /**
- * Seconds between two readings: `watched` while a person has a page open, `idle` otherwise. `watchedCalm` and `calm`
+ * Seconds between two readings: `watched` while a user has a page open, `idle` otherwise. `watchedCalm` and `calm`
  * replace them while every node is online and has quorum, so that the reading would only confirm it.
  */
 export type Intervals = { watched: number; watchedCalm?: number; idle: number; calm?: number }
 
-/** Thousands of guests ask for it. Weak, because an old picture of so many guests is megabytes. */
+/**
+ * Cached, because it is evaluated for thousands of guests. Weak, because an old cluster state of that size takes
+ * megabytes.
+ */
 const calm = new WeakMap<ClusterState, boolean>()
 
-/** How often to read at this moment. */
+/** Returns a function that picks the polling interval that applies now. */
 export function createPace(watched: () => boolean, picture: () => ClusterState): (intervals: Intervals) => number {
   return (intervals) => {
     const [usual, whenCalm] = watched() ? [intervals.watched, intervals.watchedCalm] : [intervals.idle, intervals.calm]
@@ -17,7 +20,7 @@ export function createPace(watched: () => boolean, picture: () => ClusterState):
   }
 }
 
-/** Every node is online and has quorum. */
+/** Whether every node is online and has quorum. */
 export function isCalm(picture: ClusterState): boolean {
   if (!calm.has(picture)) calm.set(picture, isWell(picture))
   return calm.get(picture) === true

@@ -1,14 +1,14 @@
 import type { ClusterStatus } from '@steward/contracts'
 import type { Clock } from '../../../runtime/clock.ts'
 
-/** How far many readings are, and how long the rest takes at the same speed. */
+/** Tracks the progress of a batch of readings, and estimates the remaining time. */
 export function createProgress(clock: Pick<Clock, 'monotonic'>) {
   const fromMs = clock.monotonic()
   let left: readonly string[] = []
   let done = 0
   let doneBefore = 0
   return {
-    /** The subject of each reading that is left. */
+    /** Records the remaining readings, each by the name of its subject. */
     note(parts: readonly string[]) {
       left = parts
       doneBefore = done
@@ -23,5 +23,5 @@ export function createProgress(clock: Pick<Clock, 'monotonic'>) {
   }
 }
 
-/** It is an estimate, and each new value is sent to all who watch. */
+/** Rounded coarsely: it is only an estimate, and each new value is sent to every open page. */
 const roundUp = (seconds: number) => (seconds <= 5 ? 5 : Math.ceil(seconds / 10) * 10)

@@ -16,7 +16,7 @@ import type { Round, RoundContext, Target } from './round.ts'
 type Deps = {
   clock: Clock
   budget: Budget
-  /** A person has a page of this cluster open. */
+  /** A user has a page of this cluster open. */
   watched: () => boolean
   isConnected: () => boolean
   /** The lists for the whole cluster were read: they name the nodes and guests. */
@@ -24,7 +24,7 @@ type Deps = {
   context: () => RoundContext
   picture: () => RoundContext['picture']
   onRead(round: Round): void
-  /** More than half of a part's nodes or guests cannot be read. */
+  /** Called when more than half of a section's nodes or guests cannot be read. */
   onMostFailed(part: SectionName, error: unknown): void
 }
 
@@ -39,11 +39,11 @@ export type RoundSchedule = {
   /** One step for each urgent round: all its due targets are read at once. */
   urgent: readonly (() => Promise<void>)[]
   /**
-   * Begins a first look: whatever is due is read as fast as PVE answers, and what failed is tried again at once. After
-   * that, one target after the other is read as the budget allows.
+   * Begins an initial scan: everything due is read as fast as PVE responds, and failed targets are retried at once.
+   * Afterwards, targets are read one by one as the budget allows.
    */
   hurry: () => void
-  /** Reads these targets out of turn. A person waits for it, so it resolves within seconds, while the rest goes on. */
+  /** Reads these targets out of turn. A user waits for it, so it resolves within seconds, while the rest goes on. */
   readNow: (wanted: readonly OutOfTurn[]) => Promise<void>
   isHurried: () => boolean
   firstLook: () => Pick<ClusterStatus, 'firstLook'>
@@ -88,11 +88,11 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   function dueAt(turn: Turn): number {
     const entry = entryOf(turn)
     if (entry === null) return 0
-    // Since the last reading, a person may have come, who expects newer figures.
+    // The interval may have shortened since the last reading, because a user opened a page.
     return Math.min(entry.nextAtMs, (entry.readAtMs ?? Infinity) + everyMs(intervalsOf(turn.round)))
   }
 
-  /** The kinds of rounds whose first look is not over. */
+  /** The kinds of rounds whose initial scan is not over. */
   const hurried = new Set<RoundKind>(['quick', 'slow'])
 
   const ofKind = (kind: RoundKind) =>
@@ -183,7 +183,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     })
   const nextDue = { quick: queueOf('quick'), slow: queueOf('slow') }
 
-  /** The readings that are on their way, by round and target. */
+  /** The readings in flight, by round and target. */
   const atWork = new Map<string, Promise<void>>()
   function read(turn: Turn): Promise<void> {
     const key = keyOf(turn)
@@ -196,11 +196,11 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     const { round, target } = turn
     const every = everyMs(intervalsOf(round))
     const now = context()
-    // While it is read, only something new makes the target due again.
+    // While a target is being read, only a new reason makes it due again.
     const nextAtMs = clock.monotonic() + every
     const entry: Entry = { failures: entryOf(turn)?.failures ?? 0, nextAtMs, readAtMs: null, due: target.due }
     entries.set(keyOf(turn), entry)
-    /** The last answer counts, also if it belongs to an earlier question than another one that is already there. */
+    /** The last response to arrive wins, even if it belongs to an earlier request. */
     const settle = (next: Partial<Entry>) => void entries.set(keyOf(turn), Object.assign(entry, next))
     try {
       await round.read(target, now)
@@ -219,7 +219,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       const isSoon = round.urgent || (!round.slow && error instanceof CallPaused)
       const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
-      // A single guest or node that cannot be read is not a failure of the whole part.
+      // A single unreadable guest or node does not fail the whole section.
       if (round.part !== null && mostFail(round.part)) deps.onMostFailed(round.part, error)
     }
   }
@@ -237,7 +237,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     const all = [...lanes.values()].map(async (lane) => {
       for (const { turn, withinMs } of lane) {
         const key = keyOf(turn)
-        // An answer that is on its way may be older than the change that is looked for.
+        // Wait for a request in flight and read again: its response may predate the change of interest.
         await atWork.get(key)
         const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
         // A target that fails keeps its back-off.
@@ -310,6 +310,6 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   }
 }
 
-/** The node that has to answer; calls about the whole cluster are sent to one node. */
+/** The node that has to respond; calls about the whole cluster are sent to one node. */
 const nodeOf = (id: string, { picture }: RoundContext) =>
   picture.nodes.has(id) ? id : ((picture.guests.get(id) ?? picture.storages.get(id))?.node ?? whole)

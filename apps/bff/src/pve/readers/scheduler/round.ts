@@ -9,8 +9,8 @@ import type { Intervals } from './pace.ts'
 export type RoundContext = {
   api: PveApi
   /**
-   * PVE's API with the session of a signed-in person who may see all backups of a storage; a read-only token does not
-   * see them.
+   * PVE's API with the session of a signed-in user who may see all backups of a storage; a read-only token does not see
+   * them.
    */
   backupViewerOf: (storage: string) => PveApi | null
   /** PVE's API with the session of a signed-in user who may ask this VM's guest agent. */
@@ -22,7 +22,7 @@ export type RoundContext = {
   signal: AbortSignal
   nowSec: () => number
   picture: ClusterState
-  /** When its figures were read (Unix seconds). */
+  /** When its metrics were read (Unix seconds). */
   readAt: number
   gathered: Gathered
   /** Names of the endpoints through which a node can be asked directly. */
@@ -33,7 +33,7 @@ export type RoundContext = {
   reaches: (node: string, reach: Reach) => Promise<boolean>
   /** Nodes that were removed from the cluster and whose address is still known. */
   removed: readonly string[]
-  /** Asks for a new picture at once, for news that arrives while a reading still waits for its answer. */
+  /** Rebuilds the cluster state at once, for an update that is known before the reading has completed. */
   showNow?: () => void
   /** The endpoint that answered the cluster-wide calls: its own view is already known. */
   mainEndpoint: string | null
@@ -45,13 +45,16 @@ export type RoundContext = {
  */
 export type Target = { id: string; due?: string }
 
-/** One part that is read target by target, each in its own interval. */
+/** A kind of data that is polled target by target (node, guest or storage), each at its own interval. */
 export type Round = {
   id: string
-  /** null: its failures are not reported, because each value shows its own age or that it is not known. */
+  /**
+   * The section that failures are reported under; null: they are not reported, because each value shows its own age or
+   * that it is unknown.
+   */
   part: SectionName | null
   everySec: Intervals
-  /** Instead, in a cluster with up to a hundred guests. */
+  /** The intervals to use instead in a cluster with up to a hundred guests. */
   everySecOfFew?: Intervals
   /** Needs a disk, a storage or a guest to answer, and may take half a minute. */
   slow?: true
@@ -59,11 +62,11 @@ export type Round = {
   urgent?: true
   /** Never read at once, but in its turn, after everything else: no user waits for it. */
   last?: true
-  /** Although `last`, it is read at once after the first look in a cluster with up to a hundred guests. */
+  /** Although `last`, it is read at once after the initial scan in a cluster with up to a hundred guests. */
   early?: true
   targets(context: RoundContext): readonly Target[]
   read(target: Target, context: RoundContext): Promise<void>
-  /** After PVE refused a target for lack of rights, it is tried again this much later. */
+  /** After PVE refused a target for lack of permissions, it is tried again this much later. */
   refusedRetryMs: number
 }
 

@@ -9,7 +9,7 @@ export type SectionState = SectionStatus & {
   via: string | null
 }
 
-/** When each part of the picture was read, is read next, and why it could not be. */
+/** Tracks when each section of the cluster state was read, when it is read next, and why it failed. */
 export function createSectionStates(names: readonly SectionName[]) {
   const states = new Map<SectionName, SectionState>(
     names.map((part) => [

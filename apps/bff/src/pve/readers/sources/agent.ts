@@ -4,7 +4,7 @@ import type { RoundContext } from '../scheduler/round.ts'
 
 type Place = { node: string; vmid: number }
 
-/** Whether a guest's agent answers; if it does, also the facts that only the agent knows. */
+/** Checks whether a guest's agent responds, and if so reads the data that only the agent has. */
 export async function readAgent(id: string, context: RoundContext): Promise<Agent> {
   const { api, signal, picture, gathered, nowSec } = context
   const guest = picture.guests.get(id)
@@ -29,7 +29,9 @@ export async function readAgent(id: string, context: RoundContext): Promise<Agen
   }
 }
 
-/** Only a rule about passed-through devices needs it, and old agents cannot report it. */
+/**
+ * Reads the guest's kernel version. Only a rule about passed-through devices needs it, and old agents cannot report it.
+ */
 async function readKernel(place: Place, config: GuestConfig | null, { api, signal }: RoundContext) {
   if (config === null || passedDevicesOf(config).length === 0) return null
   const result = await unlessRefused(api.call('agentOsinfo', place, { signal }))

@@ -12,13 +12,13 @@ function clocks(answers: { waitSec: number; ahead: number }[]) {
     now += waitSec
     return { data: { time, localtime: time, timezone: 'UTC' } }
   }
-  // Only this part of the context is used.
+  // The stub has only the context members that are used.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const context = { api: { call }, nowSec: () => now } as unknown as RoundContext
   return { context, calls: () => calls }
 }
 
-test('a late answer does not count as a clock difference', async () => {
+test('a late response does not count as a clock difference', async () => {
   for (const ahead of [0, 70, 140]) {
     const { context, calls } = clocks([{ waitSec: 140, ahead }])
     const { time, askedAt } = await readNodeTime('ash', context)
@@ -27,7 +27,7 @@ test('a late answer does not count as a clock difference', async () => {
   }
 })
 
-test('a clock that is off is asked twice, and only the second answer counts', async () => {
+test('a clock that is off is asked twice, and only the second response counts', async () => {
   const off = clocks([
     { waitSec: 0, ahead: 90 },
     { waitSec: 0, ahead: 90 },

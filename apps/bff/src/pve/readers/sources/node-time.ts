@@ -5,8 +5,8 @@ import type { RoundContext } from '../scheduler/round.ts'
 const exactToSec = 2
 
 /**
- * A node's time, and Steward's at the same moment. Only a difference that a second answer confirms counts, because either
- * clock may have been set between the two.
+ * Reads a node's time together with Steward's. A difference only counts if a second response confirms it, because
+ * either clock may have been set in between.
  */
 export async function readNodeTime(node: string, context: RoundContext): Promise<NodeTime> {
   const first = await askOnce(node, context)

@@ -38,7 +38,7 @@ export function ownViews(
 export const isThere = (node: NodeRow | null | undefined): boolean =>
   node?.state === 'online' || node?.state === 'cut-off'
 
-/** A node that is on accepts at once, and people should not wait longer than this to learn that it is off. */
+/** A node that is on accepts at once, and users should not wait longer than this to learn that it is off. */
 const connectMs = 3_000
 
 /**

@@ -34,7 +34,7 @@ type Deps = {
  * pvestatd, up to ten seconds later (docs/pve-behaviour.md §7.1).
  */
 export function createPowerTasks({ api, clock, signal, picture, onState }: Deps) {
-  /** null until the first list, whose tasks ended before Steward looked. */
+  /** The tasks seen so far; null until the first list, whose tasks ended before Steward started polling. */
   let known: ReadonlySet<string> | null = null
   let askedAtMs: number[] = []
   const calls = new PQueue({ concurrency: 2 })

@@ -10,7 +10,7 @@ import { readPvestatd, whenSilent } from './pvestatd.ts'
 type Reading = { at: number; uptimes: { alder: number; birch: number } }
 
 /**
- * Two nodes with a storage of their own and two shared ones, after two readings of their figures. `took`: how long each
+ * Two nodes with a storage of their own and two shared ones, after two readings of their metrics. `took`: how long each
  * storage takes to answer (milliseconds).
  */
 function contextAfter(first: Reading, last: Reading, took: Record<string, number> = {}): RoundContext {

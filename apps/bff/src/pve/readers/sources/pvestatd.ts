@@ -11,7 +11,7 @@ export const nodesThere = (context: RoundContext) =>
     .map((node) => node.name)
 
 /**
- * When pvestatd last wrote, taken from the uptime in its figures: exact to the second however rarely they are read. 0
+ * When pvestatd last wrote, taken from the uptime in its metrics: exact to the second however rarely they are read. 0
  * while the node is unknown.
  */
 export function wroteAt(node: string, { picture }: RoundContext): number {
@@ -20,16 +20,16 @@ export function wroteAt(node: string, { picture }: RoundContext): number {
 }
 
 /**
- * For how long a node had not written when its figures were read. Measured at that moment: by now, each healthy node may
- * have written again.
+ * For how long a node had not written when its metrics were read. Measured at that moment: by now, each healthy node
+ * may have written again.
  */
 export const silentFor = (node: string, context: RoundContext): number => context.readAt - wroteAt(node, context)
 
-/** Longer than the time between two figures and two readings together. */
+/** Longer than one pvestatd interval plus two polls. */
 const certainAfterSec = 25
 
 /**
- * After five minutes without figures PVE calls a node unknown. The node is still on, and may still wait for the same
+ * After five minutes without metrics PVE calls a node unknown. The node is still on, and may still wait for the same
  * storage.
  */
 const nodesThatMayWait = (context: RoundContext) => [
@@ -75,8 +75,8 @@ export async function readPvestatd(_: string, context: RoundContext): Promise<re
 }
 
 /**
- * Whether the service has stopped, otherwise which storage it waits for: storages are asked one by one, up to the first
- * that hangs.
+ * Finds why a node's metrics have stalled: pvestatd has stopped, or waits for a storage. Storages are queried one by
+ * one, up to the first that hangs.
  */
 async function whySilent(node: string, context: RoundContext): Promise<Pvestatd | null> {
   const { api, signal } = context

@@ -3,8 +3,8 @@ import type { Round, RoundContext } from '../scheduler/round.ts'
 import { nodesThere, wroteAt } from './pvestatd.ts'
 
 /**
- * For this call PVE asks all storages of the node, and one that hangs would block a worker. pvestatd also asks them
- * before it sleeps: if it wrote a moment ago, all have just answered.
+ * For this call PVE queries all storages of the node, and one that hangs would block a worker. pvestatd also queries
+ * them before it sleeps, so if it wrote within this time, all have just responded.
  */
 const answeredWithinSec = 5
 const wroteJustNow = (context: RoundContext) => (node: string) =>
@@ -16,7 +16,10 @@ const storagesOn = (node: string, { picture }: RoundContext): string =>
     .toSorted()
     .join()
 
-/** Space that can never be used. Neither the cluster's list nor the history has it, and it hardly ever changes. */
+/**
+ * Reads each storage's reserved space, which can never be used. Neither the cluster's list nor the history has it, and
+ * it rarely changes.
+ */
 export const storageRoom: Round = {
   id: 'storageRoom',
   part: 'nodeDetails',

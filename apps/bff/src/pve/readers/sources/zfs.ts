@@ -22,7 +22,7 @@ export async function readZfs(node: string, { api, signal }: RoundContext): Prom
   return pools
 }
 
-/** The disks below a vdev. A mirror only repeats their trouble. */
+/** The disks below a vdev. A mirror's own state only repeats theirs. */
 const devicesIn = ({
   name,
   state = '',

@@ -6,7 +6,7 @@ import { judgeOnce } from '../../diagnosis/judge-once.ts'
 import type { Source } from '../../readers/cluster-poller.ts'
 import { readOnce } from '../../readers/read-once.ts'
 
-/** One reading of the simulator's present world. */
+/** One reading of the simulator's current world. */
 export async function readWorld({ nodes, readingToken }: Ready, guests = 500): Promise<Source> {
   const transport = createTransport({ endpoints: nodes })
   try {

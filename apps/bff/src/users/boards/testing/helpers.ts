@@ -61,7 +61,7 @@ export function shownOn(reply: BoardReply): BoardView {
 const valuesIn = (part: unknown): string[] =>
   typeof part === 'object' && part !== null ? Object.values(part).flatMap(valuesIn) : [String(part)]
 
-/** The details of the cluster that these answers reveal to a person at a tablet. */
+/** The details of the cluster that these answers reveal to a user at a tablet. */
 export async function leaksIn(world: BoardWorld, answers: readonly unknown[]): Promise<string[]> {
   const told = valuesIn(answers).join(' ')
   const params = { cluster: 'cluster' }
