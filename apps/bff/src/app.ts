@@ -22,33 +22,33 @@ export type Steward = {
 }
 
 export async function buildApp(deps: AppDeps): Promise<Steward> {
-  const parts = await createServices(deps)
-  const { registry, runs, notifications, signIn, access } = parts
+  const services = await createServices(deps)
+  const { registry, runs, notifications, signIn, access } = services
   const app = createServer(deps)
-  await installPlugins(app, { ...parts, ownAddresses: notifications.ownAddresses, access })
-  await installRoutes(app, parts)
+  await installPlugins(app, { ...services, ownAddresses: notifications.ownAddresses, access })
+  await installRoutes(app, services)
   const { web, config, database } = deps
-  installStaticWeb(app, { files: web, path: config.path, framedBy: (embed) => parts.embeds.originsOf(embed) })
+  installStaticWeb(app, { files: web, path: config.path, framedBy: (embed) => services.embeds.originsOf(embed) })
   await runs.service.resume()
-  const chores = startChores({ ...deps, isQuiet: () => parts.hub.watching('') === 0 }, choresOf(parts))
+  const jobs = startChores({ ...deps, isQuiet: () => services.hub.watching('') === 0 }, periodicJobsOf(services))
   app.addHook('preClose', async () => {
-    parts.hub.closeAll()
-    parts.consoles.endAll()
-    parts.uploads.stop()
+    services.hub.closeAll()
+    services.consoles.endAll()
+    services.uploads.stop()
   })
   return {
     app,
-    door: parts.door,
-    terminal: parts.terminal,
+    door: services.door,
+    terminal: services.terminal,
     keepAlive: () => signIn.keepAlive(),
-    isBusy: () => chores.isBusy() || notifications.notifier.isBusy(),
+    isBusy: () => jobs.isBusy() || notifications.notifier.isBusy(),
     async close() {
-      chores.stop()
+      jobs.stop()
       await app.close()
-      await chores.ended()
+      await jobs.ended()
       await notifications.notifier.stop()
-      await parts.recorder.settled()
-      await parts.versionKeeper.close()
+      await services.recorder.settled()
+      await services.versionKeeper.close()
       await runs.stop()
       await registry.stop()
       await database.destroy()
@@ -60,9 +60,9 @@ const second = 1000
 const minute = 60 * second
 const draftsKeptSec = 30 * 86_400
 
-function choresOf(parts: Services): Chore[] {
+function periodicJobsOf(services: Services): Chore[] {
   const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
-    parts
+    services
   const learn = learnWhenDue({ clock, log, service })
   const clockWatch = createClockWatch(clock, () => registry.all().flatMap(nodeClockOffsets))
   async function followClock() {
@@ -86,17 +86,17 @@ function choresOf(parts: Services): Chore[] {
     { everyMs: 4 * second, quietMs, work: () => runs.removedGuests.look() },
     { everyMs: 4 * second, quietMs, work: () => recorder.round() },
     { everyMs: minute, work: () => runs.renewRootTickets() },
-    { everyMs: minute, work: () => parts.signIn.keepAlive() },
-    { everyMs: 4 * second, quietMs, work: () => parts.ownData.check() },
-    { everyMs: minute, work: () => parts.ownData.nightly.runIfDue() },
+    { everyMs: minute, work: () => services.signIn.keepAlive() },
+    { everyMs: 4 * second, quietMs, work: () => services.ownData.check() },
+    { everyMs: minute, work: () => services.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
-    { everyMs: 10 * minute, work: () => parts.ownData.removeAbandonedFolders() },
+    { everyMs: 10 * minute, work: () => services.ownData.removeAbandonedFolders() },
     { everyMs: 10 * minute, work: () => runs.secrets.sweep() },
     { everyMs: 10 * minute, work: () => runs.sweepTokens() },
     { everyMs: 10 * minute, work: () => runs.directConnections.prune() },
-    { everyMs: 10 * minute, work: () => parts.releases.look() },
+    { everyMs: 10 * minute, work: () => services.releases.checkIfDue() },
     { everyMs: 10 * minute, work: () => drafts.removeOlderThan(clockWatch.retentionNow() - draftsKeptSec) },
-    { everyMs: 10 * minute, work: () => parts.uploads.sweep() },
+    { everyMs: 10 * minute, work: () => services.uploads.sweep() },
     { everyMs: 10 * minute, work: () => recorder.sweep(clockWatch.retentionNow()) },
     { everyMs: 10 * minute, work: () => versionKeeper.sweep(clockWatch.retentionNow()) },
   ]

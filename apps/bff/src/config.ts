@@ -72,8 +72,8 @@ export function readConfig(given: Readonly<Record<string, string | undefined>>):
 const listOf = (text = '') =>
   text
     .split(',')
-    .map((part) => part.trim())
-    .filter((part) => part !== '')
+    .map((entry) => entry.trim())
+    .filter((entry) => entry !== '')
 
 function portOf(text: string): number {
   const port = Number(text)
@@ -123,7 +123,7 @@ function tlsOf(text: string | undefined, host: string, proxies: readonly string[
       'STEWARD_TLS=off is only possible on 127.0.0.1 or behind a proxy. Set STEWARD_TRUSTED_PROXY to the address of the proxy, or leave STEWARD_TLS out.',
     )
   }
-  const [certFile, keyFile] = text.split(',').map((part) => part.trim())
+  const [certFile, keyFile] = text.split(',').map((entry) => entry.trim())
   if (!certFile || !keyFile)
     throw new ConfigError('STEWARD_TLS must be "own", "off", or two files: certificate.pem,key.pem.')
   return { mode: 'files', certFile, keyFile }

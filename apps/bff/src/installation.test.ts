@@ -17,8 +17,8 @@ test.each([
   ['npm', '/usr/local/lib/node_modules/steward/dist/steward', {}],
   ['npm', '/home/lena/.cache/steward/7edaaaa0b7f9e591', {}],
   ['archive', '/opt/steward', { '/.dockerenv': '' }],
-])('%s is recognised at %s', (kind, folder, texts) => {
-  expect(kindOf(folder, files(texts))).toBe(kind)
+])('%s is recognised at %s', (kind, directory, texts) => {
+  expect(kindOf(directory, files(texts))).toBe(kind)
 })
 
 test.each([
@@ -42,7 +42,7 @@ test('the commands for an update repeat the settings of this server', () => {
   expect(commandsOf('npm', { dataDir: '/d', host: '127.0.0.1', port: 8088 }).update[1]).toBe('steward --data-dir /d')
 })
 
-test('a container on Proxmox VE is updated and goes back by the script on its node', () => {
+test('a container on Proxmox VE is updated and downgraded by the script on its node', () => {
   const { update, back } = commandsOf('lxc', { dataDir: '/var/lib/steward', host: '0.0.0.0', port: 8088 })
   for (const line of [...update, ...back]) expect(line).toMatch(/^sh \/root\/steward\/update\.sh /)
 })

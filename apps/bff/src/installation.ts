@@ -5,7 +5,7 @@ import { shellWord } from '@steward/runbooks'
 import type { Config } from './config.ts'
 
 /** How this Steward was installed, and the commands that update and downgrade it. */
-const folder = import.meta.filename.endsWith('.js')
+const directory = import.meta.filename.endsWith('.js')
   ? join(import.meta.dirname, '..')
   : join(import.meta.dirname, '../../..')
 
@@ -19,7 +19,9 @@ export function kindOf(program: string, files: Files = realFiles): Installation[
   }
   // The bundle of a clone is in its directory `dist`.
   if ([program, join(program, '../..')].some((path) => files.has(join(path, 'pnpm-workspace.yaml')))) return 'clone'
-  const isFromNpm = [`node_modules${sep}steward`, join('.cache', 'steward')].some((part) => program.includes(part))
+  const isFromNpm = [`node_modules${sep}steward`, join('.cache', 'steward')].some((segment) =>
+    program.includes(segment),
+  )
   if (isFromNpm) return 'npm'
   // Only the container image installs to /app. Other kinds of installation may also run inside a container.
   if (program !== '/app') return 'archive'
@@ -40,7 +42,7 @@ const updateOnNode = 'sh /root/steward/update.sh'
 export function commandsOf(
   kind: Installation['kind'],
   { dataDir, host, port }: Started,
-  program = folder,
+  program = directory,
 ): Pick<Installation, 'update' | 'back'> {
   const data = `--data-dir ${shellWord(dataDir)}`
   const settings = [
@@ -106,7 +108,7 @@ export function listenOf(kind: Installation['kind'], isDemo: boolean): Installat
   }
 }
 
-const kind = kindOf(folder)
+const kind = kindOf(directory)
 export const installationOf = (isDemo: boolean, started: Started): Installation => ({
   kind,
   // A demo keeps no data.
@@ -130,6 +132,6 @@ export function restoreCommand(dataDir: string): string {
     case 'npm':
       return `steward restore ${data}`
     case 'archive':
-      return `${shellWord(join(folder, 'steward'))} restore ${data}`
+      return `${shellWord(join(directory, 'steward'))} restore ${data}`
   }
 }

@@ -16,7 +16,7 @@ function askForKey({ file, problem, url, code }: KeyNotice) {
   console.log(
     `\n  Steward is at ${url}\n\n  ${describeKeyProblem(file, problem)} Until it is fixed, nothing is monitored.`,
   )
-  console.log('  Put the right key there, and Steward continues with all its data. Or restore a backup.')
+  console.log('  Restore the correct key file, and Steward continues with all its data. Or restore a backup.')
   console.log(
     `  If the key is lost, open Steward in a browser and enter this code to create a new one:\n\n      ${code}\n`,
   )
@@ -28,7 +28,7 @@ function greet({ steward, url }: Served) {
   if (code !== null) console.log(`  First start. Open ${url}/setup and enter this code:\n\n      ${code}\n`)
   else
     console.log(
-      `  Should PVE be unable to sign anybody in, this code opens a read-only view: ${steward.terminal.current()}\n`,
+      `  If signing in to PVE is impossible, this code opens a read-only view: ${steward.terminal.current()}\n`,
     )
 }
 

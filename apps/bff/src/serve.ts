@@ -50,7 +50,7 @@ async function start(config: Config, onMissingKey: (notice: KeyNotice) => void):
   await finishRestore(config, connectionOf(database))
   const certificate = await openCertificate(config, systemClock)
   // A server closes the web files when it ends.
-  const parts = () => {
+  const createDeps = () => {
     const web = openWebFiles(join(import.meta.dirname, builtWeb))
     return { config, clock: systemClock, log, database, certificate, web, build: web?.build ?? 'none' }
   }
@@ -70,12 +70,12 @@ async function start(config: Config, onMissingKey: (notice: KeyNotice) => void):
   const missingKey = findKeyProblem(config, connectionOf(database))
   if (missingKey) {
     const { buildKeyRecovery } = await import('./data/own-data/key-recovery.ts')
-    const recovery = await buildKeyRecovery(parts())
+    const recovery = await buildKeyRecovery(createDeps())
     onMissingKey({ ...missingKey, code: recovery.code, url: await listen(recovery.app, () => database.destroy()) })
     await recovery.resolved()
     await recovery.app.close()
   }
-  const steward = await buildApp({ ...parts(), seal: openSeal(config.dataDir, config.keyFile) })
+  const steward = await buildApp({ ...createDeps(), seal: openSeal(config.dataDir, config.keyFile) })
   return { steward, url: await listen(steward.app, () => steward.close()) }
 }
 

@@ -145,7 +145,7 @@ export async function createServices(deps: AppDeps) {
     clock,
     log,
     hub,
-    facts: clusterStore(database),
+    clusterStore: clusterStore(database),
     findings: findingStore(database),
     freezes,
     identities,
@@ -193,7 +193,7 @@ export async function createServices(deps: AppDeps) {
   await demo?.start()
   const door = createSetupDoor(
     () => registry.first() !== null,
-    (code) => log.warn(`No cluster is connected any more. The code that opens the set-up page: ${code}`),
+    (code) => log.warn(`No cluster is connected any more. The code that opens the setup page: ${code}`),
   )
   const terminal = createTerminalCode((code) =>
     // A warning, so that it is visible at any usual log level: the new code is shown nowhere else.
@@ -311,10 +311,10 @@ function followRuns({ log, runs, registry, service, channel, versionKeeper }: Fo
     if (changesMembership(run)) cluster?.wake()
     if (cluster)
       refreshAfter(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
-        log.warn({ err: error, run: run.id }, 'the state after a change could not be taken over')
+        log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
       })
     takeIn(run).catch((error: unknown) => {
-      log.warn({ err: error, run: run.id }, 'the connection of a node that has joined could not be taken in')
+      log.warn({ err: error, run: run.id }, 'the connection of a joined node could not be merged into its cluster')
     })
   })
 }

@@ -226,7 +226,7 @@ function answersOf(moment: Moment, now: number, picture: ClusterState): NodeAnsw
     }
   }
   const others = new Map((moment.others ?? []).map((other) => [other.node, answer(other)]))
-  return ownViews(answer(moment), { picture, answers: others, known: new Set(picture.nodes.keys()) })
+  return ownViews(answer(moment), { clusterState: picture, answers: others, known: new Set(picture.nodes.keys()) })
 }
 
 type Seen = { picture: ClusterState; readings: Readings; now: number }

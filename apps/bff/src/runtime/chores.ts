@@ -7,11 +7,11 @@ export type Chore = { everyMs: number; quietMs?: number; work: () => unknown }
 /** Repeats each job at its own interval. `stop` resolves when the last one has ended. */
 export function startChores(
   { clock, log, isQuiet }: { clock: Clock; log: Log; isQuiet: () => boolean },
-  chores: readonly Chore[],
+  jobs: readonly Chore[],
 ) {
   const stop = new AbortController()
   let active = 0
-  const running = chores.map(async ({ everyMs, quietMs = everyMs, work }) => {
+  const running = jobs.map(async ({ everyMs, quietMs = everyMs, work }) => {
     while (!stop.signal.aborted) {
       await clock.sleep(isQuiet() ? quietMs : everyMs, stop.signal)
       if (stop.signal.aborted) return
@@ -20,7 +20,7 @@ export function startChores(
         await work()
       } catch (error) {
         // An error, such as a full disk, must not end the process: the job runs again at its next interval.
-        log.error({ err: error }, 'a regular chore failed')
+        log.error({ err: error }, 'a periodic job failed')
       } finally {
         active -= 1
       }

@@ -7,7 +7,7 @@ import { ioCount, newestIoAt, nextIoEnd } from './io.ts'
 // all servers and simulators together. A slow machine takes longer for a step, but gets as much done in it.
 
 type Server = { clock: TestClock; isBusy(): boolean; onSkip(seconds: number): void }
-type Look<T> = () => Promise<T | null | undefined | false> | T | null | undefined | false
+type Check<T> = () => Promise<T | null | undefined | false> | T | null | undefined | false
 
 /** The servers that run in this process. */
 export const servers = new Set<Server>()
@@ -48,9 +48,9 @@ export async function step(): Promise<void> {
 }
 
 /** Advances time until the callback returns a value. The limit is in simulated time. */
-export async function eventually<T>(look: Look<T>, what: string, { withinSec = 20 } = {}): Promise<T> {
+export async function eventually<T>(check: Check<T>, what: string, { withinSec = 20 } = {}): Promise<T> {
   for (let taken = 0; taken < (withinSec * 1000) / stepMs; taken += 1) {
-    const found = await look()
+    const found = await check()
     if (found) return found
     await step()
   }
@@ -85,9 +85,9 @@ export async function passTime(world: { simulator: Simulator; steward: { clock: 
  * Polls in real time: for another program, whose clock cannot be advanced, or for a state that passes while the server
  * is busy, which `eventually` would miss.
  */
-export async function pollInRealTime<T>(look: Look<T>, what: string): Promise<T> {
+export async function pollInRealTime<T>(check: Check<T>, what: string): Promise<T> {
   for (const untilMs = performance.now() + 120_000; performance.now() < untilMs; await delay(stepMs)) {
-    const found = await look()
+    const found = await check()
     if (found) return found
   }
   throw new Error(`timed out waiting for ${what}`)

@@ -13,7 +13,7 @@ import { seconds, systemClock, type Clock } from '../runtime/clock.ts'
 export type Watcher = {
   simulator: Simulator
   /** Reads everything at the world's current time. */
-  look(): Promise<Judge>
+  read(): Promise<Judge>
   /** Advances the world's time and the watcher's. */
   wait(seconds: number): Promise<void>
   /** Treats a node as Steward does when the cluster no longer lists it. */
@@ -41,16 +41,16 @@ export async function watch({ scenario, args = [], addresses }: WatchOptions): P
     now: () => systemClock.now() + aheadMs,
     monotonic: () => systemClock.monotonic() + aheadMs,
   }
-  let picture: ClusterState = emptyClusterState
+  let clusterState: ClusterState = emptyClusterState
   let observed: Observed = nothingObserved
   return {
     simulator,
-    async look() {
-      const source: Source = await readOnce({ api, transport, clock, guests: 500, before: picture })
+    async read() {
+      const source: Source = await readOnce({ api, transport, clock, guests: 500, before: clusterState })
       const now = seconds(clock)
       const before = observed
-      picture = source.picture()
-      observed = observe(before, picture, now)
+      clusterState = source.picture()
+      observed = observe(before, clusterState, now)
       return (profile) => judgeOnce(source, profile, now, before)
     },
     async wait(length) {

@@ -81,8 +81,8 @@ export async function createOwnData(deps: Deps) {
       return {
         nightly: status,
         restore: {
-          download: restoreSteps(context, { name: downloadName, folder: null }),
-          nightly: newest ? restoreSteps(context, { name: newest.name, folder: status.folder }) : [],
+          download: restoreSteps(context, { name: downloadName, directory: null }),
+          nightly: newest ? restoreSteps(context, { name: newest.name, directory: status.folder }) : [],
         },
         rollback: rollback && withoutPaired(rollback, paired),
         lostSecrets: missingSecrets(),

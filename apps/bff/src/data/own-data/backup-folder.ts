@@ -27,10 +27,10 @@ const listPath = ({ path, id }: BackupFolder) => join(path, `.steward-nightly-${
 const isMissing = (error: unknown) => ['ENOENT', 'ENOTDIR', 'EISDIR'].includes(errorCode(error))
 
 /** Lists the backups that this installation wrote and that are unmodified, newest first. */
-export async function listCopies(folder: BackupFolder): Promise<Copy[]> {
+export async function listCopies(directory: BackupFolder): Promise<Copy[]> {
   const copies: Copy[] = []
-  for (const copy of await readList(folder)) {
-    const found = await fingerprintOf(join(folder.path, copy.name)).catch((error: unknown) =>
+  for (const copy of await readList(directory)) {
+    const found = await fingerprintOf(join(directory.path, copy.name)).catch((error: unknown) =>
       isMissing(error) ? null : Promise.reject(error),
     )
     if (found === copy.fingerprint) copies.push(copy)
@@ -38,9 +38,9 @@ export async function listCopies(folder: BackupFolder): Promise<Copy[]> {
   return copies
 }
 
-async function readList(folder: BackupFolder): Promise<Copy[]> {
+async function readList(directory: BackupFolder): Promise<Copy[]> {
   try {
-    return z.array(Copy).parse(JSON.parse(await readFile(listPath(folder), 'utf8')))
+    return z.array(Copy).parse(JSON.parse(await readFile(listPath(directory), 'utf8')))
   } catch (error) {
     // A missing or corrupt index counts as empty, so that no backup is deleted.
     if (isMissing(error) || error instanceof SyntaxError || error instanceof z.ZodError) return []
@@ -49,23 +49,29 @@ async function readList(folder: BackupFolder): Promise<Copy[]> {
 }
 
 /** Writes a backup and, once it has been verified, deletes the oldest ones. */
-export function addCopy(place: DataLocation, folder: BackupFolder, at: number, options: BackupOptions): Promise<void> {
-  return inFolder(folder.path, async () => {
+export function addCopy(
+  place: DataLocation,
+  directory: BackupFolder,
+  at: number,
+  options: BackupOptions,
+): Promise<void> {
+  return inFolder(directory.path, async () => {
     // Not recursive: if a network share is not mounted, this must fail instead of filling the disk under the mount
     // point.
-    await mkdir(folder.path, { mode: 0o700 }).catch((error: unknown) =>
+    await mkdir(directory.path, { mode: 0o700 }).catch((error: unknown) =>
       errorCode(error) === 'EEXIST' ? undefined : Promise.reject(error),
     )
-    const earlier = await listCopies(folder)
-    const name = await unusedCopyName(folder.path, at)
+    const earlier = await listCopies(directory)
+    const name = await unusedCopyName(directory.path, at)
     await writeBackup(place, {
       ...options,
-      file: join(folder.path, name),
+      file: join(directory.path, name),
       // Add the backup to the index before it gets its final name, so that an interruption cannot leave one that is
       // never pruned.
-      onVerified: (written) => replaceContent(listPath(folder), JSON.stringify([{ name, at, ...written }, ...earlier])),
+      onVerified: (written) =>
+        replaceContent(listPath(directory), JSON.stringify([{ name, at, ...written }, ...earlier])),
     })
-    for (const old of earlier.slice(nightlyCopiesKept - 1)) await rm(join(folder.path, old.name), { force: true })
+    for (const old of earlier.slice(nightlyCopiesKept - 1)) await rm(join(directory.path, old.name), { force: true })
   })
 }
 

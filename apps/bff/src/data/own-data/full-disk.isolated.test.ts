@@ -31,7 +31,7 @@ function refuseWritesWhileFull() {
   }
 }
 
-test('with a full disk users sign in and look, writes name the cause, and one notification is sent', async () => {
+test('with a full disk users sign in and read, writes name the cause, and one notification is sent', async () => {
   const received: string[] = []
   const ntfy = createServer((request, response) => {
     void text(request).then((body) => response.end(void received.push(body)))

@@ -17,10 +17,10 @@ test('after PVE has rolled back its guest, Steward says so until an administrato
     await callAsRoot(world.simulator, { method: 'POST', path: `/nodes/attic/qemu${path}`, args })
     await world.simulator.advance(60)
   }
-  const later = <T>(look: () => Promise<T> | T, what: string) =>
+  const later = <T>(check: () => Promise<T> | T, what: string) =>
     eventually(() => {
       world.steward.clock.jump(3)
-      return look()
+      return check()
     }, what)
   const sqlite = new SQLite(databasePath(world.steward), { readonly: true })
   await later(

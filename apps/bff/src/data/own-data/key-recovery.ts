@@ -42,7 +42,7 @@ export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<Key
   const problem = (): MissingKey | null => findKeyProblem(config, sqlite)
   let missingKey = problem()
   const reason = () =>
-    `${missingKey ? describeKeyProblem(missingKey.file, missingKey.problem) : ''} Put the key back, or open Steward in a browser to create a new one.`
+    `${missingKey ? describeKeyProblem(missingKey.file, missingKey.problem) : ''} Restore the key file, or open Steward in a browser to create a new one.`
 
   const app = createServer(deps)
   installErrors(app, createRefusalNotes({ clock, log, audit }), config.dataDir)

@@ -33,12 +33,12 @@ async function setUp() {
 }
 
 test('keeps the last seven copies, and deletes no file that it did not write', async () => {
-  const { folder, start, pass, files } = await setUp()
+  const { folder: directory, start, pass, files } = await setUp()
   const nightly = await start()
   await nightly.setPassword(password)
   const others = ['steward-2020-01-01-0300.backup', 'steward-2027-01-10-1200.backup']
   expect(files()).toEqual(others.slice(1))
-  for (const name of others) writeFileSync(join(folder, name), 'not by Steward')
+  for (const name of others) writeFileSync(join(directory, name), 'not by Steward')
   for (let night = 0; night < 8; night += 1) {
     pass(24)
     await nightly.runIfDue()
@@ -48,7 +48,7 @@ test('keeps the last seven copies, and deletes no file that it did not write', a
   expect(files()).toEqual([...others, ...kept])
   expect((await nightly.read()).copies.map(({ name }) => name)).toEqual(kept.toReversed())
   const elsewhere = { dataDir: testFolder(), keyFile: null }
-  await restoreBackup(elsewhere, { file: join(folder, kept[6] ?? ''), passwords: async () => [password] })
+  await restoreBackup(elsewhere, { file: join(directory, kept[6] ?? ''), passwords: async () => [password] })
   expect(await tokenAfterStart(elsewhere)).toBe('token')
 })
 
@@ -63,14 +63,14 @@ test('a restart repeats no backup, and catches up on a missed one', async () => 
 })
 
 test('a share that is not mounted is reported, also after a restart, and tried again an hour later', async () => {
-  const { share, folder, start, pass, files } = await setUp()
+  const { share, folder: directory, start, pass, files } = await setUp()
   const nightly = await start()
   await nightly.setPassword(password)
-  const first = readFileSync(join(folder, files()[0] ?? ''))
+  const first = readFileSync(join(directory, files()[0] ?? ''))
   renameSync(share, `${share}-away`)
   pass(24)
   await nightly.runIfDue()
-  expect(nightly.failure()).toMatchObject({ problem: 'no-folder', message: expect.stringContaining(folder) })
+  expect(nightly.failure()).toMatchObject({ problem: 'no-folder', message: expect.stringContaining(directory) })
   expect((await start()).failure()).toEqual(nightly.failure())
   renameSync(`${share}-away`, share)
   await nightly.runIfDue()
@@ -79,7 +79,7 @@ test('a share that is not mounted is reported, also after a restart, and tried a
   await nightly.runIfDue()
   expect(nightly.failure()).toBeNull()
   expect(files()).toHaveLength(2)
-  expect(readFileSync(join(folder, files()[0] ?? ''))).toEqual(first)
+  expect(readFileSync(join(directory, files()[0] ?? ''))).toEqual(first)
 })
 
 test('a backup that does not end within an hour counts as failed', async () => {
@@ -118,13 +118,13 @@ test('after a restart, a copy from the far future does not stop the backups', ()
 
 test('the commands for a restore name the file and the container', () => {
   const context = { kind: 'lxc' as const, command: 'steward restore', container: 120 }
-  const [downloaded] = restoreSteps(context, { name: 'a.backup', folder: null })
+  const [downloaded] = restoreSteps(context, { name: 'a.backup', directory: null })
   expect(downloaded?.commands).toEqual([
     'pct push 120 a.backup /root/a.backup',
     'pct exec 120 -- systemctl stop steward',
     'pct exec 120 -- steward restore /root/a.backup',
     'pct exec 120 -- systemctl start steward',
   ])
-  const [nightly] = restoreSteps({ ...context, kind: 'container' }, { name: 'a.backup', folder: '/my data' })
+  const [nightly] = restoreSteps({ ...context, kind: 'container' }, { name: 'a.backup', directory: '/my data' })
   expect(nightly?.commands).toContain("docker compose run --rm steward steward restore '/my data/a.backup'")
 })

@@ -52,7 +52,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   let state = (await stored.read()) ?? { id: randomBytes(4).toString('hex'), failure: null }
   const row = await database.selectFrom('settings').select('value').where('key', '=', passwordKey).executeTakeFirst()
   let password = row ? seal.open(row.value, passwordKey) : null
-  const folder = { path: config.backupDir, id: state.id }
+  const directory = { path: config.backupDir, id: state.id }
   const turns = new PQueue({ concurrency: 1 })
   /** Null until the directory has been read. */
   let last: { atMs: number; monotonicMs: number | null } | 'none' | null = null
@@ -71,12 +71,12 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     return {
       at: busySince.at,
       problem: 'other',
-      message: `The folder ${folder.path} does not respond. Check its mount.`,
+      message: `The directory ${directory.path} does not respond. Check its mount.`,
     }
   }
 
   /** One read at a time: each call that hangs takes one of Node's few threads. */
-  async function readFolder() {
+  async function readDirectory() {
     const read = async () => ({ copies: await copies(), isOnDataDisk: await isOnDataDisk() })
     reading ??= read().finally(() => (reading = null))
     const done = new AbortController()
@@ -94,11 +94,11 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     if (password === null) return
     const started = { atMs: clock.now(), monotonicMs: clock.monotonic() }
     try {
-      await addCopy(config, folder, seconds(clock), { password, live: connectionOf(database) })
+      await addCopy(config, directory, seconds(clock), { password, live: connectionOf(database) })
     } catch (error) {
       failedMs = started.monotonicMs
       log.error({ cause: messageOf(error) }, 'the nightly backup failed')
-      const problem = fileProblemOf(error, folder.path) ?? 'other'
+      const problem = fileProblemOf(error, directory.path) ?? 'other'
       return setFailure({ at: seconds(clock), problem, message: messageOf(error) })
     }
     last = started
@@ -108,7 +108,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
 
   /** A directory that cannot be read has no copies to show; the next backup reports the cause. */
   const copies = async (): Promise<BackupCopy[]> =>
-    (await listCopies(folder).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
+    (await listCopies(directory).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
 
   async function isDue(): Promise<boolean> {
     if (state.failure) return failedMs === null || clock.monotonic() - failedMs >= retryMs
@@ -122,16 +122,16 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   }
 
   async function isOnDataDisk(): Promise<boolean> {
-    if (folder.path.startsWith(`${config.dataDir}/`) && !(await deviceOf(folder.path))) return true
-    return (await deviceOf(folder.path)) === (await deviceOf(config.dataDir))
+    if (directory.path.startsWith(`${config.dataDir}/`) && !(await deviceOf(directory.path))) return true
+    return (await deviceOf(directory.path)) === (await deviceOf(config.dataDir))
   }
 
   return {
     read: async () => ({
       isOn: password !== null,
       dueAt: nextDueMs(clock.now()) / 1000,
-      folder: folder.path,
-      ...(await readFolder()),
+      folder: directory.path,
+      ...(await readDirectory()),
       failure: currentFailure(),
     }),
     failure: currentFailure,

@@ -9,8 +9,8 @@ export type RestoreContext = {
   /** The container in which Steward runs; null: unknown. */
   container: number | null
 }
-/** `folder` is the directory on the server that holds the backup; null if the user has downloaded it. */
-type Backup = { name: string; folder: string | null }
+/** `directory` is the directory on the server that holds the backup; null if the user has downloaded it. */
+type Backup = { name: string; directory: string | null }
 
 const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
   lxc: 'lxc',
@@ -29,7 +29,7 @@ const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
 export function restoreSteps({ kind, command, container }: RestoreContext, backup: Backup): RestoreSteps[] {
   const here = whereOf[kind]
   const name = shellWord(backup.name)
-  const onServer = backup.folder === null ? null : shellWord(join(backup.folder, backup.name))
+  const onServer = backup.directory === null ? null : shellWord(join(backup.directory, backup.name))
 
   function commandsFor(where: RestoreSteps['where']): string[] {
     const path = where === here ? onServer : null

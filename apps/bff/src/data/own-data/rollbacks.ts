@@ -62,7 +62,7 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
     last = rollback
     skipRunIds(connectionOf(database))
     await stored.save(rollback)
-    log.warn({ cause: rollback.cause, to: rollback.to }, 'the data has gone back in time')
+    log.warn({ cause: rollback.cause, to: rollback.to }, 'the data was rolled back to an earlier time')
     await note('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))
   }
 

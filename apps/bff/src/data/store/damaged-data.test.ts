@@ -115,9 +115,9 @@ test('leftovers of earlier releases are removed, but not the work directory of a
   mkdirSync(join(dataDir, 'steward-restore-aB3dE6'))
   for (const name of [`steward-backup-${'a'.repeat(24)}.db`, 'steward-backup-mine'])
     writeFileSync(join(dataDir, name), '')
-  await withWorkFolder(dataDir, async (folder) => {
+  await withWorkFolder(dataDir, async (directory) => {
     await removeLeftovers(dataDir)
-    expect(existsSync(folder)).toBe(true)
+    expect(existsSync(directory)).toBe(true)
   })
   expect(readdirSync(dataDir)).toEqual(['steward-backup-mine', 'steward.db', 'steward.key'])
 })

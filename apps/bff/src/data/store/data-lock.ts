@@ -40,7 +40,7 @@ export function tryLockData(dataDir: string): (() => void) | null {
   } catch (error) {
     if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFull(dataDir)
     throw new ConfigError(
-      `${file} cannot be written (${errorCode(error)}). Give it to the user that runs Steward, or delete it.`,
+      `${file} cannot be written (${errorCode(error)}). Change its owner to the user that runs Steward, or delete it.`,
     )
   }
 }
@@ -53,6 +53,6 @@ export function lockData(dataDir: string): () => void {
   const unlock = tryLockData(dataDir)
   if (unlock) return unlock
   throw new ConfigError(
-    `Another Steward is running with the data in ${dataDir}. Stop it first, or start this one with --data-dir and another folder.`,
+    `Another Steward is running with the data in ${dataDir}. Stop it first, or start this one with a different --data-dir.`,
   )
 }

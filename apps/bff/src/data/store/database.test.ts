@@ -6,10 +6,11 @@ import { openDatabase } from './database.ts'
 
 test('removed data is in none of the files ten minutes later', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  const folder = mkdtempSync(join(tmpdir(), 'steward-database-'))
-  const database = await openDatabase(folder)
+  const directory = mkdtempSync(join(tmpdir(), 'steward-database-'))
+  const database = await openDatabase(directory)
   const text = 'what somebody has typed'
-  const holds = () => readdirSync(folder).some((file) => readFileSync(join(folder, file), 'latin1').includes(text))
+  const holds = () =>
+    readdirSync(directory).some((file) => readFileSync(join(directory, file), 'latin1').includes(text))
   await database.insertInto('settings').values({ key: 'x', value: text }).execute()
   await database.deleteFrom('settings').where('key', '=', 'x').execute()
   expect(holds()).toBe(true)
@@ -17,5 +18,5 @@ test('removed data is in none of the files ten minutes later', async () => {
   expect(holds()).toBe(false)
   await database.destroy()
   vi.useRealTimers()
-  rmSync(folder, { recursive: true })
+  rmSync(directory, { recursive: true })
 })

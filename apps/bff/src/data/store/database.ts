@@ -104,7 +104,7 @@ export function prepareFolder(dataDir: string) {
     if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFull(dataDir)
     if (errorCode(error) === 'EROFS') throw explainFileError(error, dataDir)
     throw new ConfigError(
-      `The data folder ${dataDir} cannot be written. Give this user the right to write there, or set STEWARD_DATA_DIR to another folder.`,
+      `The data directory ${dataDir} cannot be written. Give this user write access, or set STEWARD_DATA_DIR to another directory.`,
     )
   }
 }
@@ -177,7 +177,7 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
   const newer = applied.filter((name) => !known.has(name))
   if (newer.length > 0)
     throw new ConfigError(
-      `The database ${file} was written by a newer Steward (it knows ${newer.join(', ')}). Start that version again, or go back to the data from before the update: steward restore`,
+      `The database ${file} was written by a newer Steward (it knows ${newer.join(', ')}). Start that version again, or restore the data from before the update: steward restore`,
     )
   cleanDrafts(sqlite)
   const pending = [...known].filter((name) => !applied.includes(name))
@@ -196,7 +196,7 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
   if (fileProblemOf(error, dirname(file)) === 'disk-full') throw error
   if (error)
     throw new ConfigError(
-      `The database ${file} could not be brought to this version (${error instanceof Error ? error.message : JSON.stringify(error)}). It is unchanged.`,
+      `The database ${file} could not be migrated to this version (${error instanceof Error ? error.message : JSON.stringify(error)}). It is unchanged.`,
     )
 }
 

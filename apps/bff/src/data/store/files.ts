@@ -19,9 +19,9 @@ export async function moveFile(from: string, to: string): Promise<void> {
   await syncFolder(dirname(to))
 }
 
-export async function syncFolder(folder: string): Promise<void> {
+export async function syncFolder(directory: string): Promise<void> {
   try {
-    const handle = await open(folder)
+    const handle = await open(directory)
     await handle.sync().catch(() => undefined)
     await handle.close()
   } catch {

@@ -144,7 +144,7 @@ test.each([
   expect(seen).toEqual(new Set(['old', 'new']))
 })
 
-test('going back after an update can be interrupted and repeated', async () => {
+test('a downgrade can be interrupted and repeated', async () => {
   const template = testFolder()
   await createData(placeIn(template), 'old')
   await (await openDatabase(placeIn(template).dataDir, migrations, 'next')).destroy()

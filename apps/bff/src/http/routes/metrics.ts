@@ -20,14 +20,14 @@ export function installMetricsRoute(
     const totalsOf = totals.get(poller) ?? createTotals()
     totals.set(poller, totalsOf)
     const measured = {
-      facts: clusterView.facts(),
+      clusterStatus: clusterView.facts(),
       guests: view.rows('guests'),
       nodes: view.rows('nodes'),
       storages: view.rows('storages'),
       findings: view.rows('findings'),
       readAt: poller.readAt(),
       known: {
-        facts: poller.gathered().facts,
+        inputs: poller.gathered().facts,
         readings: poller.readings(),
         totals: totalsOf(poller.picture().memory.guests),
       },

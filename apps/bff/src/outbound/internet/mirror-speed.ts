@@ -30,8 +30,9 @@ export async function measureMirror(id: string, { lookFromNode, outside }: Asked
   } catch (error) {
     if (!(error instanceof PveError)) throw error
     if (error.kind === 'timeout') return failed('node', say('outside.slow', { host: hostname }))
-    const words = /^invalid server response: '(.*)'/s.exec(error.reason)?.[1]
-    if (words !== undefined) return failed('node', say('outside.unreachable', { host: hostname, words }))
+    const statusLine = /^invalid server response: '(.*)'/s.exec(error.reason)?.[1]
+    if (statusLine !== undefined)
+      return failed('node', say('outside.unreachable', { host: hostname, words: statusLine }))
   }
   try {
     // Mirrors that PVE reads over plain HTTP also support TLS.

@@ -67,7 +67,7 @@ test('names the problem of a reply that is too large, too slow, cut off, missing
 })
 
 test.each(['10.0.0.1', '169.254.169.254', '::ffff:10.0.0.1', 'fd00::1', '64:ff9b::a00:1'])(
-  '%s is not outside',
+  '%s is not a public address',
   (address) => {
     expect(isPublic(address)).toBe(false)
   },

@@ -49,7 +49,7 @@ export type Web = Outside & {
    */
   send(message: WebMessage): Promise<{ status: number; text: string; retryAfter: string | null }>
   /**
-   * The HTTP status of exactly this URL, without following redirects. No data is sent, so any certificate is accepted.
+   * The HTTP status of exactly this URL, without following redirects. Allowed private hosts may present any certificate.
    */
   status(url: string): Promise<number>
   /** Measures how fast the first part of a file arrives. */
@@ -127,25 +127,25 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       asked.on('response', done)
       asked.on('error', (error) => fail(toOutside(error, host)))
       // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
-      asked.on('close', () => fail(new OutsideError('unreachable', host, 'closed without an answer')))
+      asked.on('close', () => fail(new OutsideError('unreachable', host, 'closed without a response')))
       asked.end(body)
     })
   }
 
   async function read(reply: IncomingMessage, host: string): Promise<string> {
-    const parts: Buffer[] = []
+    const chunks: Buffer[] = []
     let bytes = 0
     try {
-      for await (const part of reply) {
-        if (!Buffer.isBuffer(part)) continue
-        bytes += part.length
+      for await (const chunk of reply) {
+        if (!Buffer.isBuffer(chunk)) continue
+        bytes += chunk.length
         if (bytes > textBytes) throw new OutsideError('too-large', host, `more than ${textBytes} bytes`)
-        parts.push(part)
+        chunks.push(chunk)
       }
     } catch (error) {
       throw toOutside(error, host)
     }
-    return Buffer.concat(parts).toString('utf8')
+    return Buffer.concat(chunks).toString('utf8')
   }
 
   /** Follows redirects itself, and checks each address like the first. */
@@ -179,20 +179,20 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
     async start(address, bytes) {
       const asked: Asked = { method: 'GET', headers: { range: `bytes=0-${bytes - 1}` } }
       const { reply, url } = await open(address, asked, AbortSignal.timeout(timeoutMs))
-      const parts: Buffer[] = []
+      const chunks: Buffer[] = []
       let length = 0
       try {
-        for await (const part of reply) {
-          if (!Buffer.isBuffer(part)) continue
-          parts.push(part)
-          length += part.length
+        for await (const chunk of reply) {
+          if (!Buffer.isBuffer(chunk)) continue
+          chunks.push(chunk)
+          length += chunk.length
           // Some servers ignore the range and send the whole file.
           if (length >= bytes) break
         }
       } catch (error) {
         throw toOutside(error, url.hostname)
       }
-      return Buffer.concat(parts).subarray(0, bytes)
+      return Buffer.concat(chunks).subarray(0, bytes)
     },
     async send({ url: address, headers, body }) {
       const url = parse(address)
@@ -218,8 +218,8 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       const firstByteMs = performance.now() - begin
       let bytes = 0
       try {
-        for await (const part of reply) {
-          bytes += Buffer.isBuffer(part) ? part.length : 0
+        for await (const chunk of reply) {
+          bytes += Buffer.isBuffer(chunk) ? chunk.length : 0
           if (bytes >= sampleBytes) break
         }
       } catch (error) {
@@ -277,7 +277,7 @@ const throughProxy = (proxy: string, { host, port, signal }: Goal): Promise<Dupl
       socket.unshift(head)
       if (statusCode === 200) return done(socket)
       socket.destroy()
-      fail(Object.assign(new Error('nobody is there'), { code: 'ECONNREFUSED' }))
+      fail(Object.assign(new Error('connection refused'), { code: 'ECONNREFUSED' }))
     })
     asked.on('error', fail)
     asked.end()
@@ -289,8 +289,8 @@ async function firstLine(socket: Duplex, signal: AbortSignal): Promise<string | 
   signal.addEventListener('abort', stop)
   try {
     let text = ''
-    for await (const part of socket) {
-      text += String(part)
+    for await (const chunk of socket) {
+      text += String(chunk)
       const line = /^(SSH-[\x20-\x7e]{1,250})\r?\n/m.exec(text)?.[1]
       if (line !== undefined) return line
       if (text.length > 2048) return null
@@ -308,9 +308,9 @@ const certificate = /CERT|SELF_SIGNED|UNABLE_TO|ALTNAME|SSL/
 
 function toOutside(error: unknown, host: string): OutsideError {
   if (error instanceof OutsideError) return error
-  const words = error instanceof Error ? error.message : String(error)
+  const reason = error instanceof Error ? error.message : String(error)
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   if (error instanceof Error && (error.name === 'AbortError' || error.name === 'TimeoutError'))
     return new OutsideError('slow', host, 'no answer in time')
-  return new OutsideError(certificate.test(code) ? 'certificate' : 'unreachable', host, words)
+  return new OutsideError(certificate.test(code) ? 'certificate' : 'unreachable', host, reason)
 }

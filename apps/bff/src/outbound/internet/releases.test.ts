@@ -84,9 +84,9 @@ test.each([
   ['a release without a number', release('latest'), null],
   ['a refusal', { status: 403, text: 'rate limit' }, '403 Forbidden'],
   ['a reply that is too large', release('v2.0.0', { body: 'x'.repeat(600_000) }), 'more than 524288 bytes'],
-])('%s is reported as such', async (_, given, words) => {
+])('%s is reported as such', async (_, given, reason) => {
   answer = given
-  expect(await save()).toMatchObject({ trouble: { answer: words } })
+  expect(await save()).toMatchObject({ trouble: { answer: reason } })
 })
 
 test('an address that is not a web page is not shown as a link', async () => {

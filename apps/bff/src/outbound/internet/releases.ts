@@ -13,7 +13,7 @@ export type Releases = {
   read(): ReleaseNews
   /** Saves the feed settings and queries the feed at once, so that a wrong URL shows immediately. */
   save(feed: ReleaseFeed, actor: Requester): Promise<ReleaseNews>
-  look(): Promise<void>
+  checkIfDue(): Promise<void>
   /** Rule input about newer Steward versions. Returns the same object until something changes. */
   newer(): OwnInput['newerVersions']
 }
@@ -52,12 +52,12 @@ export async function createReleases({ clock, store, note, proxy, version, repos
   }
   const isNewer = () => kept.isOn && kept.newest !== null && compare(kept.newest.version, version) > 0
   const read = (): ReleaseNews => ({ ...kept, isNewer: isNewer() })
-  const part = (): OwnInput['newerVersions'] => ({
+  const ruleInput = (): OwnInput['newerVersions'] => ({
     value: isNewer() && kept.newest ? [kept.newest.version] : [],
     readAt: kept.askedAt ?? 0,
     call: 'asked by Steward',
   })
-  let shown = part()
+  let shown = ruleInput()
 
   async function ask() {
     kept = { ...kept, askedAt: seconds(clock) }
@@ -75,7 +75,7 @@ export async function createReleases({ clock, store, note, proxy, version, repos
     if (kept.url !== url) return
     kept = { ...kept, trouble: null, ...answer }
     await store.save(kept)
-    shown = part()
+    shown = ruleInput()
   }
 
   return {
@@ -88,10 +88,10 @@ export async function createReleases({ clock, store, note, proxy, version, repos
       await store.save(kept)
       await note('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
       if (feed.isOn) await ask()
-      shown = part()
+      shown = ruleInput()
       return read()
     },
-    async look() {
+    async checkIfDue() {
       if (kept.isOn && ageMs(clock, (kept.askedAt ?? 0) * 1000) >= everySec * 1000) await ask()
     },
     newer: () => shown,

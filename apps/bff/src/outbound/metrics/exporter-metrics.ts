@@ -17,7 +17,7 @@ export const furtherMetrics = (measured: Measured): Metric[] => [
 ]
 
 /** Users without permissions on the cluster see only guests. */
-const seesCluster = ({ facts }: Measured) => facts.quorum.unknown !== 'no-right'
+const seesCluster = ({ clusterStatus }: Measured) => clusterStatus.quorum.unknown !== 'no-right'
 
 function ofCluster(measured: Measured): Metric[] {
   const id = clusterId(measured)
@@ -84,7 +84,7 @@ function* haStates({ guests, nodes }: Measured): Generator<Sample> {
 
 function ofGuests(measured: Measured): Metric[] {
   const { guests, known } = measured
-  const left = known.facts.notBackedUp.read.get(whole)?.value
+  const left = known.inputs.notBackedUp.read.get(whole)?.value
   const unsaved = new Set(left?.map(({ vmid }) => String(vmid)))
   const seen = guests.filter(({ id }) => unsaved.has(id))
   return [
@@ -97,7 +97,7 @@ function ofGuests(measured: Measured): Metric[] {
       name: 'pve_onboot_status',
       help: 'Whether the guest starts with its node',
       samples: samplesOf(guests, (guest) => {
-        const config = known.facts.guestConfigs.read.get(guest.id)?.value.values
+        const config = known.inputs.guestConfigs.read.get(guest.id)?.value.values
         return [
           { id: guestId(guest), node: guest.node, type: guest.kind },
           config ? Number(isEnabled(config, 'onboot')) : null,
@@ -119,7 +119,7 @@ function ofGuests(measured: Measured): Metric[] {
 
 function ofReplication({ guests, known }: Measured): Metric[] {
   const rows = new Map(guests.map((guest) => [guest.id, guest]))
-  const all = [...known.facts.nodeReplication.read].flatMap(([node, { value }]) =>
+  const all = [...known.inputs.nodeReplication.read].flatMap(([node, { value }]) =>
     value.flatMap((job) => {
       const guest = rows.get(String(job.guest))
       // After a migration, the former node's list may still contain the job.
@@ -139,27 +139,27 @@ function ofReplication({ guests, known }: Measured): Metric[] {
     },
     {
       name: 'pve_replication_duration_seconds',
-      help: 'Time that the last replication took',
+      help: 'Duration of the last replication',
       samples: each(({ duration }) => duration),
     },
     {
       name: 'pve_replication_last_sync_timestamp_seconds',
-      help: 'When it last succeeded',
+      help: 'When the replication job last succeeded',
       samples: each((job) => job.last_sync),
     },
     {
       name: 'pve_replication_last_try_timestamp_seconds',
-      help: 'When it last began',
+      help: 'When the replication job last started',
       samples: each((job) => job.last_try),
     },
     {
       name: 'pve_replication_next_sync_timestamp_seconds',
-      help: 'When it is planned next',
+      help: 'When the replication job runs next',
       samples: each((job) => job.next_sync),
     },
     {
       name: 'pve_replication_failed_syncs',
-      help: 'Failures since it last succeeded',
+      help: 'Failures since the replication job last succeeded',
       samples: each((job) => job.fail_count),
     },
   ]
@@ -168,7 +168,7 @@ function ofReplication({ guests, known }: Measured): Metric[] {
 function ofSubscriptions(measured: Measured): Metric[] {
   const found = seesCluster(measured)
     ? measured.nodes.flatMap(({ name }) => {
-        const read = measured.known.facts.nodeSubscription.read.get(name)
+        const read = measured.known.inputs.nodeSubscription.read.get(name)
         return read ? [{ id: `node/${name}`, ...read.value }] : []
       })
     : []

@@ -6,7 +6,7 @@ import type { ReadingStore } from '../../pve/readers/reading-store.ts'
  * The cluster data that a user may see in the metrics. `known` is unfiltered: only use it to look up the visible rows.
  */
 export type Measured = {
-  facts: ClusterStatus
+  clusterStatus: ClusterStatus
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
@@ -14,7 +14,7 @@ export type Measured = {
   /** When the cluster was last read (Unix seconds); null: never. */
   readAt: number | null
   known: {
-    facts: ReadingStore
+    inputs: ReadingStore
     readings: Readings
     /** The traffic of each guest since its start, by VMID. */
     totals: ClusterState['memory']['guests']
@@ -24,10 +24,10 @@ export type Measured = {
 export const guestId = ({ kind, id }: GuestRow) => `${kind}/${id}`
 
 /** The `id` label of a cluster. A standalone node uses its own name. */
-export const clusterId = ({ facts, nodes }: Measured) => `cluster/${facts.name ?? nodes[0]?.name ?? ''}`
+export const clusterId = ({ clusterStatus, nodes }: Measured) => `cluster/${clusterStatus.name ?? nodes[0]?.name ?? ''}`
 
 /** 1 if the cluster has quorum, 0 if not, null if unknown. Visible to all users. */
-export function quorate({ facts: { quorum } }: Measured): number | null {
+export function quorate({ clusterStatus: { quorum } }: Measured): number | null {
   if (quorum.state === 'unknown') return null
   return quorum.state === 'quorate' || quorum.state === 'single-node' ? 1 : 0
 }

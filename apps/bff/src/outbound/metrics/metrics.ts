@@ -11,8 +11,8 @@ export const metricsOf = (measured: Measured, now: number): Iterable<string> =>
   piecesOf([...metricsOfResources(measured, now), ...furtherMetrics(measured), ...ownMetrics(measured, now)])
 
 function ownMetrics(measured: Measured, now: number): Metric[] {
-  const { facts, findings, readAt } = measured
-  const { version, quorum, connection, requestsPerMinute } = facts
+  const { clusterStatus, findings, readAt } = measured
+  const { version, quorum, connection, requestsPerMinute } = clusterStatus
   const one = (name: string, help: string, value: number | null): Metric => ({ name, help, samples: [[{}, value]] })
   const open = findings.filter((row) => row.state === 'open' && row.onPurpose === null && row.under === null)
   return [
@@ -22,8 +22,8 @@ function ownMetrics(measured: Measured, now: number): Metric[] {
       samples: version === null ? [] : [[{ release: version.split('.').slice(0, 2).join('.'), version }, 1]],
     },
     one('steward_quorate', 'Whether the cluster has quorum', quorate(measured)),
-    one('steward_votes_present', 'Votes that are there', quorum.present),
-    one('steward_votes_needed', 'Votes that quorum needs', quorum.needed),
+    one('steward_votes_present', 'Votes present', quorum.present),
+    one('steward_votes_needed', 'Votes needed for quorum', quorum.needed),
     one('steward_connected', 'Whether Steward can read the cluster', connection.state === 'connected' ? 1 : 0),
     one(
       'steward_data_age_seconds',

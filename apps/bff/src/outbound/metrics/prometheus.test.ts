@@ -16,16 +16,16 @@ const rules = join(import.meta.dirname, '../../../../../docs/monitoring/steward.
 
 describe.skipIf(prometheus === null)('with a real Prometheus', () => {
   let world: RunWorld
-  let folder: string
+  let directory: string
   let server: ChildProcess
   let address: string
   beforeAll(async () => {
     world = await openWorld('home-lab', 20, ['--quiet'])
-    folder = mkdtempSync(join(tmpdir(), 'steward-prometheus-'))
+    directory = mkdtempSync(join(tmpdir(), 'steward-prometheus-'))
     const target = new URL(await world.steward.app.listen({ host: '127.0.0.1', port: 0 })).host
-    const settings = join(folder, 'prometheus.yml')
+    const settings = join(directory, 'prometheus.yml')
     // The same alerts without their waiting times.
-    const atOnce = join(folder, 'rules.yml')
+    const atOnce = join(directory, 'rules.yml')
     writeFileSync(atOnce, readFileSync(rules, 'utf8').replaceAll(/for: \d+m/g, 'for: 0s'))
     // JSON is YAML too.
     writeFileSync(
@@ -43,11 +43,11 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
         ],
       }),
     )
-    const args = [`--config.file=${settings}`, `--storage.tsdb.path=${folder}`, '--web.listen-address=127.0.0.1:0']
+    const args = [`--config.file=${settings}`, `--storage.tsdb.path=${directory}`, '--web.listen-address=127.0.0.1:0']
     server = spawn(prometheus ?? '', args, { stdio: ['ignore', 'ignore', 'pipe'] })
     address = await new Promise((done) => {
-      server.stderr?.on('data', (part: Buffer) => {
-        const found = /msg="?Listening on"? address=(127\.0\.0\.1:[1-9]\d*)/.exec(part.toString())?.[1]
+      server.stderr?.on('data', (chunk: Buffer) => {
+        const found = /msg="?Listening on"? address=(127\.0\.0\.1:[1-9]\d*)/.exec(chunk.toString())?.[1]
         if (found) done(found)
       })
     })
@@ -55,7 +55,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
   afterAll(async () => {
     server.kill()
     await world.end()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   })
 
   const Answer = z.object({ data: z.record(z.string(), z.unknown()) })

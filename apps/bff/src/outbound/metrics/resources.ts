@@ -4,12 +4,12 @@ import { samplesOf, type Metric, type Sample } from './text.ts'
 
 /** The metrics that prometheus-pve-exporter makes from `/cluster/resources`, with its names and labels. */
 export function metricsOfResources(measured: Measured, now: number): Metric[] {
-  const { facts, guests, nodes, storages, known } = measured
+  const { clusterStatus, guests, nodes, storages, known } = measured
   const read = new Map(known.readings.resources?.map((row) => [row.id, row]))
   const things = [...guests.map(ofGuest), ...nodes.map(ofNode), ...storages.map(ofStorage)].map((thing) =>
     exactly(thing, read.get(thing.id)),
   )
-  const cluster = facts.singleNode ? [] : [{ id: clusterId(measured), up: quorate(measured) }]
+  const cluster = clusterStatus.singleNode ? [] : [{ id: clusterId(measured), up: quorate(measured) }]
   const each = (value: (thing: Thing) => number | null): Iterable<Sample> =>
     samplesOf(things, (thing) => [{ id: thing.id }, value(thing)])
   return [
@@ -20,13 +20,17 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
     },
     {
       name: 'pve_disk_size_bytes',
-      help: 'Size of the storage, of the root disk of a guest or node',
+      help: 'Size of a storage, or of the root disk of a guest or node',
       samples: each(({ disk }) => disk),
     },
-    { name: 'pve_disk_usage_bytes', help: 'Used space there', samples: each(({ diskUsed }) => diskUsed) },
+    {
+      name: 'pve_disk_usage_bytes',
+      help: 'Used space of a storage or root disk',
+      samples: each(({ diskUsed }) => diskUsed),
+    },
     { name: 'pve_memory_size_bytes', help: 'Memory of a node or guest', samples: each(({ memory }) => memory) },
     { name: 'pve_memory_usage_bytes', help: 'Used memory', samples: each(({ memoryUsed }) => memoryUsed) },
-    { name: 'pve_cpu_usage_ratio', help: 'CPU usage, 1 is all of them', samples: each(({ cpu }) => cpu) },
+    { name: 'pve_cpu_usage_ratio', help: 'CPU usage; 1 means that all CPUs are busy', samples: each(({ cpu }) => cpu) },
     { name: 'pve_cpu_usage_limit', help: 'Number of CPUs', samples: each(({ cpus }) => cpus) },
     {
       name: 'pve_uptime_seconds',
@@ -43,7 +47,7 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
     },
     {
       name: 'pve_guest_info',
-      help: 'Name and place of a guest',
+      help: 'Name and node of a guest',
       samples: samplesOf(guests, (guest) => [
         {
           id: guestId(guest),
@@ -74,7 +78,7 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
     },
     {
       name: 'pve_storage_shared',
-      help: 'Whether the nodes share it',
+      help: 'Whether the storage is shared between nodes',
       samples: storages.map(({ id, shared }) => [{ id: `storage/${id}` }, shared ? 1 : 0]),
     },
   ]

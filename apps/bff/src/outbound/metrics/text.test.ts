@@ -8,7 +8,7 @@ test('a name with special characters stays one label, and unknown values have no
   )
 })
 
-test('many samples come in small pieces, and are made only when their piece is', () => {
+test('many samples come in small chunks, and are generated lazily', () => {
   const ids = Array.from({ length: 20_000 }, (_, index) => String(index))
   let made = 0
   const samples = samplesOf(ids, (id) => [{ id }, (made += 1)])

@@ -35,14 +35,14 @@ export const samplesOf = <Row>(rows: readonly Row[], sampleOf: (row: Row) => Sam
 })
 
 function inBraces(labels: Labels): string {
-  let parts = ''
-  for (const name in labels) parts += `${parts === '' ? '{' : ','}${name}="${escaped(labels[name] ?? '')}"`
-  return parts === '' ? '' : `${parts}}`
+  let serialized = ''
+  for (const name in labels) serialized += `${serialized === '' ? '{' : ','}${name}="${escaped(labels[name] ?? '')}"`
+  return serialized === '' ? '' : `${serialized}}`
 }
 
 const escaped = (text: string) =>
   /["\\\n]/.test(text) ? text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n') : text
 
 /** A state in the form of prometheus-pve-exporter: one sample per possible value, 1 for the current one. */
-export const oneOf = (labels: Labels, name: string, words: readonly string[], now: string): Sample[] =>
-  [...new Set([...words, now])].map((word) => [{ ...labels, [name]: word }, word === now ? 1 : 0])
+export const oneOf = (labels: Labels, name: string, states: readonly string[], now: string): Sample[] =>
+  [...new Set([...states, now])].map((word) => [{ ...labels, [name]: word }, word === now ? 1 : 0])

@@ -14,7 +14,7 @@ type Said = Readonly<Record<string, unknown>>
 type Service = { refuses: (said: Said) => boolean; limits?: (said: Said) => number }
 
 const isCode = (value: unknown, codes: readonly number[]) => codes.some((code) => code === value)
-/** After more than twenty messages in a minute, all messages of ten minutes are lost. */
+/** DingTalk drops all messages for ten minutes after it gets more than twenty in one minute. */
 const dingtalkSec = 600
 const minuteSec = 60
 

@@ -62,10 +62,10 @@ export async function createNotifications({ clock, log, config, database, seal, 
         .every((cluster) => cluster.isWell()),
     publications,
     reports: async ({ route: { clusters } }) => {
-      const wanted = registry()
+      const selected = registry()
         .all()
         .filter(({ record }) => clusters.length === 0 || clusters.includes(record.id))
-      const reports = wanted.map(async (cluster) => {
+      const reports = selected.map(async (cluster) => {
         const clusterView = cluster.sharedPoller() && cluster.terminalView()
         const { id, name } = cluster.record
         if (!clusterView) return []

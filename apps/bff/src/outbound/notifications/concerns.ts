@@ -3,9 +3,9 @@ import type { FindingRow, GuestRow, Route } from '@steward/contracts'
 /** Whether a problem matches a target's filter. Severity and timing are decided in `due.ts`. */
 export type Concerns = (row: FindingRow) => boolean
 
-type Wanted = { target: string; route: Route; cluster: Pick<Watched, 'id' | 'guests'> }
+type FilterOptions = { target: string; route: Route; cluster: Pick<Watched, 'id' | 'guests'> }
 
-export function concerns({ target, route, cluster }: Wanted): Concerns {
+export function concerns({ target, route, cluster }: FilterOptions): Concerns {
   const { clusters, areas, tags } = route
   if (clusters.length > 0 && !clusters.includes(cluster.id)) return () => false
   return ({ rule, area, subject }) => {

@@ -10,10 +10,10 @@ import { forwardIn, passIn, saveTarget } from './testing/helpers.ts'
 let world: RunWorld
 const received: string[] = []
 const server = createServer((request, response) => {
-  const parts: Buffer[] = []
-  request.on('data', (part: Buffer) => parts.push(part))
+  const chunks: Buffer[] = []
+  request.on('data', (chunk: Buffer) => chunks.push(chunk))
   request.on('end', () => {
-    const { topic, title } = JSON.parse(Buffer.concat(parts).toString())
+    const { topic, title } = JSON.parse(Buffer.concat(chunks).toString())
     received.push(`${topic}: ${title.replace(/^\[Steward\] /, '')}`)
     response.end('ok')
   })

@@ -44,10 +44,10 @@ type Deps = {
 export function createDeliver({ proxy, pushKeys, now = Date.now }: Deps): Deliver {
   async function post(web: Web, { kind, typed }: Address, request: WebMessage): Promise<string> {
     const answer = await web.send(request)
-    const words = `${answer.status} ${answer.text}`.trim()
+    const responseText = `${answer.status} ${answer.text}`.trim()
     const refusal = refusalIn(kind, typed, answer, now())
-    if (refusal) throw new NotDelivered(words, refusal)
-    return words
+    if (refusal) throw new NotDelivered(responseText, refusal)
+    return responseText
   }
 
   return async (address, message) => {
@@ -68,11 +68,11 @@ export function createDeliver({ proxy, pushKeys, now = Date.now }: Deps): Delive
               )
       return shown(answer, typed)
     } catch (error) {
-      const words = error instanceof Error ? error.message : String(error)
-      const name = error instanceof OutsideError && !words.includes(error.host) ? `${error.host}: ` : ''
-      const { trouble, waitSec, isPartly } = error instanceof NotDelivered ? error : new NotDelivered(words)
+      const responseText = error instanceof Error ? error.message : String(error)
+      const name = error instanceof OutsideError && !responseText.includes(error.host) ? `${error.host}: ` : ''
+      const { trouble, waitSec, isPartly } = error instanceof NotDelivered ? error : new NotDelivered(responseText)
       const why = { trouble, waitSec, isPartly, isPrivate: !isPrivate && isForbiddenHome(error) }
-      throw new NotDelivered(shown(`${name}${words}`, typed), why)
+      throw new NotDelivered(shown(`${name}${responseText}`, typed), why)
     }
   }
 }
@@ -87,11 +87,11 @@ function named({ kind, typed: { format = 'json' } }: Address, message: Message):
 }
 
 /** Removes secrets from a service's response, which may echo a URL that contains a key. */
-function shown(words: string, typed: Typed): string {
-  const parts = Object.values(typed).flatMap((text) => [text, ...text.split(/[/?&=]/)])
-  const secrets = parts.filter((text) => text.length >= 8).toSorted((a, b) => b.length - a.length)
+function shown(responseText: string, typed: Typed): string {
+  const fragments = Object.values(typed).flatMap((text) => [text, ...text.split(/[/?&=]/)])
+  const secrets = fragments.filter((text) => text.length >= 8).toSorted((a, b) => b.length - a.length)
   return safeText(
-    secrets.reduce((text, one) => text.replaceAll(one, '…'), words),
+    secrets.reduce((text, one) => text.replaceAll(one, '…'), responseText),
     300,
   )
 }

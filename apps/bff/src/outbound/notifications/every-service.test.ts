@@ -76,14 +76,14 @@ const smtp = new SMTPServer({
 })
 
 const mosquitto = findProgram('mosquitto')
-const folder = mkdtempSync(join(tmpdir(), 'steward-services-'))
+const directory = mkdtempSync(join(tmpdir(), 'steward-services-'))
 let broker: ChildProcess | null = null
 let listener: MqttClient | null = null
 let hasProblem = ''
 let world: RunWorld
 
 async function openBroker(): Promise<number> {
-  const started = await startMosquitto(mosquitto, folder)
+  const started = await startMosquitto(mosquitto, directory)
   broker = started.broker
   const { port } = started
   listener = await connectAsync(`mqtt://127.0.0.1:${port}`)
@@ -114,7 +114,7 @@ afterAll(async () => {
   broker?.kill()
   web.close()
   smtp.close()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 type Fault = { title: string; begin: [string, Record<string, unknown>]; end: [string, Record<string, unknown>] }

@@ -12,10 +12,10 @@ let world: RunWorld
 let port: number
 const received: string[] = []
 const server = createServer((request, response) => {
-  const parts: Buffer[] = []
-  request.on('data', (part: Buffer) => parts.push(part))
+  const chunks: Buffer[] = []
+  request.on('data', (chunk: Buffer) => chunks.push(chunk))
   request.on('end', () => {
-    received.push(Object.values<unknown>(JSON.parse(Buffer.concat(parts).toString())).join(' '))
+    received.push(Object.values<unknown>(JSON.parse(Buffer.concat(chunks).toString())).join(' '))
     response.end('ok')
   })
 })
@@ -43,11 +43,11 @@ const addTarget = (name: string) =>
 const waiting = async (): Promise<ProblemGroup[]> =>
   (await world.root.call('listProblemFates')).filter(({ fate }) => fate === 'brought-along')
 const countIn = (message: string) => Number(/(\d+) problems/.exec(message)?.[1] ?? 0)
-const toldOf = (words: string) =>
+const toldOf = (phrase: string) =>
   eventually(async () => {
     await forward(10)
-    return received.some((message) => message.includes(words))
-  }, `a message about "${words}"`)
+    return received.some((message) => message.includes(phrase))
+  }, `a message about "${phrase}"`)
 
 test('a VM that fails to start is reported at once; existing problems are listed, and are sent later or on request', async () => {
   await addTarget('phone')

@@ -49,7 +49,7 @@ export async function publish(
  */
 function endOf(client: MqttClient, limitMs: number) {
   const { promise, reject } = Promise.withResolvers<never>()
-  const fail = (words: string) => () => reject(new Error(words))
+  const fail = (reason: string) => () => reject(new Error(reason))
   const timer = setTimeout(fail('The broker does not confirm the messages'), limitMs)
   client.once('close', fail('The broker has closed the connection instead of confirming a message'))
   client.on('error', reject)

@@ -21,11 +21,11 @@ let delayMs = 0
 
 beforeAll(async () => {
   server = createServer((request, response) => {
-    const parts: Buffer[] = []
-    request.on('data', (part: Buffer) => parts.push(part))
+    const chunks: Buffer[] = []
+    request.on('data', (chunk: Buffer) => chunks.push(chunk))
     request.on('end', () => {
       const { method = '', url: path = '', headers } = request
-      const body = JSON.parse(Buffer.concat(parts).toString() || '{}')
+      const body = JSON.parse(Buffer.concat(chunks).toString() || '{}')
       const refusal = closed.has(body.topic) ? { status: 403, text: 'forbidden' } : answers.shift()
       const { status, text } = refusal ?? { status: 200, text: 'ok' }
       if (status === 200) received.push({ method, path, headers, body })
@@ -190,10 +190,10 @@ test('a mail arrives unchanged, whatever a name contains', async () => {
     authOptional: true,
     disabledCommands: ['STARTTLS'],
     onData(stream, _session, done) {
-      const parts: Buffer[] = []
-      stream.on('data', (part: Buffer) => parts.push(part))
+      const chunks: Buffer[] = []
+      stream.on('data', (chunk: Buffer) => chunks.push(chunk))
       stream.on('end', () => {
-        mails.push(Buffer.concat(parts).toString())
+        mails.push(Buffer.concat(chunks).toString())
         done()
       })
     },

@@ -12,7 +12,7 @@ import { NotDelivered } from './deliver.ts'
 import { createNotifier, type Notifier } from './notifier.ts'
 import { choices, problem } from './testing/helpers.ts'
 
-let folder: string
+let directory: string
 let database: Database
 let store: NotificationStore
 let clock: ReturnType<typeof testClock>
@@ -23,9 +23,9 @@ let isWell: boolean
 let sent: string[]
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'steward-notifier-'))
-  database = await openDatabase(folder)
-  store = notificationStore(database, openSeal(folder, null))
+  directory = mkdtempSync(join(tmpdir(), 'steward-notifier-'))
+  database = await openDatabase(directory)
+  store = notificationStore(database, openSeal(directory, null))
   clock = testClock()
   findings = new Map()
   refusing = new Map()
@@ -34,7 +34,7 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   await database.destroy()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 const closed = () => new NotDelivered('503 closed')
@@ -66,7 +66,7 @@ const start = (waiting: Record<string, Promise<void>> = {}) =>
   })
 
 /** Runs one round, then advances the clock. */
-async function look(notifier: Notifier, seconds = 120) {
+async function runRound(notifier: Notifier, seconds = 120) {
   notifier.round()
   await notifier.settled()
   clock.jump(seconds)
@@ -79,13 +79,13 @@ const tell = (...rows: FindingRow[]) => (findings = new Map(rows.map((row) => [r
 test('a problem that was snoozed and then resolved is not reported, not even after a restart', async () => {
   await save('phone')
   tell(ash())
-  await look(await start())
+  await runRound(await start())
   expect(sent).toEqual(['ntfy: ash is offline'])
   const snooze = { until: now() + 86_400, reason: '', by: 'root@pam' }
   tell(ash({ snooze, state: 'resolved', resolvedAt: now() - 300 }))
-  await look(await start())
+  await runRound(await start())
   tell()
-  await look(await start())
+  await runRound(await start())
   expect(sent).toEqual(['ntfy: ash is offline'])
 })
 
@@ -93,9 +93,9 @@ test('a new problem is not delayed by the message that another is resolved', asy
   await save('phone')
   tell(ash())
   const notifier = await start()
-  await look(notifier)
+  await runRound(notifier)
   tell()
-  await look(notifier, 5)
+  await runRound(notifier, 5)
   tell(
     problem('storage-filling:storage/nas', {
       since: now(),
@@ -103,7 +103,7 @@ test('a new problem is not delayed by the message that another is resolved', asy
       params: { storage: 'nas', percent: 90 },
     }),
   )
-  await look(notifier)
+  await runRound(notifier)
   expect(sent).toEqual(['ntfy: ash is offline', 'ntfy: Resolved: ash is offline', 'ntfy: Storage nas is 90 % full'])
 })
 
@@ -121,11 +121,11 @@ test('a second problem is reported at once too; from the third on, problems with
         }),
       ),
     )
-    await look(notifier, 5)
+    await runRound(notifier, 5)
   }
   expect(sent).toEqual(['ntfy: Storage nas is 90 % full', 'ntfy: Storage usb is 90 % full'])
   clock.jump(60)
-  await look(notifier)
+  await runRound(notifier)
   expect(sent.slice(2)).toEqual(['ntfy: Storage new is 90 % full · 3 problems'])
 })
 
@@ -137,15 +137,15 @@ test('a target that fails is named until it accepts a message, also after a rest
   const unchanged = notifier.failing()
   expect(unchanged.value).toEqual([])
   expect(notifier.failing()).toBe(unchanged)
-  await look(notifier)
-  await look(notifier)
+  await runRound(notifier)
+  await runRound(notifier)
   notifier = await start()
   expect(notifier.failing().value).toEqual([{ id: 'phone', name: 'phone', tries: 2, answer: '503 closed' }])
-  await look(notifier)
+  await runRound(notifier)
   expect(notifier.failing().value).toMatchObject([{ tries: 3 }])
 
   refusing.clear()
-  await look(notifier)
+  await runRound(notifier)
   expect(notifier.failing().value).toEqual([])
   expect(sent).toEqual(['ntfy: ash is offline'])
   expect(await store.list()).toMatchObject([{ state: 'sent', tries: 4 }])
@@ -157,15 +157,15 @@ test('after an outage without news, a message says that it is over, but not at n
   refusing.set('ntfy', closed)
   tell(ash())
   const notifier = await start()
-  await look(notifier)
+  await runRound(notifier)
   refusing.clear()
   tell()
-  await look(notifier)
+  await runRound(notifier)
   expect(sent).toEqual([])
   await save('phone')
   await notifier.reload()
-  await look(notifier)
-  await look(notifier)
+  await runRound(notifier)
+  await runRound(notifier)
   expect(sent).toEqual(['ntfy: Notifications to phone work again'])
 })
 
@@ -173,24 +173,24 @@ test('a heartbeat is sent at its interval, as one entry, while Steward works and
   await save('phone')
   await save('alive', { kind: 'heartbeat', settings: { minutes: '5' } })
   const notifier = await start()
-  for (let minute = 0; minute < 11; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 11; minute += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['heartbeat: Heartbeat', 'heartbeat: Heartbeat', 'heartbeat: Heartbeat'])
   expect(await store.list()).toHaveLength(1)
 
   isWell = false
-  for (let minute = 0; minute < 11; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 11; minute += 1) await runRound(notifier, 60)
   expect(sent).toHaveLength(3)
 
   isWell = true
   refusing.set('ntfy', closed)
   tell(ash())
-  for (let minute = 0; minute < 30; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 30; minute += 1) await runRound(notifier, 60)
   const before = sent.length
-  for (let minute = 0; minute < 11; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 11; minute += 1) await runRound(notifier, 60)
   expect(sent).toHaveLength(before)
 
   refusing.clear()
-  for (let minute = 0; minute < 11; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 11; minute += 1) await runRound(notifier, 60)
   expect(sent.slice(before)).toContain('heartbeat: Heartbeat')
 })
 
@@ -198,15 +198,15 @@ test('a monthly report is sent once a month to targets that want it, also after 
   await save('phone', { monthly: true })
   await save('other')
   const month = 32 * 86_400
-  await look(await start(), month)
+  await runRound(await start(), month)
   expect(sent).toEqual([])
   refusing.set('ntfy', closed)
   const notifier = await start()
-  await look(notifier)
+  await runRound(notifier)
   refusing.clear()
-  await look(notifier)
-  await look(notifier)
-  await look(await start())
+  await runRound(notifier)
+  await runRound(notifier)
+  await runRound(await start())
   expect(sent).toEqual(['ntfy: Monthly report: home'])
 })
 
@@ -216,7 +216,7 @@ test('a monthly report is not repeated when the clock is set back, nor held up b
   const notifier = await start()
   const reportsAfter = async (jump: number) => {
     clock.setWallClock(jump)
-    for (let round = 0; round < 3; round += 1) await look(notifier, 1)
+    for (let round = 0; round < 3; round += 1) await runRound(notifier, 1)
     return sent.splice(0).length
   }
   expect([await reportsAfter(0), await reportsAfter(month)]).toEqual([0, 1])
@@ -227,21 +227,21 @@ test('a monthly report is not repeated when the clock is set back, nor held up b
 
 test('a refused report is dropped, and neither clears a failure nor delays other messages', async () => {
   await save('phone', { monthly: true })
-  await look(await start(), 32 * 86_400)
+  await runRound(await start(), 32 * 86_400)
   const asked: string[] = []
   refusing.set('ntfy', (title) => {
     asked.push(title)
     return title.startsWith('Monthly') ? new NotDelivered('200 keywords not in content', { trouble: 'form' }) : null
   })
   const notifier = await start()
-  await look(notifier, 1)
+  await runRound(notifier, 1)
   expect(notifier.failing().value).toEqual([])
   tell(ash())
-  for (let minute = 0; minute < 90; minute += 1) await look(notifier, 60)
+  for (let minute = 0; minute < 90; minute += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['ntfy: ash is offline'])
   expect(asked.filter((title) => title.startsWith('Monthly'))).toHaveLength(3)
   // This is also true after a restart.
-  await look(await start())
+  await runRound(await start())
   expect(sent).toHaveLength(1)
 })
 
@@ -251,10 +251,10 @@ test('a message that a service refuses for its form is shortened, and the next o
   refusing.set('ntfy', (title) => (title.includes('xxx') ? new NotDelivered('400 bad', { trouble: 'form' }) : null))
   tell(long)
   const notifier = await start()
-  for (let round = 0; round < 3; round += 1) await look(notifier, 60)
+  for (let round = 0; round < 3; round += 1) await runRound(notifier, 60)
   expect(sent).toEqual(['ntfy: 1 problem'])
   tell(long, ash())
-  await look(notifier)
+  await runRound(notifier)
   expect(sent.slice(1)).toEqual(['ntfy: ash is offline'])
 })
 
@@ -266,11 +266,11 @@ test('Steward waits for as long as a service asks, even if the target was saved 
   )
   tell(ash())
   const notifier = await start()
-  await look(notifier, 200)
+  await runRound(notifier, 200)
   await notifier.reload()
-  await look(notifier, 101)
+  await runRound(notifier, 101)
   expect(tries).toBe(1)
-  await look(notifier)
+  await runRound(notifier)
   expect(sent).toEqual(['ntfy: ash is offline'])
 })
 
@@ -282,15 +282,15 @@ test('a browser with an expired permission is tried once, and named until it is 
     return new NotDelivered('410 gone', { trouble: 'gone' })
   })
   tell(ash())
-  await look(await start())
+  await runRound(await start())
   const notifier = await start()
-  for (let hour = 0; hour < 5; hour += 1) await look(notifier, 3600)
+  for (let hour = 0; hour < 5; hour += 1) await runRound(notifier, 3600)
   expect(tries).toBe(1)
   expect(notifier.failing().value).toMatchObject([{ name: 'tablet', isExpired: true }])
   refusing.clear()
   await save('tablet', { kind: 'push' })
   await notifier.reload()
-  await look(notifier)
+  await runRound(notifier)
   expect(sent).toEqual(['push: ash is offline'])
   expect(notifier.failing().value).toEqual([])
 })

@@ -84,7 +84,7 @@ export async function createNotifier({
 }: Deps): Promise<Notifier> {
   let recipients: Recipient[] = []
   let failing: OwnInput['failingTargets'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
-  const atWork = new Set<Promise<void>>()
+  const inFlight = new Set<Promise<void>>()
   const removed = new WeakSet<Recipient>()
   let isStopped = false
   const report = createReporter({ clock, store, reports, hand, linkOf })
@@ -271,7 +271,7 @@ export async function createNotifier({
   }
 
   async function settled() {
-    await Promise.all(atWork)
+    await Promise.all(inFlight)
   }
 
   await reload()
@@ -308,14 +308,14 @@ export async function createNotifier({
           })
           .finally(() => {
             recipient.isBusy = false
-            atWork.delete(work)
+            inFlight.delete(work)
           })
-        atWork.add(work)
+        inFlight.add(work)
       }
     },
     fates,
     settled,
-    isBusy: () => atWork.size > 0,
+    isBusy: () => inFlight.size > 0,
     async stop() {
       recipients = []
       // Wait briefly for deliveries in progress, so that they are recorded and not sent again after a restart.

@@ -27,20 +27,20 @@ const service = createServer((request, response) => {
   })
 })
 
-let folder: string
+let directory: string
 let database: Database
 let keys: PushKeys
 let endpoint: string
 beforeAll(async () => {
   endpoint = `http://127.0.0.1:${await listen(service)}`
-  folder = mkdtempSync(join(tmpdir(), 'steward-push-'))
-  database = await openDatabase(folder)
-  keys = createPushKeys(pushKeyStore(database, openSeal(folder, null)))
+  directory = mkdtempSync(join(tmpdir(), 'steward-push-'))
+  database = await openDatabase(directory)
+  keys = createPushKeys(pushKeyStore(database, openSeal(directory, null)))
 })
 afterAll(async () => {
   service.close()
   await database.destroy()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 const send = (path: string, message: Message) =>
@@ -60,9 +60,9 @@ function open(sealed: Buffer): unknown {
   const text = sealed.subarray(21 + sender.length)
   const info = Buffer.concat([Buffer.from('WebPush: info\0'), publicKey, sender])
   const shared = Buffer.from(hkdfSync('sha256', browser.computeSecret(sender), secret, info, 32))
-  const part = (name: string, bytes: number) =>
+  const derive = (name: string, bytes: number) =>
     Buffer.from(hkdfSync('sha256', shared, salt, `Content-Encoding: ${name}\0`, bytes))
-  const cipher = createDecipheriv('aes-128-gcm', part('aes128gcm', 16), part('nonce', 12))
+  const cipher = createDecipheriv('aes-128-gcm', derive('aes128gcm', 16), derive('nonce', 12))
   cipher.setAuthTag(text.subarray(-16))
   const plain = Buffer.concat([cipher.update(text.subarray(0, -16)), cipher.final()]).toString()
   // The text is followed by a mark and padding.
@@ -105,9 +105,9 @@ test('an expired subscription is reported as such, without its address', async (
 })
 
 test('the keys stay the same, and are sealed in the database', async () => {
-  const again = createPushKeys(pushKeyStore(database, openSeal(folder, null)))
+  const again = createPushKeys(pushKeyStore(database, openSeal(directory, null)))
   expect(await again.publicKey()).toBe(await keys.publicKey())
-  const files = ['steward.db', 'steward.db-wal'].map((name) => readFileSync(join(folder, name), 'latin1')).join('')
+  const files = ['steward.db', 'steward.db-wal'].map((name) => readFileSync(join(directory, name), 'latin1')).join('')
   expect(files).toContain('push-keys')
   expect(files).not.toContain('privateKey')
 })

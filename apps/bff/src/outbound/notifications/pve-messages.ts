@@ -109,7 +109,7 @@ const isSeen = (message: PveMessage, sight: Sight | null): boolean =>
 export async function createPveMessages({ clock, store, sightOf }: Deps): Promise<PveMessages> {
   const keys = await store.keys()
   const held = new Map<string, Map<string, PveMessage>>()
-  const parts = new Map<string, OwnInput['pveMessages']>()
+  const inputs = new Map<string, OwnInput['pveMessages']>()
   for (const { cluster, message } of await store.messages()) messagesOf(cluster).set(message.topic, message)
 
   function messagesOf(cluster: string): Map<string, PveMessage> {
@@ -123,7 +123,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
     // Re-insert to move the topic to the end, because the oldest are evicted first.
     messages.delete(message.topic)
     messages.set(message.topic, message)
-    parts.delete(cluster)
+    inputs.delete(cluster)
     const surplus = [...messages.keys()].slice(0, Math.max(0, messages.size - most))
     for (const topic of surplus) messages.delete(topic)
     await store.save(cluster, message)
@@ -165,12 +165,12 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
         }
     },
     of(cluster) {
-      const known = parts.get(cluster)
+      const known = inputs.get(cluster)
       if (known) return known
       const value = [...messagesOf(cluster).values()].filter(({ state }) => state === 'told')
-      const part = { value, readAt: seconds(clock), call: 'sent by PVE' }
-      parts.set(cluster, part)
-      return part
+      const input = { value, readAt: seconds(clock), call: 'sent by PVE' }
+      inputs.set(cluster, input)
+      return input
     },
     list: (clusters) =>
       clusters.map((cluster) => ({
@@ -181,7 +181,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
     async forget(cluster) {
       keys.delete(cluster)
       held.delete(cluster)
-      parts.delete(cluster)
+      inputs.delete(cluster)
       await store.forget(cluster)
     },
   }

@@ -42,7 +42,7 @@ test("a guest's name cannot notify users in WeCom", () => {
   expect(webhook('wecom', { ...message, title: '<@all> is off' }).text.content).not.toContain('<@')
 })
 
-test('texts from PVE do not become links in Discord or Teams', () => {
+test('messages from PVE do not become links in Discord or Teams', () => {
   const odd = { ...message, title: '[Sign in](https://evil.example)' }
   expect(webhook('discord', odd).content).not.toContain('](')
   expect(JSON.stringify(webhook('teams', odd))).not.toContain('](')

@@ -48,7 +48,7 @@ test('sends empty settings for sensors that Home Assistant must remove: removed 
 })
 
 describe.skipIf(mosquitto === null)('with a real broker', () => {
-  let folder: string
+  let directory: string
   let broker: ChildProcess
   let port: number
   let listener: MqttClient
@@ -56,8 +56,8 @@ describe.skipIf(mosquitto === null)('with a real broker', () => {
   const kept = new Map<string, string>()
 
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'steward-mqtt-'))
-    const started = await startMosquitto(mosquitto, folder)
+    directory = mkdtempSync(join(tmpdir(), 'steward-mqtt-'))
+    const started = await startMosquitto(mosquitto, directory)
     broker = started.broker
     port = started.port
     world = await openWorld('home-lab', 20, ['--quiet'])
@@ -69,7 +69,7 @@ describe.skipIf(mosquitto === null)('with a real broker', () => {
     await listener.endAsync()
     await world.end()
     broker.kill()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   })
 
   const target = 'homeassistant000'

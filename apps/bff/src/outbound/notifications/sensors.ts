@@ -32,10 +32,10 @@ const mostRemoved = 1000
 const expireSec = 120
 
 const nameOf = (key: string) => key.replaceAll(/[^A-Za-z0-9_-]/g, '_')
-const isFigure = (key: string) => /^(storage\/|node\/[^/]+\/)/.test(key)
+const isMeasurement = (key: string) => /^(storage\/|node\/[^/]+\/)/.test(key)
 const onOff = (isOn: boolean | null): Value => (isOn === null ? null : isOn ? 'ON' : 'OFF')
-const percent = (part: number | null, whole: number | null): Value =>
-  part === null || !whole ? null : Math.round((part / whole) * 100)
+const percent = (amount: number | null, whole: number | null): Value =>
+  amount === null || !whole ? null : Math.round((amount / whole) * 100)
 
 /**
  * A cluster as one device of Home Assistant, with its sensors and their values
@@ -70,7 +70,7 @@ export function publicationsOf(
     ]),
     // A changed tag, or a conversion to a template, may have removed a guest's sensor.
     ...source.guests.map(({ id }) => `guest/${id}`),
-  ].map((key) => [nameOf(key), { platform: isFigure(key) ? 'sensor' : 'binary_sensor' }])
+  ].map((key) => [nameOf(key), { platform: isMeasurement(key) ? 'sensor' : 'binary_sensor' }])
   const config = {
     device: { identifiers: [device], name: safeText(source.name, 60), manufacturer: 'Steward', model: 'Proxmox VE' },
     origin: { name: 'Steward' },
@@ -83,7 +83,7 @@ export function publicationsOf(
 }
 
 function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: Route; locale: Locale }): Sensor[] {
-  const words = sensorWords[locale]
+  const strings = sensorWords[locale]
   const open = source.findings.filter(({ state, snooze, onPurpose }) => state === 'open' && !snooze && !onPurpose)
   const grave = open.filter(({ severity }) => severity !== 'notice')
   const guests = source.guests
@@ -92,16 +92,16 @@ function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: R
   const storages = new Map(source.storages.map((row) => [row.shared ? row.storage : row.id, row]))
   const isKnown = source.quorum !== 'unknown'
   return [
-    { kind: 'binary_sensor', key: 'problem', name: words.problem, device: 'problem', value: onOff(grave.length > 0) },
-    { kind: 'sensor', key: 'problems', name: words.problems, unit: null, value: grave.length },
+    { kind: 'binary_sensor', key: 'problem', name: strings.problem, device: 'problem', value: onOff(grave.length > 0) },
+    { kind: 'sensor', key: 'problems', name: strings.problems, unit: null, value: grave.length },
     {
       kind: 'binary_sensor',
       key: 'quorate',
-      name: words.quorum,
+      name: strings.quorum,
       device: 'connectivity',
       value: onOff(isKnown ? source.quorum === 'quorate' || source.quorum === 'single-node' : null),
     },
-    ...source.nodes.filter(({ ghost }) => !ghost).flatMap((node) => ofNode(node, words)),
+    ...source.nodes.filter(({ ghost }) => !ghost).flatMap((node) => ofNode(node, strings)),
     ...guests.map((guest): Sensor => ({
       kind: 'binary_sensor',
       key: `guest/${guest.id}`,
@@ -112,14 +112,14 @@ function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: R
     ...[...storages].map(([id, { used, max, state }]): Sensor => ({
       kind: 'sensor',
       key: `storage/${id}`,
-      name: `${words.storage} ${id}`,
+      name: `${strings.storage} ${id}`,
       unit: '%',
       value: state === 'available' ? percent(used, max) : null,
     })),
   ]
 }
 
-function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, words: (typeof sensorWords)[Locale]): Sensor[] {
+function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, strings: (typeof sensorWords)[Locale]): Sensor[] {
   const load = cpu === null ? null : Math.round(cpu * 100)
   return [
     {
@@ -129,11 +129,11 @@ function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, words: (typeof
       device: 'connectivity',
       value: onOff(state === 'unknown' ? null : state === 'online'),
     },
-    { kind: 'sensor', key: `node/${name}/cpu`, name: `${name} ${words.cpu}`, unit: '%', value: load },
+    { kind: 'sensor', key: `node/${name}/cpu`, name: `${name} ${strings.cpu}`, unit: '%', value: load },
     {
       kind: 'sensor',
       key: `node/${name}/memory`,
-      name: `${name} ${words.memory}`,
+      name: `${name} ${strings.memory}`,
       unit: '%',
       value: percent(memory, memoryMax),
     },

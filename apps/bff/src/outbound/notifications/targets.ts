@@ -73,10 +73,10 @@ export function createTargets({
     // The address of a webhook is a secret itself.
     const isSameUrl = (typed['url'] ?? '').trim() === '' || typed['url'] === before?.secrets['url']
     const isSamePlace = before !== null && isSameUrl && serverOf(before.choices) === serverOf(choices)
-    const named = (wanted: boolean, values: Record<string, string>) =>
+    const named = (isSecret: boolean, values: Record<string, string>) =>
       Object.fromEntries(
         fields
-          .filter(({ name, secret = false }) => secret === wanted && (values[name] ?? '').trim() !== '')
+          .filter(({ name, secret = false }) => secret === isSecret && (values[name] ?? '').trim() !== '')
           .map(({ name }) => [name, (values[name] ?? '').trim()]),
       )
     const secrets = { ...(isSamePlace && before.secrets), ...named(true, typed) }

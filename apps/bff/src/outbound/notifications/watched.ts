@@ -48,8 +48,8 @@ export async function sensorsIn(
   const { id, name } = cluster.record
   const { clusters } = choices.route
   const poller = cluster.sharedPoller()
-  const isWanted = clusters.length === 0 || clusters.includes(id)
-  if (!poller || !isWanted || now - (poller.readAt() ?? 0) > freshSec) return []
+  const isSelected = clusters.length === 0 || clusters.includes(id)
+  if (!poller || !isSelected || now - (poller.readAt() ?? 0) > freshSec) return []
   // The history distinguishes removed guests from temporarily missing ones, also after a restart.
   const known = await store.comeAndGone(id, 0)
   const { guests, nodes, storages, quorum } = poller.picture()

@@ -44,14 +44,14 @@ import { toStored, type UserAccess } from './user-access.ts'
 import { createClusterViews, type ClusterView } from './views.ts'
 import { createWebPages, type WebPages } from './web-pages.ts'
 
-const pictureSaveMs = 5 * 60_000
+const stateSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
 
 export type ClusterDeps = {
   clock: Clock
   log: Log
   hub: Hub
-  facts: ClusterStore
+  clusterStore: ClusterStore
   findings: FindingStore
   freezes: FreezeStore
   identities: GuestIdentityStore
@@ -139,7 +139,7 @@ export type Cluster = {
   /** Tells open pages to reload this data. */
   publishChange(topic: ChangedTopic): void
   prune(): void
-  savePicture(): Promise<void>
+  saveClusterState(): Promise<void>
   stop(): Promise<void>
 }
 
@@ -157,11 +157,11 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   })
   const guard = createHangGuard({
     now: () => clock.now(),
-    known: await deps.facts.hangs(id),
+    known: await deps.clusterStore.hangs(id),
     save: (hangs) =>
-      void deps.facts
+      void deps.clusterStore
         .saveHangs(id, hangs)
-        .catch((error: unknown) => log.error({ err: error }, 'what hangs could not be saved')),
+        .catch((error: unknown) => log.error({ err: error }, 'hung calls could not be saved')),
   })
   const divided = divideTransport(transport, guard)
   const userAccess = new Map<string, UserAccess>()
@@ -185,7 +185,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     clock,
     log,
     hub,
-    store: deps.facts,
+    store: deps.clusterStore,
     findings: deps.findings,
     budget,
     transport,
@@ -199,7 +199,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     renumbered: () => deps.renumbered(id),
     ticketOf: (user) => deps.ticketOf(id, user),
     askedAt: (poller) => views.askedAt(poller),
-    onPicture: publish,
+    onClusterState: publish,
     onHistory: (prefix) => views.publish(prefix, { type: 'changed', topic: 'history' }),
   })
   const { sharedPrefix, personalPrefix } = pollers
@@ -219,10 +219,10 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       findings: pollers.diagnosisOf(poller).findings(),
       ...(poller === pollers.shared() && { held: newObjects.held }),
     }),
-    factsOf(poller): ClusterStatus {
-      const facts = poller.facts()
-      const connection = connectionState(record, { transport, joined: joined(), reading: facts.connection })
-      return { ...facts, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
+    statusOf(poller): ClusterStatus {
+      const pollerStatus = poller.facts()
+      const connection = connectionState(record, { transport, joined: joined(), reading: pollerStatus.connection })
+      return { ...pollerStatus, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
     },
   })
 
@@ -233,7 +233,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     for (const { name, startedAt } of nodes.values()) {
       const presence = memory.presence.get(name)
       const returnedAt = presence?.online ? presence.since : null
-      const seen = { figuresMovedAt: poller.figuresMovedAt(name), startedAt, returnedAt }
+      const seen = { metricsChangedAt: poller.metricsChangedAt(name), startedAt, returnedAt }
       guard.observe(name, seen)
       reopenWhenBack(transport, name, seen)
     }
@@ -245,9 +245,9 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   }
 
   let freeze = await deps.freezes.read(id)
-  let news = await deps.facts.news(id)
+  let news = await deps.clusterStore.news(id)
   let savedAtMs = clock.monotonic()
-  let stalledLooks = 0
+  let stalledChecks = 0
   /** Restarts of the pollers run one after the other. */
   const restarts = new PQueue({ concurrency: 1 })
   const cluster: Cluster = {
@@ -280,17 +280,19 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     isStalled: () => pollers.all().some((poller) => poller.isStalled()),
     reportStall() {
-      const before = stalledLooks
-      stalledLooks = cluster.isStalled() ? before + 1 : 0
+      const before = stalledChecks
+      stalledChecks = cluster.isStalled() ? before + 1 : 0
       // After the whole process was suspended, reading is late for a moment and then catches up by itself.
-      if (stalledLooks === 3) log.error({ cluster: id }, 'reading has stalled')
-      else if (stalledLooks > 0 || before === 0) return
+      if (stalledChecks === 3) log.error({ cluster: id }, 'reading has stalled')
+      else if (stalledChecks > 0 || before === 0) return
       for (const poller of pollers.all()) views.update(poller)
     },
     restartReading: () =>
       restarts.add(async () => {
         const users = pollers.users()
-        await cluster.savePicture().catch((error: unknown) => log.warn({ err: error }, 'the picture was not saved'))
+        await cluster
+          .saveClusterState()
+          .catch((error: unknown) => log.warn({ err: error }, 'the cluster state was not saved'))
         await pollers.stop()
         views.close()
         await pollers.startShared()
@@ -315,8 +317,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       const before = userAccess.get(viewer.user)
       userAccess.set(viewer.user, viewer)
       // An open stream keeps the access that it was opened with, so a withdrawn permission must end it.
-      if (before?.access.key !== viewer.access.key) hub.closePerson({ cluster: id, user: viewer.user })
-      if (keep) await deps.facts.saveViewer(toStored(id, viewer))
+      if (before?.access.key !== viewer.access.key) hub.closeUser({ cluster: id, user: viewer.user })
+      if (keep) await deps.clusterStore.saveViewer(toStored(id, viewer))
     },
     showNewObjects(upTo) {
       const shared = pollers.shared()
@@ -331,7 +333,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     connection: () =>
       connectionOf(record, {
         transport,
-        facts: pollers.any()?.facts() ?? null,
+        pollerStatus: pollers.any()?.facts() ?? null,
         realms: cluster.realms,
         joined: joined(),
         budget,
@@ -339,7 +341,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       }),
     news: () => (news && clock.now() - news.at * 1000 < newsLifeMs ? news : null),
     async noteNews(next) {
-      await deps.facts.saveNews(id, next)
+      await deps.clusterStore.saveNews(id, next)
       news = next
     },
     async apply(next) {
@@ -385,16 +387,16 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     publishChange: (topic) => views.publish('', { type: 'changed', topic }),
     prune() {
       views.prune()
-      if (clock.monotonic() - savedAtMs <= pictureSaveMs) return
+      if (clock.monotonic() - savedAtMs <= stateSaveMs) return
       savedAtMs = clock.monotonic()
       cluster
-        .savePicture()
-        .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the picture could not be saved'))
+        .saveClusterState()
+        .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the cluster state could not be saved'))
     },
-    savePicture: () => pollers.savePicture(),
+    saveClusterState: () => pollers.saveClusterState(),
     async stop() {
       await restarts.onIdle()
-      await cluster.savePicture()
+      await cluster.saveClusterState()
       await pollers.stop()
       await identities.save()
       views.close()

@@ -5,7 +5,7 @@ import type { Budget } from '../readers/scheduler/budget.ts'
 
 type Sources = {
   transport: PveTransport
-  facts: Omit<ClusterStatus, 'freeze' | 'judgement'> | null
+  pollerStatus: Omit<ClusterStatus, 'freeze' | 'judgement'> | null
   realms: Realm[] | null
   /** The connected cluster that this single node has joined. */
   joined: { cluster: string; name: string } | null
@@ -16,7 +16,7 @@ type Sources = {
 /** A connection as the settings page shows it, without the token's secret. */
 export function connectionOf(
   record: StoredConnection,
-  { transport, facts, realms, joined, budget, nowMs }: Sources,
+  { transport, pollerStatus, realms, joined, budget, nowMs }: Sources,
 ): Connection {
   const health = transport.health()
   return {
@@ -46,8 +46,8 @@ export function connectionOf(
         roundTripMs: seen?.roundTripMs ?? null,
       }
     }),
-    state: connectionState(record, { transport, joined, reading: facts?.connection ?? null }),
-    parts: facts?.parts ?? [],
+    state: connectionState(record, { transport, joined, reading: pollerStatus?.connection ?? null }),
+    parts: pollerStatus?.parts ?? [],
     requestsPerMinute: budget.lastMinute(nowMs),
     requestBudget: budget.perMinute,
     realms,

@@ -12,9 +12,9 @@ import type { HangGuard, Seen } from '../readers/scheduler/hang-guard.ts'
 export const ownPurpose = 'reading'
 
 /** Concurrent calls per user, so that a plan for fifty guests delays only the user who requested it. */
-const callsPerPerson = 4
+const callsPerUser = 4
 /** Concurrent calls of all users together. The remaining connections are reserved for Steward's polling. */
-const callsOfPeople = 12
+const callsOfAllUsers = 12
 
 /** PVE answers quick calls from memory within a second, but waits up to ten seconds for a frozen QEMU. */
 const ownAnswerMs = 8_000
@@ -31,16 +31,16 @@ export type DividedTransport = {
  * Divides the connections to a cluster between Steward's reading and users, and guards both against calls that hang.
  */
 export function divideTransport(transport: PveTransport, guard: HangGuard): DividedTransport {
-  const people = new PQueue({ concurrency: callsOfPeople })
+  const userCalls = new PQueue({ concurrency: callsOfAllUsers })
   const queues = new Map<string, PQueue>()
 
-  async function takeTurn<T>(person: string, call: () => Promise<T>): Promise<T> {
-    const queue = queues.get(person) ?? new PQueue({ concurrency: callsPerPerson })
-    queues.set(person, queue)
+  async function takeTurn<T>(userQueue: string, call: () => Promise<T>): Promise<T> {
+    const queue = queues.get(userQueue) ?? new PQueue({ concurrency: callsPerUser })
+    queues.set(userQueue, queue)
     try {
-      return await queue.add(() => people.add(call))
+      return await queue.add(() => userCalls.add(call))
     } finally {
-      if (queue.size === 0 && queue.pending <= 1) queues.delete(person)
+      if (queue.size === 0 && queue.pending <= 1) queues.delete(userQueue)
     }
   }
   return {
@@ -55,10 +55,11 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
         ),
     },
     of(auth) {
-      const person = personOf(auth)
+      const userQueue = userOf(auth)
       return {
         ...transport,
-        send: (request) => takeTurn(person, () => guarded({ transport, guard, own: false }, within(answerMs, request))),
+        send: (request) =>
+          takeTurn(userQueue, () => guarded({ transport, guard, own: false }, within(answerMs, request))),
       }
     },
   }
@@ -103,14 +104,14 @@ const reportedLateMs = 45_000
 export function reopenWhenBack(
   transport: Pick<PveTransport, 'silentSince' | 'reopen'>,
   node: string,
-  { figuresMovedAt, startedAt, returnedAt }: Seen,
+  { metricsChangedAt, startedAt, returnedAt }: Seen,
 ) {
   const since = transport.silentSince(node)
   if (since === null) return
   const isAfter = (at: number | null, ms = 0) => at !== null && at * 1000 > since + ms
   if (isAfter(startedAt) || isAfter(returnedAt)) transport.reopen(node, true)
   // The node's metrics pass through pmxcfs, which every API call needs too.
-  else if (isAfter(figuresMovedAt, reportedLateMs)) transport.reopen(node, false)
+  else if (isAfter(metricsChangedAt, reportedLateMs)) transport.reopen(node, false)
 }
 
 /**
@@ -129,7 +130,7 @@ export function aboutOf(path: string): string {
 }
 
 /** A ticket starts with `PVE:user@realm:` (PVE::AccessControl), a token with `user@realm!name=`. */
-function personOf(auth: PveAuth): string {
+function userOf(auth: PveAuth): string {
   if (auth.kind === 'ticket') return auth.ticket.split(':')[1] ?? ''
   return auth.kind === 'token' ? (auth.token.split('=')[0] ?? '') : ''
 }

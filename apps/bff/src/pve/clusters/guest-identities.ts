@@ -105,7 +105,7 @@ export async function createGuestIdentities<Source extends Poller>(
     const isChanged = last.kind !== kind || (name !== null && last.name !== name) || last.pool !== pool
     const isBack = watch.guests !== null && !watch.guests.has(id)
     const isRemoved = removedAt > (open?.removedAt ?? last.removedAt)
-    const { facts, outdatedAt, reportedAddresses } = poller.gathered()
+    const { facts: readings, outdatedAt, reportedAddresses } = poller.gathered()
     if (!isRemoved && !isBack && (open || !isChanged)) {
       // After a start, all configurations are read anyway. Those on a node that is off cannot be.
       if (watch.guests === null && isThere(poller.picture().nodes.get(row.node)))
@@ -117,7 +117,7 @@ export async function createGuestIdentities<Source extends Poller>(
       at: open?.at ?? seconds(clock),
       cause: isRemoved || open?.cause === 'removed' ? 'removed' : isUnobserved ? 'unobserved' : 'changed',
       removedAt: Math.max(removedAt, last.removedAt),
-      stale: facts.guestConfigs.read.get(id),
+      stale: readings.guestConfigs.read.get(id),
       isSuspect: true,
     })
     outdatedAt.set(id, Math.max(seconds(clock), (outdatedAt.get(id) ?? 0) + 1))
@@ -171,7 +171,7 @@ export async function createGuestIdentities<Source extends Poller>(
       const { guests, tasks } = poller.picture()
       const basis = [guests, tasks, poller.gathered().facts.guestConfigs.version]
       // The stored cluster state from before a restart is not a reading.
-      if (poller.readings().resources === null || basis.every((part, index) => part === watch.basis[index]))
+      if (poller.readings().resources === null || basis.every((value, index) => value === watch.basis[index]))
         return watch.doubts
       watch.basis = basis
       const removals = removalsIn(tasks)

@@ -38,7 +38,7 @@ type Deps = {
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
-  onPicture(poller: ClusterPoller): void
+  onClusterState(poller: ClusterPoller): void
   onHistory(prefix: string): void
 }
 
@@ -69,9 +69,9 @@ export function createPollers(deps: Deps) {
       budget: deps.budget,
       watched: () => hub.watching(prefix) > 0,
       awaited: () => hub.watching(prefix) > 0 || diagnoses.get(poller)?.judgement().complete === false,
-      figuresWanted: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
-      onPicture: (from) => deps.onPicture(from),
-      wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
+      areMetricsRequested: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
+      onClusterState: (from) => deps.onClusterState(from),
+      refreshAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
       backupViewerOf: (storage) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate']),
       agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, agentRights),
       confirmedPage: deps.confirmedPage,
@@ -86,8 +86,8 @@ export function createPollers(deps: Deps) {
 
   /** PVE's API with the session of a user who has one of these privileges, which the reading token lacks. */
   function signedInWith(path: string, privileges: readonly string[]): PveApi | null {
-    for (const { user, rights } of deps.userAccess.values()) {
-      const auth = privileges.some((privilege) => may(rights, path, privilege)) ? deps.ticketOf(user) : null
+    for (const { user, rights: permissions } of deps.userAccess.values()) {
+      const auth = privileges.some((privilege) => may(permissions, path, privilege)) ? deps.ticketOf(user) : null
       if (auth) return createApi(deps.reading, auth)
     }
     return null
@@ -109,10 +109,10 @@ export function createPollers(deps: Deps) {
     async startShared() {
       const { reading, token } = record()
       if (reading !== 'token' || token === null) return
-      const stored = await store.picture(id)
+      const stored = await store.clusterState(id)
       const remembered = await loadFindings(deps.findings, id)
       const restored = stored ? unpackClusterState(stored, seconds(clock)) : null
-      if (restored) deps.newObjects.begin(restored.picture)
+      if (restored) deps.newObjects.begin(restored.clusterState)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
       shared.start()
@@ -137,10 +137,10 @@ export function createPollers(deps: Deps) {
       const auth = [...personal.keys()].map((user) => deps.ticketOf(user)).find((ticket) => ticket !== null)
       return auth ? createApi(deps.reading, auth) : null
     },
-    async savePicture() {
+    async saveClusterState() {
       const readAt = shared?.readAt()
       if (shared && readAt)
-        await store.savePicture(id, readAt, packClusterState(shared.picture(), shared.gathered().guestConfigs))
+        await store.saveClusterState(id, readAt, packClusterState(shared.picture(), shared.gathered().guestConfigs))
     },
     async stop() {
       await Promise.all(all().map((poller) => poller.stop()))

@@ -73,7 +73,7 @@ export async function createRegistry(
   for (const record of await deps.connections.list()) await open(record)
   // Only at the start: a cluster that is added later may have the id of a removed one, whose stored permissions must
   // not apply.
-  for (const viewer of await deps.facts.userAccess())
+  for (const viewer of await deps.clusterStore.userAccess())
     await clusters
       .get(viewer.cluster)
       ?.setUserAccess(createUserAccess(viewer.user, viewer.rights, viewer.denied, viewer.readAt * 1000), false)

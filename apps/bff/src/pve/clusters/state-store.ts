@@ -20,15 +20,15 @@ const Packed = z.object({
 /**
  * Serialises the cluster state, so that the last known state can be shown after a restart even if PVE does not respond.
  */
-export function packClusterState(picture: ClusterState, configs: ReadonlyMap<string, GuestConfigSummary>): string {
+export function packClusterState(clusterState: ClusterState, configs: ReadonlyMap<string, GuestConfigSummary>): string {
   return JSON.stringify({
     format: 1,
-    guests: [...picture.guests.values()],
-    nodes: [...picture.nodes.values()],
-    storages: [...picture.storages.values()],
-    tasks: [...picture.tasks.values()],
-    stoppedByPerson: [...picture.memory.stoppedByPerson],
-    lostWithNode: [...picture.memory.lostWithNode],
+    guests: [...clusterState.guests.values()],
+    nodes: [...clusterState.nodes.values()],
+    storages: [...clusterState.storages.values()],
+    tasks: [...clusterState.tasks.values()],
+    stoppedByPerson: [...clusterState.memory.stoppedByPerson],
+    lostWithNode: [...clusterState.memory.lostWithNode],
     configs: [...configs].map(([id, { startsAtBoot, addresses, readAt }]) => [
       id,
       startsAtBoot,
@@ -49,7 +49,7 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
   const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
   const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, configs } = parsed.data
   const webPages = new Map(parsed.data.webPages)
-  const picture: ClusterState = {
+  const clusterState: ClusterState = {
     ...emptyClusterState,
     guests: byId(guests.map(upgradeGuestRow)),
     nodes: byId(nodes),
@@ -63,11 +63,11 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
     },
   }
   return {
-    picture,
+    clusterState,
     readAt: Math.min(stored.at, now),
     gathered: {
       reportedAddresses: new Map(
-        [...picture.guests.values()].flatMap(({ id, addresses }) => {
+        [...clusterState.guests.values()].flatMap(({ id, addresses }) => {
           const reported = addresses.filter(({ toldAt }) => toldAt !== null)
           return reported.length === 0 ? [] : [[id, reported] as const]
         }),
@@ -78,10 +78,10 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
           {
             startsAtBoot,
             addresses:
-              picture.guests.get(id)?.addresses.filter(({ toldAt }) => toldAt === null) ??
+              clusterState.guests.get(id)?.addresses.filter(({ toldAt }) => toldAt === null) ??
               (address === null ? [] : [{ text: address, toldAt: null }]),
             webPage: webPages.get(id),
-            runsSteward: picture.guests.get(id)?.runsSteward ?? false,
+            runsSteward: clusterState.guests.get(id)?.runsSteward ?? false,
             readAt: readAt > now ? 0 : readAt,
           },
         ]),

@@ -14,7 +14,7 @@ const ofNodes: ReadonlySet<string> = new Set(nodeFigures)
  * Returns a function that strips the metrics from a cluster state. Each list keeps its identity until something other
  * than a metric changes.
  */
-export function createSteady(): (picture: Pick<ClusterState, 'guests' | 'nodes'>) => Steady {
+export function createSteady(): (clusterState: Pick<ClusterState, 'guests' | 'nodes'>) => Steady {
   let last: Pick<ClusterState, 'guests' | 'nodes'> | null = null
   let steady: Steady = { guests: new Map(), nodes: new Map() }
   return ({ guests, nodes }) => {

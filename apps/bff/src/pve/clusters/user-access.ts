@@ -12,10 +12,16 @@ export type UserAccess = {
 
 export const createUserAccess = (
   user: string,
-  rights: Rights,
+  permissions: Rights,
   denied: readonly string[],
   readAtMs: number,
-): UserAccess => ({ user, rights, denied, access: accessFilterOf(user, rights, new Set(denied)), readAtMs })
+): UserAccess => ({
+  user,
+  rights: permissions,
+  denied,
+  access: accessFilterOf(user, permissions, new Set(denied)),
+  readAtMs,
+})
 
 export const toStored = (cluster: string, viewer: UserAccess): StoredUserAccess => ({
   cluster,

@@ -29,20 +29,20 @@ test('a view without an open page is updated at the next request, and later patc
       findings: nothing,
     }),
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    factsOf: () => ({ requestsPerMinute: 0, quorum: { views: [] }, parts: [] }) as never,
+    statusOf: () => ({ requestsPerMinute: 0, quorum: { views: [] }, parts: [] }) as never,
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     diagnosisOf: () => ({}) as Diagnosis,
     refresh() {},
   })
-  const look = () => {
+  const readView = () => {
     const { view } = views.of(poller, 'home/', fullAccess)
     return { cpu: view.rows('guests')[0]?.cpu, version: view.versions().guests }
   }
-  expect(look()).toEqual({ cpu: 0.1, version: 5 })
+  expect(readView()).toEqual({ cpu: 0.1, version: 5 })
   cpu = 0.2
   views.update(poller)
   expect(sent).toEqual([])
-  expect(look()).toEqual({ cpu: 0.2, version: 6 })
+  expect(readView()).toEqual({ cpu: 0.2, version: 6 })
   watching = 1
   cpu = 0.3
   views.update(poller)

@@ -29,16 +29,16 @@ type Deps = {
   clock: Clock
   hub: Hub
   shownOf: (poller: ClusterPoller) => Shown
-  factsOf: (poller: ClusterPoller) => ClusterStatus
+  statusOf: (poller: ClusterPoller) => ClusterStatus
   diagnosisOf: (poller: ClusterPoller) => Diagnosis
   refresh: (poller: ClusterPoller) => void
   originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
 }
 
 /** Users with the same access share a view, whose messages are made only once. */
-export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, refresh, originOf }: Deps) {
+export function createClusterViews({ clock, hub, shownOf, statusOf, diagnosisOf, refresh, originOf }: Deps) {
   /** `isBehind`: the cluster state changed while no page was open, so the view catches up at the next request. */
-  const views = new Map<string, { view: View; poller: ClusterPoller; lastFacts: string; isBehind: boolean }>()
+  const views = new Map<string, { view: View; poller: ClusterPoller; lastStatus: string; isBehind: boolean }>()
   return {
     of(poller: ClusterPoller, prefix: string, access: AccessFilter): ClusterView {
       const group = `${prefix}${access.key}`
@@ -46,7 +46,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
       const view =
         held && held.poller === poller ? held.view : createView(access, shownOf(poller), poller.readAt(), clock.now())
       view.usedAt = clock.monotonic()
-      if (held?.view !== view) views.set(group, { view, poller, lastFacts: '', isBehind: false })
+      if (held?.view !== view) views.set(group, { view, poller, lastStatus: '', isBehind: false })
       else if (held.isBehind) {
         held.isBehind = false
         view.update(shownOf(poller), poller.readAt())
@@ -56,7 +56,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
         view,
         group,
         diagnosis: diagnosisOf(poller),
-        facts: () => access.cluster(factsOf(poller)),
+        facts: () => access.cluster(statusOf(poller)),
         originOf: (vmid) => originOf(poller, access, vmid),
         refresh: () => refresh(poller),
       }
@@ -72,11 +72,11 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
         held.isBehind = hub.watching(group) === 0
         if (held.isBehind) continue
         for (const patch of held.view.update(shownOf(poller), readAt)) hub.publish(group, { type: 'patch', ...patch })
-        const facts = held.view.access.cluster(factsOf(poller))
-        const text = lastingPart(facts)
-        if (text !== held.lastFacts) {
-          held.lastFacts = text
-          hub.publish(group, { type: 'cluster', cluster: facts })
+        const clusterStatus = held.view.access.cluster(statusOf(poller))
+        const text = stableStatusJson(clusterStatus)
+        if (text !== held.lastStatus) {
+          held.lastStatus = text
+          hub.publish(group, { type: 'cluster', cluster: clusterStatus })
         }
         if (readAt !== null) hub.publish(group, { type: 'read', readAt })
       }
@@ -96,11 +96,11 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
 }
 
 /** The status fields whose change needs its own message: all but the read times, which are sent as `read`. */
-const lastingPart = (facts: ClusterStatus) =>
+const stableStatusJson = (clusterStatus: ClusterStatus) =>
   JSON.stringify({
-    ...facts,
+    ...clusterStatus,
     at: null,
-    requestsPerMinute: Math.round(facts.requestsPerMinute / 10),
-    quorum: { ...facts.quorum, views: facts.quorum.views.map((view) => ({ ...view, readAt: null })) },
-    parts: facts.parts.map(({ part, error }) => ({ part, error })),
+    requestsPerMinute: Math.round(clusterStatus.requestsPerMinute / 10),
+    quorum: { ...clusterStatus.quorum, views: clusterStatus.quorum.views.map((view) => ({ ...view, readAt: null })) },
+    parts: clusterStatus.parts.map(({ part, error }) => ({ part, error })),
   })

@@ -7,11 +7,11 @@ import { webPageStore } from '../../data/store/tables/web-pages.ts'
 import { createWebPages } from './web-pages.ts'
 
 test('a confirmation is stored for one guest of one cluster, and not for the next guest with its VMID', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'steward-web-pages-'))
-  const database = await openDatabase(folder)
+  const directory = mkdtempSync(join(tmpdir(), 'steward-web-pages-'))
+  const database = await openDatabase(directory)
   onTestFinished(async () => {
     await database.destroy()
-    rmSync(folder, { recursive: true })
+    rmSync(directory, { recursive: true })
   })
   const open = (cluster: string, since: number) => createWebPages(cluster, webPageStore(database), () => since)
   await (await open('home', 0)).confirm('100', 'http://films.lan/')

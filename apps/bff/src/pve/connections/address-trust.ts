@@ -15,7 +15,7 @@ import { isAllowedAddress } from './allowed-addresses.ts'
 export type Trusted = {
   endpoint: StoredEndpoint
   /** Whether a user, not the cluster, vouched for the address. All users are then signed out and notified. */
-  byPerson: boolean
+  isUserConfirmed: boolean
 }
 
 type Asked = { host: string; port: number; node: string | null }
@@ -31,14 +31,14 @@ export async function trustAddress(asked: Asked, deps: Deps): Promise<Trusted> {
   const known = await knownCertificates(cluster)
   const ofNode = [...known].find(([, node]) => node !== null && node === asked.node)
   // Pinned to the node's own certificate, the address either is that node or does not work.
-  if (ofNode) return { endpoint: { ...asked, fingerprint: ofNode[0], from: 'cluster' }, byPerson: false }
+  if (ofNode) return { endpoint: { ...asked, fingerprint: ofNode[0], from: 'cluster' }, isUserConfirmed: false }
   const seen = await probeCertificate({ host: asked.host, port: asked.port, isAllowedAddress })
   if (known.has(seen.fingerprint)) {
     const node = known.get(seen.fingerprint) ?? asked.node
-    return { endpoint: { ...asked, node, fingerprint: seen.fingerprint, from: 'cluster' }, byPerson: false }
+    return { endpoint: { ...asked, node, fingerprint: seen.fingerprint, from: 'cluster' }, isUserConfirmed: false }
   }
   await demandProof(deps)
-  return { endpoint: { ...asked, fingerprint: seen.fingerprint, from: 'person' }, byPerson: true }
+  return { endpoint: { ...asked, fingerprint: seen.fingerprint, from: 'person' }, isUserConfirmed: true }
 }
 
 /** Whether this new certificate of a known address may replace the old one. */
@@ -48,15 +48,15 @@ export async function trustCertificate(
   deps: Deps & { isTerminal: boolean; rootTicket: TicketAuth | null },
 ): Promise<Trusted> {
   const endpoint = { ...held, fingerprint, from: 'person' as const }
-  if (deps.isTerminal) return { endpoint, byPerson: true }
-  if ((await knownCertificates(deps.cluster)).has(fingerprint)) return { endpoint, byPerson: false }
+  if (deps.isTerminal) return { endpoint, isUserConfirmed: true }
+  if ((await knownCertificates(deps.cluster)).has(fingerprint)) return { endpoint, isUserConfirmed: false }
   // If the system trusts the certificate for this name, the requesting user cannot have hijacked the name.
   if (isIP(held.host) === 0) {
     const seen = await probeCertificate({ host: held.host, port: held.port, isAllowedAddress }).catch(() => null)
-    if (seen?.trustedBySystem && seen.fingerprint === fingerprint) return { endpoint, byPerson: false }
+    if (seen?.trustedBySystem && seen.fingerprint === fingerprint) return { endpoint, isUserConfirmed: false }
   }
   if (deps.proof !== undefined || !(await isRoot(deps.cluster, deps.rootTicket))) await demandProof(deps)
-  return { endpoint, byPerson: true }
+  return { endpoint, isUserConfirmed: true }
 }
 
 /**

@@ -46,10 +46,10 @@ export function refuseKnown(registry: Registry, fingerprint: string) {
 
 /** Throws if the name is taken: two clusters with the same name would be ambiguous on the sign-in page. */
 export function refuseNameTaken(registry: Registry, name: string, own?: string) {
-  const wanted = name.trim().toLowerCase()
+  const normalized = name.trim().toLowerCase()
   const other = registry
     .all()
-    .find(({ record }) => record.id !== own && record.reading !== null && record.name.toLowerCase() === wanted)
+    .find(({ record }) => record.id !== own && record.reading !== null && record.name.toLowerCase() === normalized)
   if (other)
     throw new AppError('bad-input', `Another cluster is called "${name}".`, {
       reason: { key: 'cluster-name-taken', params: { name } },
@@ -82,7 +82,9 @@ export async function proveProxmox(endpoint: StoredEndpoint) {
       error instanceof PveError &&
       ['bad-reply', 'not-in-this-version', 'too-large', 'bad-request'].includes(error.kind)
     )
-      throw new AppError('not-proxmox', 'Something answers there, but it is not Proxmox VE.', { cause: error })
+      throw new AppError('not-proxmox', 'A server responds at this address, but it is not Proxmox VE.', {
+        cause: error,
+      })
     throw error
   } finally {
     await transport.close()

@@ -29,7 +29,7 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
     trusted: readonly Trusted[],
     actor: Requester,
   ) {
-    const moved = trusted.find(({ byPerson }) => byPerson)
+    const moved = trusted.find(({ isUserConfirmed }) => isUserConfirmed)
     if (!moved) return
     const { host, port } = moved.endpoint
     await cluster.noteNews({ what, at: seconds(clock), by: actor.user, address: `${host}:${port}` })
@@ -96,7 +96,7 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
         const { proof } = change
         trusted.push(
           same
-            ? { endpoint: same, byPerson: false }
+            ? { endpoint: same, isUserConfirmed: false }
             : await trustAddress(next, { cluster: before, proof, useCode: deps.useCode }),
         )
       }

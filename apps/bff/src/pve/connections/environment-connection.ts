@@ -38,10 +38,10 @@ export async function environmentConnection(registry: Registry, pve: NonNullable
   }
   const held = known.record.endpoints.find((item) => item.host === host && item.port === port)
   const others = known.record.endpoints.filter((item) => item !== held)
-  const wanted = { reading, token: pve.token, endpoints: [{ ...endpoint, node: held?.node ?? null }, ...others] }
+  const desired = { reading, token: pve.token, endpoints: [{ ...endpoint, node: held?.node ?? null }, ...others] }
   const { record } = known
   const isStored =
-    record.reading === reading && record.token === pve.token && isDeepStrictEqual(held, wanted.endpoints[0])
+    record.reading === reading && record.token === pve.token && isDeepStrictEqual(held, desired.endpoints[0])
   // Write only if something changed, so that Steward also starts on a full disk.
-  if (!isStored || record.endpoints[0] !== held) await registry.change(id, wanted)
+  if (!isStored || record.endpoints[0] !== held) await registry.change(id, desired)
 }

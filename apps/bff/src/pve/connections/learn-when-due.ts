@@ -5,7 +5,7 @@ import type { ConnectionService } from './service.ts'
 
 const everyMs = 10 * 60_000
 /** The minimum interval between lookups, and so the longest that a new member or certificate waits. */
-const lookAgainMs = 3_000
+const recheckMs = 3_000
 
 /**
  * Learns the other nodes' addresses when the cluster returns, when a node joins or is removed, and every ten minutes:
@@ -14,7 +14,7 @@ const lookAgainMs = 3_000
  */
 export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; service: ConnectionService }) {
   const learned = new WeakMap<Cluster, { since: number; members: string; seen: string | undefined; atMs: number }>()
-  const lookedMs = new WeakMap<Cluster, number>()
+  const checkedMs = new WeakMap<Cluster, number>()
   const checked = new WeakMap<Cluster, { seen: string; atMs: number }>()
 
   /** Runs even while disconnected: a standalone node has no other address that could vouch for its new certificate. */
@@ -28,8 +28,8 @@ export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; 
   }
 
   return async (cluster: Cluster) => {
-    if (learned.has(cluster) && clock.monotonic() - (lookedMs.get(cluster) ?? 0) < lookAgainMs) return
-    lookedMs.set(cluster, clock.monotonic())
+    if (learned.has(cluster) && clock.monotonic() - (checkedMs.get(cluster) ?? 0) < recheckMs) return
+    checkedMs.set(cluster, clock.monotonic())
     const connection = cluster.connection().state
     if (connection.state === 'certificate-changed') await checkCertificate(cluster, connection.seen)
     if (connection.state !== 'connected') return

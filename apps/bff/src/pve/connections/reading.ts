@@ -27,14 +27,14 @@ export function createReading(
 
   async function checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck> {
     const api = cluster.api(auth)
-    const rights = (await api.call('accessPermissions', {})).data
+    const permissions = (await api.call('accessPermissions', {})).data
     const version = await api.call('version', {}).catch(() => null)
     const major = version ? Number.parseInt(version.data.version, 10) : null
     const [userid = identity] = identity.split('!')
     const owner = userid === identity ? null : await api.call('accessPermissions', { userid }).catch(() => null)
     return checkFeatures({
       identity,
-      rights,
+      rights: permissions,
       owner: owner?.data ?? null,
       roles: await readRoles(api),
       major: Number.isNaN(major) ? null : major,
@@ -106,10 +106,7 @@ export function createReading(
       const cluster = registry.get(id)
       const { token } = cluster.record
       if (token === null)
-        throw new AppError(
-          'not-found',
-          'This cluster is read with each person’s own sign-in; there is no reading token.',
-        )
+        throw new AppError('not-found', 'This cluster is read with each user’s own sign-in; there is no reading token.')
       return checkIdentity(cluster, token.split('=')[0] ?? '', { kind: 'token', token })
     },
     planRemoval(id) {
@@ -126,7 +123,7 @@ export function createReading(
         if (!auth)
           throw new AppError(
             'signed-out',
-            'Sign in to this cluster first: the account is removed with your own rights.',
+            'Sign in to this cluster first: the account is removed with your own permissions.',
           )
         results = (await runSteps(removeSteps(record.token.split('=')[0] ?? ''), cluster.api(auth))).results
       }

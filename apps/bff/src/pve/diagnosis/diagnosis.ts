@@ -34,7 +34,7 @@ const saveMs = 3 * 60_000
 /** How often findings are saved if only their timestamps have changed. */
 const saveAgainMs = 10 * 60_000
 /** Earlier findings remain valid for this long after a restart. */
-const lookHoldsSec = 24 * 3600
+const findingsValidSec = 24 * 3600
 
 const byId = new Map(rules.map((rule) => [rule.id, rule]))
 
@@ -104,8 +104,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let savedObserved: typeof observed | null = null
   let observedGuests: Parameters<typeof observe>[3]
   let outcomes = new Map<string, Outcome>()
-  const lookedBefore = lookedAtOf(remembered?.observed ?? null)
-  let firstLook = clampFirstLook(firstLookOf(remembered?.observed ?? null), startedAt)
+  const wasCheckedBefore = lookedAtOf(remembered?.observed ?? null)
+  let initialScan = clampFirstLook(firstLookOf(remembered?.observed ?? null), startedAt)
   const memory = newInputCache()
   const judgedOn = new Map<string, readonly unknown[]>()
   let lastAllMs = 0
@@ -121,15 +121,15 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let withoutIgnores: ((rule: AnyRule) => Outcome) | null = null
 
   /** Runs the rules whose input has changed, and returns whether a result has. */
-  function run(parts: RuleInputs, runSettings: RunSettings, all: boolean): boolean {
+  function run(inputs: RuleInputs, runSettings: RunSettings, all: boolean): boolean {
     let hasChanged = false
     for (const rule of rules) {
-      const needs = [...rule.needs, ...(rule.wants ?? [])].map((name: InputName) => parts[name])
+      const needs = [...rule.needs, ...(rule.wants ?? [])].map((name: InputName) => inputs[name])
       const before = judgedOn.get(rule.id)
-      const isSame = before !== undefined && needs.every((part, index) => part === before[index])
+      const isSame = before !== undefined && needs.every((input, index) => input === before[index])
       if (!all && isSame && againAtOf(outcomes.get(rule.id)) > runSettings.now) continue
       judgedOn.set(rule.id, needs)
-      const outcome = runRule(rule, parts, runSettings)
+      const outcome = runRule(rule, inputs, runSettings)
       if (outcome.state === 'crashed' && !loggedCrashes.has(rule.id)) {
         loggedCrashes.add(rule.id)
         log.error({ cluster, rule: rule.id, reason: outcome.message }, 'a rule failed')
@@ -146,14 +146,14 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     const now = seconds(clock)
     // A stored cluster state from before a restart does not count as a reading.
     if (poller.readings().resources !== null) {
-      const picture = poller.picture()
-      const { guests } = memory.steadyOf(picture)
-      observed = observe(observed, { ...picture, guests }, now, observedGuests)
+      const clusterState = poller.picture()
+      const { guests } = memory.steadyOf(clusterState)
+      observed = observe(observed, { ...clusterState, guests }, now, observedGuests)
       observedGuests = guests
-      firstLook ??= beginLook(now, rules)
+      initialScan ??= beginLook(now, rules)
     }
     // Guests are checked one by one, for hours: a problem that appears on a guest after its first check counts as new.
-    const before = judgement.complete && firstLook && firstLook.open.length > 0 ? new Map(outcomes) : null
+    const before = judgement.complete && initialScan && initialScan.open.length > 0 ? new Map(outcomes) : null
     const all = clock.monotonic() - lastAllMs >= rerunAllMs
     if (all) lastAllMs = clock.monotonic()
     const runSettings: RunSettings = {
@@ -163,9 +163,9 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       thresholds: new Map(Object.entries(settings.thresholds)),
       ignores: compileIgnores(settings.ignores, poller.picture().guests),
     }
-    const parts = ruleInputsOf(poller, observed, memory, own?.(), reused)
-    const hasChanged = run(parts, runSettings, all)
-    withoutIgnores = settings.ignores.length === 0 ? null : runOnce(parts, { ...runSettings, ignores: () => false })
+    const inputs = ruleInputsOf(poller, observed, memory, own?.(), reused)
+    const hasChanged = run(inputs, runSettings, all)
+    withoutIgnores = settings.ignores.length === 0 ? null : runOnce(inputs, { ...runSettings, ignores: () => false })
     checkedAt = now
     if (hasChanged || all || now >= nextTurnAt) follow(now, before)
     if (store && !saving) void keep(poller)
@@ -177,21 +177,21 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
    */
   function follow(now: number, before: ReadonlyMap<string, Outcome> | null) {
     judgement = {
-      complete: judgement.complete || isLookedAt(outcomes.values(), now - (lookedBefore ?? 0) < lookHoldsSec),
+      complete: judgement.complete || isLookedAt(outcomes.values(), now - (wasCheckedBefore ?? 0) < findingsValidSec),
       unchecked: uncheckedOf(outcomes.values()),
     }
-    const look = firstLook
+    const scan = initialScan
     const found = [...outcomes.values()].flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
     life = live(life, {
       now,
       outcomes: [...outcomes.values()],
       under: underOf(found),
       ruleOf: (id) => byId.get(id),
-      tellFrom: (finding) => look && tellFromOf(look, finding, before?.get(finding.rule)),
+      tellFrom: (finding) => scan && tellFromOf(scan, finding, before?.get(finding.rule)),
     })
-    firstLook = look && lookOn(look, outcomes, judgement.complete)
+    initialScan = scan && lookOn(scan, outcomes, judgement.complete)
     // Saved at once, so that after a crash later problems do not count as existing ones.
-    if (firstLook !== look) lastSaveMs = 0
+    if (initialScan !== scan) lastSaveMs = 0
     nextTurnAt = Math.min(
       nextTurn(life, now, (id) => byId.get(id)),
       ...[...outcomes.values()].map(againAtOf),
@@ -199,7 +199,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   }
 
   async function saveObserved() {
-    const text = packObserved(observed, judgement.complete ? checkedAt : lookedBefore, firstLook)
+    const text = packObserved(observed, judgement.complete ? checkedAt : wasCheckedBefore, initialScan)
     savedObserved = observed
     await store?.saveObserved(cluster, text)
   }
@@ -271,7 +271,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       await store?.save(cluster, [row], [])
     },
     async tellNow() {
-      firstLook = finishedFirstLook
+      initialScan = finishedFirstLook
       const now = seconds(clock)
       const waiting = [...life.rows.values()].filter(({ tellFrom = 0 }) => tellFrom > now)
       const reported = waiting.map((row) => ({ ...row, tellFrom: now }))
@@ -286,10 +286,10 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 }
 
 /** Caches rule outcomes, because a plan for many guests runs the same rules repeatedly. */
-function runOnce(parts: RuleInputs, settings: RunSettings): (rule: AnyRule) => Outcome {
+function runOnce(inputs: RuleInputs, settings: RunSettings): (rule: AnyRule) => Outcome {
   const known = new Map<AnyRule, Outcome>()
   return (rule) => {
-    const outcome = known.get(rule) ?? runRule(rule, parts, settings)
+    const outcome = known.get(rule) ?? runRule(rule, inputs, settings)
     known.set(rule, outcome)
     return outcome
   }
@@ -339,7 +339,7 @@ function underOf(found: readonly Judged[]): Map<string, string> {
 const namedUnseen = 12
 
 function groupsOf(unseen: readonly Unseen[]): RuleRow['unseen'] {
-  const groups = Map.groupBy(unseen, ({ part, missing }) => `${part} ${missing.reason} ${missing.message}`)
+  const groups = Map.groupBy(unseen, ({ part: input, missing }) => `${input} ${missing.reason} ${missing.message}`)
   return [...groups.values()].flatMap((group) => {
     const [first] = group
     if (!first) return []

@@ -4,7 +4,7 @@ import { beginLook, firstLookOf, finishedFirstLook, lookOn, tellFromOf } from '.
 import { nothingObserved, packObserved } from './observe.ts'
 
 const day = 24 * 3600
-const look = beginLook(1000, [{ id: 'quick' }, { id: 'slow' }])
+const scan = beginLook(1000, [{ id: 'quick' }, { id: 'slow' }])
 const outcomes = (slow: Outcome) =>
   new Map<string, Outcome>([
     ['quick', { rule: 'quick', state: 'ok', unseen: [] }],
@@ -14,10 +14,10 @@ const subject = { kind: 'guest', id: '101' } as const
 const unread = { reason: 'not-read-yet', message: '' } as const
 const partly: Outcome = { rule: 'slow', state: 'ok', unseen: [{ part: 'snapshots', key: '101', missing: unread }] }
 
-test('problems found in the first round of checks existed before; later ones are news', () => {
-  expect(tellFromOf(look, { rule: 'quick', subject })).toBe(1000 + day)
-  expect(lookOn(look, outcomes(partly), false)).toBe(look)
-  const later = lookOn(look, outcomes(partly), true)
+test('problems found in the first round of checks existed before; later ones count as new', () => {
+  expect(tellFromOf(scan, { rule: 'quick', subject })).toBe(1000 + day)
+  expect(lookOn(scan, outcomes(partly), false)).toBe(scan)
+  const later = lookOn(scan, outcomes(partly), true)
   expect(tellFromOf(later, { rule: 'quick', subject })).toBeNull()
   // Some guests have not been checked yet.
   expect(tellFromOf(later, { rule: 'slow', subject })).toBe(1000 + day)
@@ -25,15 +25,15 @@ test('problems found in the first round of checks existed before; later ones are
   expect(tellFromOf(done, { rule: 'slow', subject })).toBeNull()
 })
 
-test('a new problem on a guest that was checked before is news, even while others wait for their first check', () => {
+test('a new problem on a guest that was checked before counts as new, even while others wait for their first check', () => {
   const found = (id: string) => ({ rule: 'slow', subject: { kind: 'guest', id } as const })
-  expect(tellFromOf(look, found('101'), partly)).toBe(1000 + day)
-  expect(tellFromOf(look, found('102'), partly)).toBeNull()
+  expect(tellFromOf(scan, found('101'), partly)).toBe(1000 + day)
+  expect(tellFromOf(scan, found('102'), partly)).toBeNull()
 })
 
 test("if PVE's data say when a problem began, that decides", () => {
-  expect(tellFromOf(look, { rule: 'quick', subject, began: 1001 })).toBeNull()
-  const done = { ...look, open: [] }
+  expect(tellFromOf(scan, { rule: 'quick', subject, began: 1001 })).toBeNull()
+  const done = { ...scan, open: [] }
   expect(tellFromOf(done, { rule: 'quick', subject, began: 1000 })).toBe(1000 + day)
   expect(tellFromOf(done, { rule: 'quick', subject, began: 1001 })).toBeNull()
 })
@@ -41,7 +41,7 @@ test("if PVE's data say when a problem began, that decides", () => {
 test('a restart continues the first round, and data of an earlier release counts as a known cluster', () => {
   expect(firstLookOf(null)).toBeNull()
   expect(firstLookOf(packObserved(nothingObserved, null, null))).toBeNull()
-  expect(firstLookOf(packObserved(nothingObserved, null, look))).toEqual(look)
+  expect(firstLookOf(packObserved(nothingObserved, null, scan))).toEqual(scan)
   expect(firstLookOf('{"lookedAt":5,"lockSince":[],"nodeOfflineSince":[],"stateSince":[],"storageUsed":[]}')).toBe(
     finishedFirstLook,
   )

@@ -29,18 +29,18 @@ export const beginLook = (now: number, rules: readonly { id: string }[]): FirstL
 /** Parses the stored initial scan; null for a cluster that was never read. Earlier releases stored none. */
 export function firstLookOf(observed: string | null): FirstLook | null {
   if (observed === null) return null
-  const { firstLook = finishedFirstLook } = Kept.parse(JSON.parse(observed))
-  return firstLook
+  const { firstLook: initialScan = finishedFirstLook } = Kept.parse(JSON.parse(observed))
+  return initialScan
 }
 
 /**
  * Advances the initial scan, which ends when the overview no longer says "Checking". A rule whose inputs are read guest
  * by guest, over hours, finishes with the last guest.
  */
-export function lookOn(look: FirstLook, outcomes: ReadonlyMap<string, Outcome>, isComplete: boolean): FirstLook {
-  if (!isComplete || look.open.length === 0) return look
-  const open = look.open.filter((rule) => isUnread(outcomes.get(rule)))
-  return open.length === look.open.length ? look : { ...look, open }
+export function lookOn(scan: FirstLook, outcomes: ReadonlyMap<string, Outcome>, isComplete: boolean): FirstLook {
+  if (!isComplete || scan.open.length === 0) return scan
+  const open = scan.open.filter((rule) => isUnread(outcomes.get(rule)))
+  return open.length === scan.open.length ? scan : { ...scan, open }
 }
 
 function isUnread(outcome: Outcome | undefined): boolean {

@@ -32,5 +32,5 @@ export function clampObserved(observed: Observed, now: number): Observed {
   }
 }
 
-export const clampFirstLook = (look: FirstLook | null, now: number): FirstLook | null =>
-  look && { ...look, from: Math.min(look.from, now) }
+export const clampFirstLook = (scan: FirstLook | null, now: number): FirstLook | null =>
+  scan && { ...scan, from: Math.min(scan.from, now) }

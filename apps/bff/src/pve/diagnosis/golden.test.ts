@@ -14,20 +14,20 @@ import type { Judgement } from './judge-once.ts'
  *
  * and read the difference before you commit it.
  */
-const folder = join(import.meta.dirname, 'golden')
+const directory = join(import.meta.dirname, 'golden')
 const writing = process.env['STEWARD_GOLDEN'] === 'write'
 const hour = 3600
 const day = 86_400
 
-type Visit = WatchOptions & { looks: readonly Look[] }
+type Visit = WatchOptions & { readings: readonly Reading[] }
 /** One reading of a scenario. Readings without a name are not compared. */
-type Look = { name?: string; after?: number; first?: (watcher: Watcher) => Promise<unknown> }
+type Reading = { name?: string; after?: number; first?: (watcher: Watcher) => Promise<unknown> }
 
 /**
  * Every world is read at its start. Some are also read later, because PVE does not report since when a state has
  * lasted.
  */
-const later: Readonly<Record<string, readonly Look[]>> = {
+const later: Readonly<Record<string, readonly Reading[]>> = {
   'stale-locks': [
     { name: 'stale-locks, 8 hours later', after: 8 * hour },
     { name: 'stale-locks, 15 days later', after: 15 * day },
@@ -43,10 +43,10 @@ const later: Readonly<Record<string, readonly Look[]>> = {
 
 /** Findings that depend on Steward's connection or PVE's version, or that pass within seconds. */
 const special: readonly Visit[] = [
-  { scenario: 'healthy', addresses: 1, looks: [{ name: 'healthy, by one address' }] },
+  { scenario: 'healthy', addresses: 1, readings: [{ name: 'healthy, by one address' }] },
   {
     scenario: 'healthy',
-    looks: [
+    readings: [
       { first: ({ simulator }) => simulator.event('guest-set', { vmid: 105, config: { onboot: null } }) },
       { first: ({ simulator }) => simulator.event('node-power-off', { node: 'chestnut' }), after: 20 },
       { first: ({ simulator }) => simulator.event('node-power-on', { node: 'chestnut' }), after: 200 },
@@ -56,7 +56,7 @@ const special: readonly Visit[] = [
   },
   {
     scenario: 'healthy',
-    looks: [
+    readings: [
       {},
       {
         name: 'healthy, with a dead pvedaemon',
@@ -66,7 +66,7 @@ const special: readonly Visit[] = [
   },
   {
     scenario: 'healthy',
-    looks: [
+    readings: [
       {},
       {
         name: 'healthy, with a dead pveproxy',
@@ -76,7 +76,7 @@ const special: readonly Visit[] = [
   },
   {
     scenario: 'healthy',
-    looks: [
+    readings: [
       {
         name: 'healthy, with a Ceph that lacks an OSD',
         first: ({ simulator }) =>
@@ -86,7 +86,7 @@ const special: readonly Visit[] = [
   },
   {
     scenario: 'healthy',
-    looks: [
+    readings: [
       {
         first: async (watcher) => {
           const root = await watcher.root()
@@ -101,12 +101,12 @@ const special: readonly Visit[] = [
       { name: 'healthy, with a removed node that runs again' },
     ],
   },
-  { scenario: 'single-node', args: ['--pve', '8.4'], looks: [{ name: 'single-node, on 8.4' }] },
+  { scenario: 'single-node', args: ['--pve', '8.4'], readings: [{ name: 'single-node, on 8.4' }] },
   {
     scenario: 'joinable',
     // Creating a cluster takes three seconds; here it takes a minute.
     args: ['--speed', '0.05'],
-    looks: [
+    readings: [
       {
         name: 'joinable, while the cluster is made',
         first: async (watcher) =>
@@ -121,11 +121,11 @@ const volatile = new Set(['node-cpu-high', 'node-iowait-high'])
 
 const scenarios = scenarioNames()
 const visits: readonly Visit[] = [
-  ...scenarios.map((scenario) => ({ scenario, looks: [{ name: scenario }, ...(later[scenario] ?? [])] })),
+  ...scenarios.map((scenario) => ({ scenario, readings: [{ name: scenario }, ...(later[scenario] ?? [])] })),
   ...special,
 ]
-const names = visits.flatMap(({ looks }) => looks.flatMap(({ name }) => name ?? []))
-const fileOf = (name: string) => join(folder, `${name.replaceAll(/[^\w.]+/g, '-')}.json`)
+const names = visits.flatMap(({ readings }) => readings.flatMap(({ name }) => name ?? []))
+const fileOf = (name: string) => join(directory, `${name.replaceAll(/[^\w.]+/g, '-')}.json`)
 
 /** The simulator runs as a process and lists its worlds itself. */
 function scenarioNames(): string[] {
@@ -164,15 +164,15 @@ function findingLines(judge: Judge): string[] {
 const goldenLines = (name: string): string[] => JSON.parse(readFileSync(fileOf(name), 'utf8'))
 
 describe('each simulated world', () => {
-  test.each(visits.map((visit) => [visit.looks.find(({ name }) => name !== undefined)?.name, visit] as const))(
+  test.each(visits.map((visit) => [visit.readings.find(({ name }) => name !== undefined)?.name, visit] as const))(
     '%s',
     async (_, visit) => {
       const watcher = await watch(visit)
       try {
-        for (const { name, after = 0, first } of visit.looks) {
+        for (const { name, after = 0, first } of visit.readings) {
           await first?.(watcher)
           await watcher.wait(after)
-          const found = findingLines(await watcher.look())
+          const found = findingLines(await watcher.read())
           if (name === undefined) continue
           if (writing) writeFileSync(fileOf(name), `${JSON.stringify(found, null, 2)}\n`)
           expect(found, name).toEqual(goldenLines(name))
@@ -187,7 +187,9 @@ describe('each simulated world', () => {
 test('there is one file for each named reading', () => {
   expect(scenarios.length).toBeGreaterThan(10)
   expect(Object.keys(later).filter((scenario) => !scenarios.includes(scenario))).toEqual([])
-  expect(readdirSync(folder).toSorted()).toEqual(names.map((name) => fileOf(name).slice(folder.length + 1)).toSorted())
+  expect(readdirSync(directory).toSorted()).toEqual(
+    names.map((name) => fileOf(name).slice(directory.length + 1)).toSorted(),
+  )
 })
 
 test('nothing is found in healthy worlds', () => {

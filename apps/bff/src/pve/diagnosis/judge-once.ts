@@ -35,9 +35,9 @@ export function judgeOnce(
   now: number,
   before: Observed = nothingObserved,
 ): Judgement {
-  const parts = ruleInputsOf(source, observe(before, source.picture(), now), newInputCache())
+  const inputs = ruleInputsOf(source, observe(before, source.picture(), now), newInputCache())
   const none = new Map<string, never>()
-  const outcomes = runRules(rules, parts, {
+  const outcomes = runRules(rules, inputs, {
     profile,
     now,
     switches: none,
@@ -55,7 +55,7 @@ function withoutMemory(outcome: Outcome): Outcome {
   if (outcome.state !== 'ok' || !needsMemory(byId.get(outcome.rule))) return outcome
   const missing = {
     reason: 'not-read-yet',
-    message: 'needs several readings: only a running Steward knows since when something stands',
+    message: 'needs several readings: only a running Steward knows how long a state has lasted',
   } as const
   return { rule: outcome.rule, state: 'not-checked', part: 'observed', missing }
 }

@@ -2,10 +2,10 @@ import type { Outcome } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
 import { isLookedAt, uncheckedOf } from './judgement.ts'
 
-const missing = (rule: string, part: string, reason: 'not-read-yet' | 'no-right' = 'not-read-yet'): Outcome => ({
+const missing = (rule: string, inputName: string, reason: 'not-read-yet' | 'no-right' = 'not-read-yet'): Outcome => ({
   rule,
   state: 'not-checked',
-  part,
+  part: inputName,
   missing: { reason, message: 'x' },
 })
 

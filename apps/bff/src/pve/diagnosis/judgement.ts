@@ -33,10 +33,10 @@ export function uncheckedOf(outcomes: Iterable<Outcome>): DiagnosisStatus['unche
   const found = new Map<string, DiagnosisStatus['unchecked'][number]>()
   for (const outcome of outcomes) {
     if (!warnings.has(outcome.rule) || outcome.state !== 'not-checked' || !counted.has(outcome.missing.reason)) continue
-    const { part } = outcome
-    const held = found.get(part)
+    const { part: inputName } = outcome
+    const held = found.get(inputName)
     if (held) held.rules += 1
-    else found.set(part, { part, ...outcome.missing, rules: 1 })
+    else found.set(inputName, { part: inputName, ...outcome.missing, rules: 1 })
   }
   return [...found.values()].toSorted((a, b) => (a.part < b.part ? -1 : 1))
 }

@@ -100,7 +100,7 @@ test('a short return after the end does not reopen a finding', () => {
   expect(only(life)).toMatchObject({ state: 'resolved', flaps: 0 })
 })
 
-describe('a fact that PVE states itself', () => {
+describe('a condition that PVE reports itself', () => {
   const { confirmSec: _, ...unconfirmed } = rule
   const plain = { ...unconfirmed, atOnce: true as const }
   const next = (before: Life, now: number, outcomes: Outcome[]) =>
@@ -130,7 +130,7 @@ describe('a fact that PVE states itself', () => {
   })
 })
 
-test('a rarely read fact is confirmed by a second reading, not by time', () => {
+test('a rarely read input is confirmed by a second reading, not by time', () => {
   const rare = { ...rule, secondReading: true as const }
   const next = (before: Life, now: number, readAt: number) =>
     live(before, {
@@ -214,7 +214,7 @@ describe('a problem that cannot pass by itself', () => {
     live(before, { now, outcomes, under: new Map(), ruleOf })
   const first = next(nothing, 1000, there)
 
-  test('is open at once, and looked at again when it is to be reported', () => {
+  test('is open at once, and checked again when it is to be reported', () => {
     expect(only(first)).toMatchObject({ state: 'open', confirmedAt: 1000 })
     expect(nextTurn(first, 1000, ruleOf)).toBe(1030)
   })

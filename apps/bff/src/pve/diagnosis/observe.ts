@@ -81,11 +81,11 @@ function usage(before: Observed['storageUsed'], { storages }: Seen, now: number)
   return next
 }
 
-/** Serialises the observations. `lookedAt`: when everything was last checked (Unix seconds); null: never. */
-export const packObserved = (observed: Observed, lookedAt: number | null, firstLook: FirstLook | null) =>
+/** Serialises the observations. `checkedAt`: when everything was last checked (Unix seconds); null: never. */
+export const packObserved = (observed: Observed, checkedAt: number | null, initialScan: FirstLook | null) =>
   JSON.stringify({
-    lookedAt,
-    firstLook,
+    lookedAt: checkedAt,
+    firstLook: initialScan,
     lockSince: [...observed.lockSince],
     nodeOfflineSince: [...observed.nodeOfflineSince],
     stateSince: [...observed.stateSince],

@@ -9,14 +9,14 @@ import { goneFrom, isNothingToRead, notRead, unreadOf } from './unread.ts'
 /** Keeps the identity of unchanged inputs, so that only rules whose inputs changed run again. */
 export type InputCache = {
   keys: Map<string, unknown>
-  parts: Map<string, unknown>
-  facts: Map<ReadingName, { basis: readonly unknown[]; value: unknown }>
+  inputs: Map<string, unknown>
+  readings: Map<ReadingName, { basis: readonly unknown[]; value: unknown }>
   steadyOf: ReturnType<typeof createSteady>
 }
 export const newInputCache = (): InputCache => ({
   keys: new Map(),
-  parts: new Map(),
-  facts: new Map(),
+  inputs: new Map(),
+  readings: new Map(),
   steadyOf: createSteady(),
 })
 
@@ -43,77 +43,89 @@ export function ruleInputsOf(
   own = nothingOwn,
   reused?: ReadonlyMap<string, number>,
 ): RuleInputs {
-  const picture = poller.picture()
+  const clusterState = poller.picture()
   const readings = poller.readings()
   const readAt = poller.readAt()
   const keep = <T>(name: string, key: unknown, make: () => T): T => {
-    const held = memory.parts.get(name)
+    const held = memory.inputs.get(name)
     // Safe cast: each name is always cached by the same function, so the cached value has that function's type.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     if (held !== undefined && memory.keys.get(name) === key) return held as T
     const made = make()
     memory.keys.set(name, key)
-    memory.parts.set(name, made)
+    memory.inputs.set(name, made)
     return made
   }
   const list = <Row>(name: string, rows: ReadonlyMap<string, Row>, call: string): Read<readonly Row[]> | Missing =>
     readAt === null ? notRead : keep(name, rows, () => ({ value: [...rows.values()], readAt, call }))
-  const { guests, nodes } = memory.steadyOf(picture)
+  const { guests, nodes } = memory.steadyOf(clusterState)
   const ownTasks = () => {
-    if (!reused?.size) return picture.tasks
-    const ofPicture = keep('tasksByReuse', picture.tasks, () => new WeakMap<object, typeof picture.tasks>())
-    const tasks = ofPicture.get(reused) ?? withoutFormerGuests(picture.tasks, reused)
-    ofPicture.set(reused, tasks)
+    if (!reused?.size) return clusterState.tasks
+    const fromClusterState = keep(
+      'tasksByReuse',
+      clusterState.tasks,
+      () => new WeakMap<object, typeof clusterState.tasks>(),
+    )
+    const tasks = fromClusterState.get(reused) ?? withoutFormerGuests(clusterState.tasks, reused)
+    fromClusterState.set(reused, tasks)
     return tasks
   }
   const gathered = poller.gathered()
-  const { facts } = gathered
-  const once = <Value>(part: ReadingSet<Value>): Read<Value> | Missing =>
-    part.read.get(whole) ?? part.missing.get(whole) ?? notRead
-  const each = <Value>(name: ReadingName, part: ReadingSet<Value>): ByKey<Value> | Missing => {
+  const { facts: store } = gathered
+  const once = <Value>(readingSet: ReadingSet<Value>): Read<Value> | Missing =>
+    readingSet.read.get(whole) ?? readingSet.missing.get(whole) ?? notRead
+  const each = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): ByKey<Value> | Missing => {
     if (readAt === null) return notRead
     // These values alone determine which targets are unread and which no longer exist.
-    const basis = [part.version, facts.guestConfigs.version, guests, nodes, picture.storages, picture.tasks]
-    const held = memory.facts.get(name)
+    const basis = [
+      readingSet.version,
+      store.guestConfigs.version,
+      guests,
+      nodes,
+      clusterState.storages,
+      clusterState.tasks,
+    ]
+    const held = memory.readings.get(name)
     // Safe cast: a value cached under this name always comes from the same reading set.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     if (held?.basis.every((one, index) => one === basis[index])) return held.value as ByKey<Value> | Missing
-    const value = eachOf(name, part)
-    memory.facts.set(name, { basis, value })
+    const value = eachOf(name, readingSet)
+    memory.readings.set(name, { basis, value })
     return value
   }
-  const eachOf = <Value>(name: ReadingName, part: ReadingSet<Value>): ByKey<Value> | Missing => {
-    const [refusal] = part.missing.values()
-    if (part.read.size === 0 && (refusal || !isNothingToRead(name, gathered, picture))) return refusal ?? notRead
-    const unread = unreadOf(name, gathered, picture)
-    const gone = goneFrom(name, part, picture)
-    const key = `${part.version} ${[...unread].map(([id, { reason }]) => `${id}:${reason}`).join()} ${[...gone].join()}`
+  const eachOf = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): ByKey<Value> | Missing => {
+    const [refusal] = readingSet.missing.values()
+    if (readingSet.read.size === 0 && (refusal || !isNothingToRead(name, gathered, clusterState)))
+      return refusal ?? notRead
+    const unread = unreadOf(name, gathered, clusterState)
+    const gone = goneFrom(name, readingSet, clusterState)
+    const key = `${readingSet.version} ${[...unread].map(([id, { reason }]) => `${id}:${reason}`).join()} ${[...gone].join()}`
     const there = <Entry>(entries: ReadonlyMap<string, Entry>) =>
       [...entries].filter(([id]) => !gone.has(id) && !unread.has(id))
     return keep(name, key, () => ({
-      read: new Map(there(part.read)),
-      missing: new Map([...unread, ...there(part.missing)]),
+      read: new Map(there(readingSet.read)),
+      missing: new Map([...unread, ...there(readingSet.missing)]),
     }))
   }
   // Safe cast: each input has the type that the reading store declares for its name.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const gatheredParts = Object.fromEntries(
+  const gatheredInputs = Object.fromEntries(
     readingNames.map((name) => {
-      const part: ReadingSet = facts[name]
-      return [name, factTable[name].per === 'cluster' ? once(part) : each(name, part)]
+      const readingSet: ReadingSet = store[name]
+      return [name, factTable[name].per === 'cluster' ? once(readingSet) : each(name, readingSet)]
     }),
   ) as Pick<RuleInputs, ReadingName>
   return {
     guests: list('guests', guests, 'GET /cluster/resources'),
     nodes: list('nodes', nodes, 'GET /cluster/resources, /cluster/status'),
-    guestUsage: list('guestUsage', picture.guests, 'GET /cluster/resources'),
-    nodeUsage: list('nodeUsage', picture.nodes, 'GET /cluster/resources, /cluster/status'),
-    storages: list('storages', picture.storages, 'GET /cluster/resources'),
+    guestUsage: list('guestUsage', clusterState.guests, 'GET /cluster/resources'),
+    nodeUsage: list('nodeUsage', clusterState.nodes, 'GET /cluster/resources, /cluster/status'),
+    storages: list('storages', clusterState.storages, 'GET /cluster/resources'),
     tasks: list('tasks', ownTasks(), 'GET /cluster/tasks'),
-    quorum: quorumPart(poller, keep),
+    quorum: quorumInput(poller, keep),
     ha:
       readings.ha === null
-        ? missingPart(poller, 'ha')
+        ? missingInput(poller, 'ha')
         : keep('ha', withoutTimes(readings.ha), (): Read<readonly PveHaRow[]> => ({
             value: readings.ha ?? [],
             readAt: readAt ?? 0,
@@ -121,7 +133,7 @@ export function ruleInputsOf(
           })),
     clusterNodes:
       readings.configNodes === null
-        ? missingPart(poller, 'configNodes')
+        ? missingInput(poller, 'configNodes')
         : keep('clusterNodes', readings.configNodes, () => ({
             value: readings.configNodes ?? [],
             readAt: readAt ?? 0,
@@ -129,7 +141,7 @@ export function ruleInputsOf(
           })),
     observed: keep('observed', observed, () => ({ value: observed, readAt: readAt ?? 0, call: 'seen by Steward' })),
     ...own,
-    ...gatheredParts,
+    ...gatheredInputs,
   }
 }
 
@@ -143,7 +155,7 @@ const withoutTimes = (rows: readonly PveHaRow[]) =>
   )
 const clockText = /\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}/
 
-function quorumPart(
+function quorumInput(
   poller: Source,
   keep: <T>(name: string, key: unknown, make: () => T) => T,
 ): RuleInput['quorum'] | Missing {
@@ -152,9 +164,9 @@ function quorumPart(
     return {
       reason:
         quorum.unknown === 'no-right' ? 'no-right' : quorum.unknown === 'not-read-yet' ? 'not-read-yet' : 'read-failed',
-      message: 'the quorum could not be judged',
+      message: 'the quorum could not be determined',
     }
-  const readAt = poller.facts().parts.find((part) => part.part === 'status')?.readAt ?? 0
+  const readAt = poller.facts().parts.find((section) => section.part === 'status')?.readAt ?? 0
   return keep(
     'quorum',
     JSON.stringify({ ...quorum, views: quorum.views.map((view) => ({ ...view, readAt: null })) }),
@@ -162,7 +174,7 @@ function quorumPart(
   )
 }
 
-function missingPart(poller: Source, name: 'ha' | 'configNodes'): Missing {
-  const error = poller.facts().parts.find((part) => part.part === name)?.error
+function missingInput(poller: Source, name: 'ha' | 'configNodes'): Missing {
+  const error = poller.facts().parts.find((section) => section.part === name)?.error
   return error ? { reason: error.code === 'pve-refused' ? 'no-right' : 'read-failed', message: error.message } : notRead
 }

@@ -48,13 +48,20 @@ const callMs = 9000
 const byApiAlone = new Set<StuckVerdict>(['not-stuck', 'lock-file-held', 'cleanup-after-stop', 'cannot-tell'])
 
 /** Reads the guest's current state with the user's own ticket, and explains why the guest is stuck. */
-export async function readStuck({ clusterView, api, rights, vmid, clock, lockHolders }: Ask): Promise<StuckReply> {
-  const picture = clusterView.poller.picture()
-  const row = picture.guests.get(vmid)
+export async function readStuck({
+  clusterView,
+  api,
+  rights: permissions,
+  vmid,
+  clock,
+  lockHolders,
+}: Ask): Promise<StuckReply> {
+  const clusterState = clusterView.poller.picture()
+  const row = clusterState.guests.get(vmid)
   const guest = row ? clusterView.view.access.row.guests(row) : null
   if (!guest) throw new AppError('not-found', `There is no guest ${vmid} that you may see.`)
-  const node = picture.nodes.get(guest.node) ?? null
-  const tasks = [...picture.tasks.values()].flatMap((task) => clusterView.view.access.row.tasks(task) ?? [])
+  const node = clusterState.nodes.get(guest.node) ?? null
+  const tasks = [...clusterState.tasks.values()].flatMap((task) => clusterView.view.access.row.tasks(task) ?? [])
   const options = { answerMs: callMs }
   const place = { node: guest.node, vmid: guest.vmid }
   const answers = isThere(node)
@@ -80,50 +87,50 @@ export async function readStuck({ clusterView, api, rights, vmid, clock, lockHol
   const names = isMissing(config)
     ? []
     : dataDisksOf({ values: config.value, pending: [] }).flatMap((disk) => disk.storage ?? [])
-  const facts: StuckInputs = {
+  const inputs: StuckInputs = {
     now: seconds(clock),
     guest,
     node,
     quorum: clusterView.facts().quorum,
     ha: haOf(clusterView, guest),
     activeTasks,
-    seesAllTasks: may(rights, `/nodes/${guest.node}`, 'Sys.Audit'),
+    seesAllTasks: may(permissions, `/nodes/${guest.node}`, 'Sys.Audit'),
     current,
     config,
     agent,
-    storages: [...picture.storages.values()].filter(
+    storages: [...clusterState.storages.values()].filter(
       (storage) => storage.node === guest.node && names.includes(storage.storage),
     ),
     recent: tasks.filter((task) => task.subject === vmid),
     elsewhere: tasks.filter((task) => task.state === 'running' && task.node !== guest.node),
-    seesElsewhere: may(rights, '/', 'Sys.Audit'),
-    awayNodes: [...picture.nodes.values()]
+    seesElsewhere: may(permissions, '/', 'Sys.Audit'),
+    awayNodes: [...clusterState.nodes.values()]
       .filter((one) => one.state !== 'online' && !one.ghost)
       .map(({ name }) => name),
     lockSince: clusterView.diagnosis.lockSince(vmid, guest.lock),
     lockHolders: null,
   }
-  const seen = whyStuck(facts)
+  const seen = whyStuck(inputs)
   const holders = byApiAlone.has(seen.verdict) ? ((await lockHolders?.(guest)) ?? null) : null
   if (holders)
-    facts.lockHolders = {
+    inputs.lockHolders = {
       value: holders,
       readAt: seconds(clock),
       call: commandText({ name: 'lock-holders', kind: guest.kind, vmid: guest.vmid }),
     }
-  const answer = holders ? whyStuck(facts) : seen
-  const ignored = ignoredShutdown(guest, facts.recent)
+  const answer = holders ? whyStuck(inputs) : seen
+  const ignored = ignoredShutdown(guest, inputs.recent)
   const forecast = shutdownForecast({
     ignoredMinutesAgo:
-      ignored?.state === 'failed' ? Math.max(1, Math.round((facts.now - ignored.startedAt) / 60)) : null,
+      ignored?.state === 'failed' ? Math.max(1, Math.round((inputs.now - ignored.startedAt) / 60)) : null,
     guest,
     config: isMissing(config) ? null : config.value,
     agentAnswers: isMissing(agent) ? null : agent.value.answers,
-    ha: haStanceOf(facts),
+    ha: haStanceOf(inputs),
     version: node?.version ?? null,
   })
   return {
-    checkedAt: facts.now,
+    checkedAt: inputs.now,
     ...answer,
     params: { ...answer.params },
     missing: [...answer.missing],

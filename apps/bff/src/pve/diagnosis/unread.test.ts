@@ -23,7 +23,7 @@ const node = (name: string, status = 'online') => ({
   uptime: 900,
 })
 
-const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & object[]): ClusterState =>
+const clusterStateOf = (...resources: Parameters<typeof assemble>[0]['resources'] & object[]): ClusterState =>
   assemble(
     {
       now: 1000,
@@ -40,7 +40,7 @@ const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & o
     },
     emptyClusterState,
   )
-const lab = pictureOf(
+const lab = clusterStateOf(
   node('alder'),
   node('birch', 'offline'),
   guest(100, 'alder'),
@@ -60,10 +60,10 @@ function gatheredWith(configs: Record<string, ReturnType<typeof config>>): Gathe
   for (const [id, read] of Object.entries(configs)) store.read.set(id, read)
   return gathered
 }
-const partOf = (name: ReadingName, gathered: Gathered, picture = lab) =>
+const inputOf = (name: ReadingName, gathered: Gathered, clusterState = lab) =>
   ruleInputsOf(
     {
-      picture: () => picture,
+      picture: () => clusterState,
       readings: () => readings,
       readAt: () => 1000,
       gathered: () => gathered,
@@ -95,14 +95,14 @@ test('guests whose configuration was not read are named with the reason, except 
 })
 
 test('a configuration is not judged if it is incomplete or has changed since its reading', () => {
-  const read = (gathered: Gathered, picture = lab) => {
-    const part = partOf('guestConfigs', gathered, picture)
-    return 'read' in part && part.read instanceof Map ? [...part.read.keys()] : part
+  const read = (gathered: Gathered, clusterState = lab) => {
+    const readingSet = inputOf('guestConfigs', gathered, clusterState)
+    return 'read' in readingSet && readingSet.read instanceof Map ? [...readingSet.read.keys()] : readingSet
   }
   const gathered = gatheredWith({ 100: config(), 101: config() })
   for (const id of ['100', '101']) gathered.configReadAs.set(id, '')
   expect(read(gathered)).toEqual(['100', '101'])
-  const cloning = pictureOf(node('alder'), guest(100, 'alder', { lock: 'clone' }), guest(101, 'alder'))
+  const cloning = clusterStateOf(node('alder'), guest(100, 'alder', { lock: 'clone' }), guest(101, 'alder'))
   expect(read(gathered, cloning)).toEqual(['101'])
   gathered.outdatedAt.set('100', 990)
   expect(read(gathered)).toEqual(['101'])
@@ -117,20 +117,24 @@ test('unread nodes are named too, and a refusal by PVE is reported only once', (
   expect([...unreadOf('nodeNetwork', gathered, lab).keys()]).toEqual(['birch'])
 })
 
-test('a part has the values that were read and the names of missing ones', () => {
-  const part = partOf('guestConfigs', gatheredWith({ 100: config() }))
-  expect('read' in part && part.read instanceof Map ? [...part.read.keys()] : part).toEqual(['100'])
-  expect('missing' in part && part.missing instanceof Map ? [...part.missing.keys()] : part).toEqual(['101', '102'])
+test('an input has the values that were read and the names of missing ones', () => {
+  const readingSet = inputOf('guestConfigs', gatheredWith({ 100: config() }))
+  expect('read' in readingSet && readingSet.read instanceof Map ? [...readingSet.read.keys()] : readingSet).toEqual([
+    '100',
+  ])
+  expect(
+    'missing' in readingSet && readingSet.missing instanceof Map ? [...readingSet.missing.keys()] : readingSet,
+  ).toEqual(['101', '102'])
 })
 
-test('a part without any reading counts as not read yet, unless there is nothing to read', () => {
-  expect(partOf('guestConfigs', nothingGathered())).toMatchObject({ reason: 'not-read-yet' })
-  const empty = pictureOf(node('alder'))
-  expect(partOf('guestConfigs', nothingGathered(), empty)).toMatchObject({ read: new Map(), missing: new Map() })
+test('an input without any reading counts as not read yet, unless there is nothing to read', () => {
+  expect(inputOf('guestConfigs', nothingGathered())).toMatchObject({ reason: 'not-read-yet' })
+  const empty = clusterStateOf(node('alder'))
+  expect(inputOf('guestConfigs', nothingGathered(), empty)).toMatchObject({ read: new Map(), missing: new Map() })
 })
 
 test('once all configurations were read, it is known that no guest has an agent or cloud-init', () => {
-  const one = pictureOf(node('alder'), guest(100, 'alder'))
+  const one = clusterStateOf(node('alder'), guest(100, 'alder'))
   expect(isNothingToRead('agents', gatheredWith({}), one)).toBe(false)
   expect(isNothingToRead('agents', gatheredWith({ 100: config() }), one)).toBe(true)
   expect(isNothingToRead('cloudInit', gatheredWith({ 100: config() }), one)).toBe(true)
@@ -141,14 +145,14 @@ test('once all configurations were read, it is known that no guest has an agent 
   expect(isNothingToRead('agents', withAgent, one)).toBe(false)
 })
 
-test('deleted guests and removed nodes are neither in a part nor missing in one', () => {
+test('deleted guests and removed nodes are neither in an input nor missing from one', () => {
   const gathered = gatheredWith({ 100: config(), 999: config() })
   const refusal = { reason: 'read-failed', message: 'no answer' } as const
   gathered.facts.guestConfigs.missing.set('998', refusal)
   gathered.facts.nodeServices.read.set('alder', { value: [], readAt: 1, call: '' })
   gathered.facts.nodeServices.missing.set('cedar', refusal)
-  expect(partOf('guestConfigs', gathered)).toMatchObject({ read: new Map([['100', expect.anything()]]) })
-  const services = partOf('nodeServices', gathered)
+  expect(inputOf('guestConfigs', gathered)).toMatchObject({ read: new Map([['100', expect.anything()]]) })
+  const services = inputOf('nodeServices', gathered)
   expect('missing' in services && services.missing instanceof Map ? [...services.missing.keys()] : services).toEqual([
     'birch',
   ])
@@ -163,11 +167,11 @@ test('a backup server is read under its name from any node, and is not checked i
     node,
     status,
   })
-  const one = pictureOf(node('alder'), node('birch'), on('alder', 'unknown'), on('birch', 'available'))
+  const one = clusterStateOf(node('alder'), node('birch'), on('alder', 'unknown'), on('birch', 'available'))
   expect([...unreadOf('brokenBackups', nothingGathered(), one)]).toEqual([
     ['attic', { reason: 'not-read-yet', message: 'not read yet' }],
   ])
-  const none = pictureOf(node('alder'), on('alder', 'unknown'))
+  const none = clusterStateOf(node('alder'), on('alder', 'unknown'))
   expect(unreadOf('brokenBackups', nothingGathered(), none).get('attic')).toMatchObject({ reason: 'read-failed' })
   expect(isNothingToRead('brokenBackups', nothingGathered(), lab)).toBe(true)
 })

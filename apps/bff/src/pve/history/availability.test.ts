@@ -21,8 +21,8 @@ test('counts the time up and down', () => {
 })
 
 test('a pause does not count as a stop, but stopping a paused guest does', () => {
-  const of = (...words: string[]) =>
-    availabilityOf({ states: words.map((word, at) => state(at * 100, word)), watched: always, from: 0, to: 1000 })
+  const of = (...names: string[]) =>
+    availabilityOf({ states: names.map((word, at) => state(at * 100, word)), watched: always, from: 0, to: 1000 })
   expect(of('running', 'paused', 'running', 'stopped')).toMatchObject({ stops: 1, pauses: 1 })
   expect(of('running', 'paused', 'stopped')).toMatchObject({ stops: 1, pauses: 1 })
 })

@@ -36,7 +36,7 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
     if (state === 'gone') continue
     const is = judge(state)
     if (is === 'unknown' || proves.has(state)) add({ from: begin, to: end, is })
-    else for (const part of partsOf({ from: begin, to: end, is }, watched)) add(part)
+    else for (const piece of splitSpan({ from: begin, to: end, is }, watched)) add(piece)
   }
   const sum = (is: HistorySpan['is']) =>
     spans.reduce((total, span) => (span.is === is ? total + span.to - span.from : total), 0)
@@ -59,16 +59,16 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
 }
 
 /** Divides a span into times with readings and unknown times. */
-function partsOf({ from, to, is }: HistorySpan, watched: readonly Watch[]): HistorySpan[] {
-  const parts: HistorySpan[] = []
+function splitSpan({ from, to, is }: HistorySpan, watched: readonly Watch[]): HistorySpan[] {
+  const pieces: HistorySpan[] = []
   let at = from
   for (const watch of watched) {
     if (watch.until <= at) continue
     if (watch.at >= to) break
-    if (watch.at > at) parts.push({ from: at, to: watch.at, is: 'unknown' })
+    if (watch.at > at) pieces.push({ from: at, to: watch.at, is: 'unknown' })
     const end = Math.min(watch.until, to)
-    parts.push({ from: Math.max(at, watch.at), to: end, is })
+    pieces.push({ from: Math.max(at, watch.at), to: end, is })
     at = end
   }
-  return at < to ? [...parts, { from: at, to, is: 'unknown' }] : parts
+  return at < to ? [...pieces, { from: at, to, is: 'unknown' }] : pieces
 }

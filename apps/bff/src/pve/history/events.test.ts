@@ -77,8 +77,8 @@ test('a gap in the readings is not a change, and does not repeat an earlier rest
     before: all[index - 1] ?? 'running',
   }))
   const subject = { kind: 'guest' as const, subject: 'x', name: 'x', since: 0, goneAt: null }
-  const look = (from: number) => changeOf(subject, states.slice(from), { since: 50, arrived: 60 })
-  expect(look(0)).toMatchObject([{ what: 'restarted', at: 200, times: 1 }])
-  expect(look(1)).toMatchObject([{ what: 'state', at: 200, from: 'stopped', to: 'running' }])
-  expect(look(2)).toEqual([])
+  const changeFrom = (from: number) => changeOf(subject, states.slice(from), { since: 50, arrived: 60 })
+  expect(changeFrom(0)).toMatchObject([{ what: 'restarted', at: 200, times: 1 }])
+  expect(changeFrom(1)).toMatchObject([{ what: 'state', at: 200, from: 'stopped', to: 'running' }])
+  expect(changeFrom(2)).toEqual([])
 })

@@ -6,7 +6,7 @@ import { follow, goneAfterSec, isSettled, type Followed } from './follow.ts'
 
 const t0 = 1_800_000_000
 const guest = (more: Partial<GuestRow> = {}) => guestRow(101, { startedAt: t0 - 1000, ...more })
-const picture = (...guests: GuestRow[]): ClusterState => ({
+const clusterState = (...guests: GuestRow[]): ClusterState => ({
   ...emptyClusterState,
   guests: new Map(guests.map((row) => [row.id, row])),
 })
@@ -24,7 +24,9 @@ const walk = (...steps: readonly (readonly [number, ClusterState])[]) => {
 
 test('a change is recorded once, and an unchanged state is not recorded', () => {
   const stopped = guest({ state: 'stopped', startedAt: null })
-  expect(walk([0, picture(guest())], [10, picture(guest({ cpu: 0.5 }))], [20, picture(stopped)])).toEqual([
+  expect(
+    walk([0, clusterState(guest())], [10, clusterState(guest({ cpu: 0.5 }))], [20, clusterState(stopped)]),
+  ).toEqual([
     [
       { what: 'new', at: 0 },
       { what: 'state', at: 0, state: 'running', node: 'alder' },
@@ -34,19 +36,23 @@ test('a change is recorded once, and an unchanged state is not recorded', () => 
   ])
 })
 
-test('a restart between two readings shows in the start time, unlike a rounded figure', () => {
-  const looks = walk(
-    [0, picture(guest())],
-    [10, picture(guest({ startedAt: t0 - 995 }))],
-    [400, picture(guest({ startedAt: t0 + 300 }))],
+test('a restart between two readings shows in the start time, unlike a rounding error', () => {
+  const results = walk(
+    [0, clusterState(guest())],
+    [10, clusterState(guest({ startedAt: t0 - 995 }))],
+    [400, clusterState(guest({ startedAt: t0 + 300 }))],
   )
-  expect(looks.slice(1)).toEqual([[], [{ what: 'state', at: 300, state: 'restarted', node: 'alder' }]])
+  expect(results.slice(1)).toEqual([[], [{ what: 'state', at: 300, state: 'restarted', node: 'alder' }]])
 })
 
 test('after its node has failed, a guest counts as stopped for that time', () => {
   const away = guest({ unknown: 'node-offline' })
-  const looks = walk([0, picture(guest())], [100, picture(away)], [900, picture(guest({ startedAt: t0 + 800 }))])
-  expect(looks.slice(1)).toEqual([
+  const results = walk(
+    [0, clusterState(guest())],
+    [100, clusterState(away)],
+    [900, clusterState(guest({ startedAt: t0 + 800 }))],
+  )
+  expect(results.slice(1)).toEqual([
     [{ what: 'state', at: 100, state: 'node-offline', node: 'alder' }],
     [
       { what: 'state', at: 100, state: 'stopped', node: 'alder' },
@@ -57,19 +63,19 @@ test('after its node has failed, a guest counts as stopped for that time', () =>
 
 test("if a node was only cut off, its guests' state is unknown, because they kept running", () => {
   const away = guest({ unknown: 'node-offline' })
-  const looks = walk([0, picture(guest())], [100, picture(away)], [900, picture(guest())])
-  expect(looks[2]).toEqual([{ what: 'state', at: 900, state: 'running', node: 'alder' }])
+  const results = walk([0, clusterState(guest())], [100, clusterState(away)], [900, clusterState(guest())])
+  expect(results[2]).toEqual([{ what: 'state', at: 900, state: 'running', node: 'alder' }])
 })
 
 test('an object is removed if it stays away, not if PVE leaves it out for a moment', () => {
-  const looks = walk(
-    [0, picture(guest())],
-    [10, picture()],
-    [20, picture(guest())],
-    [30, picture()],
-    [30 + goneAfterSec, picture()],
+  const results = walk(
+    [0, clusterState(guest())],
+    [10, clusterState()],
+    [20, clusterState(guest())],
+    [30, clusterState()],
+    [30 + goneAfterSec, clusterState()],
   )
-  expect(looks.slice(1)).toEqual([[], [], [], [{ what: 'gone', at: 30 }]])
+  expect(results.slice(1)).toEqual([[], [], [], [{ what: 'gone', at: 30 }]])
 })
 
 test('a guest that a task has removed is gone at once', () => {
@@ -86,54 +92,54 @@ test('a guest that a task has removed is gone at once', () => {
     exit: 'OK',
     unconfirmed: false,
   } as const
-  const without = { ...picture(), tasks: new Map([[destroyed.id, destroyed]]) }
-  expect(walk([0, picture(guest())], [10, without])[1]).toEqual([{ what: 'gone', at: 10 }])
+  const without = { ...clusterState(), tasks: new Map([[destroyed.id, destroyed]]) }
+  expect(walk([0, clusterState(guest())], [10, without])[1]).toEqual([{ what: 'gone', at: 10 }])
 })
 
 test('a QEMU that PVE starts to back up a stopped VM does not count as running', () => {
   const stopped = guest({ state: 'stopped', startedAt: null })
   const running = guest({ startedAt: t0 + 10 })
-  const looks = walk(
-    [0, picture(stopped)],
-    [12, picture(guest({ startedAt: t0 + 10, lock: 'backup' }))],
-    [20, picture(running)],
-    [30, picture(stopped)],
-    [40, picture(guest({ startedAt: t0 + 38 }))],
-    [90, picture(guest({ startedAt: t0 + 38 }))],
+  const results = walk(
+    [0, clusterState(stopped)],
+    [12, clusterState(guest({ startedAt: t0 + 10, lock: 'backup' }))],
+    [20, clusterState(running)],
+    [30, clusterState(stopped)],
+    [40, clusterState(guest({ startedAt: t0 + 38 }))],
+    [90, clusterState(guest({ startedAt: t0 + 38 }))],
   )
-  expect(looks.slice(1)).toEqual([[], [], [], [], [{ what: 'state', at: 38, state: 'running', node: 'alder' }]])
+  expect(results.slice(1)).toEqual([[], [], [], [], [{ what: 'state', at: 38, state: 'running', node: 'alder' }]])
 })
 
 test('a live migration is not a restart', () => {
   const there = guest({ node: 'birch', startedAt: t0 + 300 })
-  expect(walk([0, picture(guest())], [310, picture(there)])[1]).toEqual([
+  expect(walk([0, clusterState(guest())], [310, clusterState(there)])[1]).toEqual([
     { what: 'state', at: 310, state: 'running', node: 'birch' },
   ])
 })
 
 test('records a new node and a new name', () => {
-  const looks = walk([0, picture(guest())], [10, picture(guest({ node: 'birch', name: 'www' }))])
-  expect(looks[1]).toEqual([
+  const results = walk([0, clusterState(guest())], [10, clusterState(guest({ node: 'birch', name: 'www' }))])
+  expect(results[1]).toEqual([
     { what: 'named', at: 10 },
     { what: 'state', at: 10, state: 'running', node: 'birch' },
   ])
 })
 
 test('a start that looks later because metrics stopped is not a restart', () => {
-  const young = follow(new Map(), picture(guest({ startedAt: t0 - 400 })), t0 - 390).next
-  const shifted = picture(guest({ startedAt: t0 - 300 }))
+  const young = follow(new Map(), clusterState(guest({ startedAt: t0 - 400 })), t0 - 390).next
+  const shifted = clusterState(guest({ startedAt: t0 - 300 }))
   expect(follow(young, shifted, t0, t0 - 10).notes).toEqual([])
-  const anew = picture(guest({ startedAt: t0 - 5 }))
+  const anew = clusterState(guest({ startedAt: t0 - 5 }))
   expect(follow(young, anew, t0, t0 - 10).notes).toMatchObject([{ what: 'state', state: 'restarted', at: t0 - 5 }])
 })
 
 test('time alone changes nothing, except for a missing object and after a backup', () => {
   const off = guest({ state: 'stopped', startedAt: null })
-  const { next } = follow(new Map(), picture(off), t0)
+  const { next } = follow(new Map(), clusterState(off), t0)
   expect(isSettled(next, t0)).toBe(true)
-  const missing = follow(next, picture(), t0 + 10).next
+  const missing = follow(next, clusterState(), t0 + 10).next
   expect(isSettled(missing, t0 + 10)).toBe(false)
-  const backedUp = follow(next, picture(guest({ lock: 'backup' })), t0 + 10).next
+  const backedUp = follow(next, clusterState(guest({ lock: 'backup' })), t0 + 10).next
   expect(isSettled(backedUp, t0 + 10)).toBe(false)
   expect(isSettled(backedUp, t0 + 60)).toBe(true)
 })

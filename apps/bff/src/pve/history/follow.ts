@@ -94,10 +94,15 @@ function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
  * Compares a cluster state with the last known object states. Pure; unchanged entries keep their identity. `lookedAt`
  * is the time of the previous reading.
  */
-export function follow(before: ReadonlyMap<string, Followed>, picture: ClusterState, now: number, lookedAt = 0) {
+export function follow(
+  before: ReadonlyMap<string, Followed>,
+  clusterState: ClusterState,
+  now: number,
+  previousReadAt = 0,
+) {
   const next = new Map<string, Followed>()
   const notes: Note[] = []
-  for (const row of rowsOf(picture)) {
+  for (const row of rowsOf(clusterState)) {
     const key = keyOf(row.kind, row.id)
     const held = before.get(key)
     const backedUpAt = held && backupOf(held, row, now)
@@ -105,7 +110,7 @@ export function follow(before: ReadonlyMap<string, Followed>, picture: ClusterSt
       next.set(key, { ...held, missingSince: null, backedUpAt })
       continue
     }
-    const changes = held ? changesOf(held, row, { now, lookedAt }) : [begun(row, now)]
+    const changes = held ? changesOf(held, row, { now, previousReadAt }) : [begun(row, now)]
     if (!held) notes.push({ key, at: now, what: 'new' })
     else if (held.name !== row.name) notes.push({ key, at: now, what: 'named' })
     for (const change of changes) notes.push({ key, what: 'state', ...change })
@@ -113,7 +118,7 @@ export function follow(before: ReadonlyMap<string, Followed>, picture: ClusterSt
     const { fellWithNode: _, isBackedUp: _locked, ...seen } = row
     next.set(key, held && isSame(held, row) ? held : { ...seen, since, missingSince: null })
   }
-  const removed = removedIn(picture)
+  const removed = removedIn(clusterState)
   for (const [key, held] of before) {
     if (next.has(key)) continue
     const missingSince = held.missingSince ?? now
@@ -168,7 +173,11 @@ const begun = ({ state, node }: Now, at: number): Change => ({ at, state, node }
 
 const isUp = (state: string) => state === 'running' || state === 'online'
 
-function changesOf(held: Followed, row: Now, { now, lookedAt }: { now: number; lookedAt: number }): Change[] {
+function changesOf(
+  held: Followed,
+  row: Now,
+  { now, previousReadAt }: { now: number; previousReadAt: number },
+): Change[] {
   const { state, node } = row
   const started = row.startedAt !== null && row.startedAt > held.since && row.startedAt <= now ? row.startedAt : null
   if (held.state === state) {
@@ -181,7 +190,7 @@ function changesOf(held: Followed, row: Now, { now, lookedAt }: { now: number; l
       started - held.startedAt > jitterSec &&
       // The old process was still running then: if metrics stop for a while, the calculated start looks later than it
       // was.
-      started > lookedAt - jitterSec
+      started > previousReadAt - jitterSec
     if (isRestarted) return [{ at: started, state: 'restarted', node }]
     return held.node === node ? [] : [begun(row, now)]
   }

@@ -30,7 +30,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
   const subject = own === null ? null : await store.subject(cluster, kind, own)
   // A removed object is known only by its id, and other users may have been allowed to see it.
   if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
-    throw new AppError('not-found', 'There is nothing of that name that you may see.')
+    throw new AppError('not-found', 'There is no such object, or you may not see it.')
   if (!subject || (subject.goneAt === null && !isOfPresent(clusterView, subject))) return null
   const now = seconds(clock)
   const to = subject.goneAt ?? now

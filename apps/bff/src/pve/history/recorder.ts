@@ -57,7 +57,7 @@ const quarterSec = 6 * hourSec
 
 export function createRecorder({ clock, log, store, clusters, temperatures }: Deps): Recorder {
   const known = new Map<string, Known>()
-  const atWork = new Map<string, Promise<void>>()
+  const inFlight = new Map<string, Promise<void>>()
   let sweptMs = 0
   const clockWatch = createClockWatch(clock, () => [])
   let clockSetAtMs = 0
@@ -109,13 +109,13 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const { id } = cluster.record
     const before = await closeFormerGuests(cluster, await load(id))
     const now = seconds(clock)
-    const picture = poller.picture()
-    const { guests, nodes } = before.steadyOf(picture)
-    const lists = [guests, nodes, picture.storages, picture.tasks]
+    const clusterState = poller.picture()
+    const { guests, nodes } = before.steadyOf(clusterState)
+    const lists = [guests, nodes, clusterState.storages, clusterState.tasks]
     const isSame = before.settledOn?.every((list, index) => list === lists[index]) ?? false
     const { next, notes } = isSame
       ? { next: before.subjects, notes: [] }
-      : follow(comparable(before.subjects), picture, now, before.watch?.until)
+      : follow(comparable(before.subjects), clusterState, now, before.watch?.until)
     for (const note of notes) {
       const subject = next.get(note.key)
       if (note.what === 'new' && subject?.kind === 'guest') note.notBefore = before.reused?.get(subject.id) ?? 0
@@ -144,17 +144,17 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const hour = Math.floor(now / hourSec)
     const quarter = Math.floor(now / quarterSec)
     const { agents, nodeDisks } = poller.gathered().facts
-    const picture = poller.picture()
+    const clusterState = poller.picture()
     const measured: Measured[] = [
-      ...(hour === before.hour ? [] : measuredStorages(picture, { at: now, step: hourSec })),
-      ...(quarter === before.quarter ? [] : measuredContainers(picture, { at: now, step: quarterSec })),
+      ...(hour === before.hour ? [] : measuredStorages(clusterState, { at: now, step: hourSec })),
+      ...(quarter === before.quarter ? [] : measuredContainers(clusterState, { at: now, step: quarterSec })),
       ...measuredAgents(agents.read, { since: before.agentsAt, step: quarterSec }),
       ...measuredDisks(nodeDisks.read, { since: before.disksAt, step: quarterSec }),
     ]
     if (measured.length > 0) await store.measure(id, measured)
     known.set(id, { ...before, hour, quarter, agentsAt: now, disksAt: now })
     if (hour === before.hour) return
-    for (const { name, state } of picture.nodes.values()) {
+    for (const { name, state } of clusterState.nodes.values()) {
       if (state !== 'online') continue
       const sensors = chosenSensors(await temperatures(id, name))
       const reading = { key: keyOf('node', name), unit: 'celsius', step: hourSec, at: now, max: null } as const
@@ -173,12 +173,12 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
         const poller = cluster.sharedPoller()
         const isFresh =
           cluster.connection().state.state === 'connected' && seconds(clock) - (poller?.readAt() ?? 0) <= freshSec
-        if (!poller || !isFresh || atWork.has(id)) continue
+        if (!poller || !isFresh || inFlight.has(id)) continue
         const work = record(cluster, poller)
           // Nothing is lost: the next round finds the same difference.
           .catch((error: unknown) => log.error({ err: error, cluster: id }, 'history could not be written'))
-          .finally(() => atWork.delete(id))
-        atWork.set(id, work)
+          .finally(() => inFlight.delete(id))
+        inFlight.set(id, work)
       }
       for (const id of known.keys()) if (!clusters().some(({ record: { id: own } }) => own === id)) known.delete(id)
     },
@@ -188,7 +188,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
       await store.removeOlderThan(now - keptSec)
     },
     async settled() {
-      await Promise.all(atWork.values())
+      await Promise.all(inFlight.values())
     },
   }
 }

@@ -38,10 +38,10 @@ export type Hub = {
   /** Closes the streams of a session that has ended. */
   closeSession(session: string): void
   /** Closes a user's streams after a change of permissions. The browser reconnects with the new permissions. */
-  closePerson(person: StreamOwner): void
+  closeUser(owner: StreamOwner): void
   closeGroup(group: string): void
   /** The users with open streams, each once. */
-  people(): StreamOwner[]
+  users(): StreamOwner[]
   /** How many streams of groups that start with this prefix are open. */
   watching(prefix: string): number
   closeAll(): void
@@ -70,8 +70,8 @@ export function createHub(): Hub {
 
   return {
     isFull: (session) => [...streams].filter((stream) => stream.session === session).length >= maxPerSession,
-    open(response, { group, session, person, hello, gzip = false }) {
-      const stream = { response, group, session, person, gzip: gzip ? createGzipStream() : null }
+    open(response, { group, session, person: owner, hello, gzip = false }) {
+      const stream = { response, group, session, person: owner, gzip: gzip ? createGzipStream() : null }
       streams.add(stream)
       response.on('close', () => streams.delete(stream))
       response.on('error', () => streams.delete(stream))
@@ -86,14 +86,16 @@ export function createHub(): Hub {
       }
     },
     closeSession: (session) => [...streams].filter((stream) => stream.session === session).forEach(end),
-    closePerson: ({ cluster, user }) =>
+    closeUser: ({ cluster, user }) =>
       [...streams]
-        .filter(({ person }) => person !== null && person.cluster === cluster && person.user === user)
+        .filter(({ person: owner }) => owner !== null && owner.cluster === cluster && owner.user === user)
         .forEach(end),
     closeGroup: (group) => [...streams].filter((stream) => stream.group === group).forEach(end),
-    people: () => [
+    users: () => [
       ...new Map(
-        [...streams].flatMap(({ person }) => (person ? [[`${person.cluster}/${person.user}`, person] as const] : [])),
+        [...streams].flatMap(({ person: owner }) =>
+          owner ? [[`${owner.cluster}/${owner.user}`, owner] as const] : [],
+        ),
       ).values(),
     ],
     watching: (prefix) => [...streams].filter((stream) => stream.group.startsWith(prefix)).length,

@@ -19,7 +19,7 @@ const guest = (vmid: number, cpu: number): PveResource => ({
   maxmem: 2,
 })
 const node: PveResource = { id: 'node/a', type: 'node', node: 'a', status: 'online', uptime: 500, cpu: 0.1 }
-const picture = (now: number, guests: PveResource[], before = emptyClusterState) =>
+const clusterState = (now: number, guests: PveResource[], before = emptyClusterState) =>
   assemble(
     {
       now,
@@ -37,15 +37,15 @@ const picture = (now: number, guests: PveResource[], before = emptyClusterState)
     before,
   )
 
-const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, FindingRow>() })
+const shown = (clusterState: ClusterState) => ({ ...clusterState, findings: new Map<string, FindingRow>() })
 
 const listOf = (bytes: Buffer): CollectionReply<GuestRow> => JSON.parse(bytes.toString())
 
 test('patches turn the last sent list into the next one', () => {
-  const first = picture(1000, [guest(100, 0.1), guest(101, 0.2)])
+  const first = clusterState(1000, [guest(100, 0.1), guest(101, 0.2)])
   const view = createView(fullAccess, shown(first), 1000, 1)
   const held = listOf(view.bytes('guests'))
-  const second = picture(1010, [guest(101, 0.9), guest(102, 0.3)], first)
+  const second = clusterState(1010, [guest(101, 0.9), guest(102, 0.3)], first)
   const patch = view.update(shown(second), 1010).find((item) => item.collection === 'guests')?.patch as Patch<GuestRow>
   expect(patch.removed).toEqual(['100'])
   expect(patch.changed).toEqual([{ id: '101', cpu: 0.9 }])
@@ -56,23 +56,25 @@ test('patches turn the last sent list into the next one', () => {
 })
 
 test('a list is serialised once, and users who see less get their own patches', () => {
-  const first = picture(1000, [guest(100, 0.1), guest(101, 0.2)])
+  const first = clusterState(1000, [guest(100, 0.1), guest(101, 0.2)])
   const mia = createView(accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1 } }, new Set()), shown(first), 1000, 1)
   expect(mia.bytes('guests')).toBe(mia.bytes('guests'))
   expect(listOf(mia.bytes('guests')).rows.map((row) => row.id)).toEqual(['101'])
-  const second = picture(1010, [guest(100, 0.8), guest(101, 0.2)], first)
+  const second = clusterState(1010, [guest(100, 0.8), guest(101, 0.2)], first)
   expect(mia.update(shown(second), 1010).filter((item) => item.collection === 'guests')).toEqual([])
   expect(
-    JSON.stringify(mia.update(shown(picture(1020, [guest(100, 0.1), guest(101, 0.7), guest(103, 0.1)], second)), 1020)),
+    JSON.stringify(
+      mia.update(shown(clusterState(1020, [guest(100, 0.1), guest(101, 0.7), guest(103, 0.1)], second)), 1020),
+    ),
   ).not.toMatch(/"(100|103)"/)
 })
 
 test('without changes no patch is sent, only the time of the newest reading', () => {
-  const first = picture(1000, [guest(100, 0.1)])
+  const first = clusterState(1000, [guest(100, 0.1)])
   const view = createView(fullAccess, shown(first), 1000, 1)
   const before = listOf(view.bytes('guests'))
   for (const now of [1005, 1010]) {
-    expect(view.update(shown(picture(now, [guest(100, 0.1)], first)), now)).toEqual([])
+    expect(view.update(shown(clusterState(now, [guest(100, 0.1)], first)), now)).toEqual([])
     expect(listOf(view.bytes('guests'))).toEqual({ ...before, readAt: now })
   }
 })

@@ -139,14 +139,14 @@ function withoutHeld<Row>(
 function onceARow<Row extends object>(
   memory: WeakMap<object, object | null>,
   row: Row,
-  look: (row: Row) => Row | null,
+  filterRow: (row: Row) => Row | null,
 ): Row | null {
   if (memory.has(row)) {
     // Safe cast: the cache is filled only below, with the filter's result for this row.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return (memory.get(row) ?? null) as Row | null
   }
-  const seen = look(row)
+  const seen = filterRow(row)
   memory.set(row, seen)
   return seen
 }

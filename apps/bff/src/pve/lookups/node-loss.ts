@@ -22,26 +22,26 @@ type Backup = NonNullable<LostGuest['backup']>
  */
 export async function readNodeLoss({ clusterView, api, node, endpoints, renumbered }: Asked): Promise<NodeLoss> {
   const { poller, view, diagnosis } = clusterView
-  const picture = poller.picture()
+  const clusterState = poller.picture()
   const ran = ranReads(poller)
-  const seen = [...picture.guests.values()].flatMap((row) =>
+  const seen = [...clusterState.guests.values()].flatMap((row) =>
     row.node === node ? (view.access.row.guests(row) ?? []) : [],
   )
-  const others = [...picture.nodes.values()].filter((one) => one.state === 'online' && one.name !== node)
+  const others = [...clusterState.nodes.values()].filter((one) => one.state === 'online' && one.name !== node)
   // A node in HA's maintenance mode is better than none: it may be the only one left to repair the cluster from.
   const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((one) => !one.maintenance))
     .toSorted((a, b) => free(b) - free(a))
     .map(({ name }) => name)
-  const storages = [...picture.storages.values()].filter(({ state }) => state === 'available')
+  const storages = [...clusterState.storages.values()].filter(({ state }) => state === 'available')
   const [life, filed, replicas, backups] = await Promise.all([
-    readLife(api, node, picture.quorum.views, endpoints),
+    readLife(api, node, clusterState.quorum.views, endpoints),
     readFiledGuests(api),
     readReplicas(api, clusterView),
     readBackups({ api, storages, access: clusterView.view.access, alive, renumbered }),
   ])
   const last = poller.gathered().facts.guestConfigs.read
-  const { state } = picture.quorum
-  const answer = picture.quorum.views.find((one) => one.node === node)?.notAsked
+  const { state } = clusterState.quorum
+  const answer = clusterState.quorum.views.find((one) => one.node === node)?.notAsked
   return {
     life,
     ...(answer === 'no-file-system' && { stopped: 'pve-cluster' }),

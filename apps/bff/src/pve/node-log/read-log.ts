@@ -42,9 +42,9 @@ const joined = (before: NodeLogReply, after: NodeLogReply): NodeLogReply => ({
 const sizeOf = ({ unit }: Source): number => (unit === 'kernel' ? kernelPageLines : pageLines)
 
 type Range = { lastentries?: number; until?: number | undefined; startcursor?: string; endcursor?: string }
-type Part = { texts: string[]; first: string; last: string }
+type JournalPage = { texts: string[]; first: string; last: string }
 
-async function journal({ api, node }: Source, range: Range): Promise<Part> {
+async function journal({ api, node }: Source, range: Range): Promise<JournalPage> {
   const { data } = await api.call('nodeJournal', { node, ...range })
   return { texts: data.slice(1, -1), first: data[0] ?? '', last: data.at(-1) ?? '' }
 }
@@ -53,7 +53,7 @@ async function journal({ api, node }: Source, range: Range): Promise<Part> {
  * Derives the node's clock from a page read with `lastentries`, whose first cursor belongs to its first line. Null if
  * the page is empty.
  */
-function clockOfPart({ texts: [line], first }: Part): NodeClock | null {
+function clockOfPage({ texts: [line], first }: JournalPage): NodeClock | null {
   const time = timeOfCursor(first)
   return line === undefined || time === null ? null : clockOf(line, time)
 }
@@ -63,27 +63,28 @@ const linesOf = ({ unit }: Source, texts: readonly string[], clock: NodeClock) =
     .map((text) => parseLine(text, clock))
     .filter(({ at, source }) => unit !== 'kernel' || at === null || source === 'kernel')
 
-function earlierPage(source: Source, part: Part): NodeLogReply {
-  const clock = clockOfPart(part)
+function earlierPage(source: Source, journalPage: JournalPage): NodeLogReply {
+  const clock = clockOfPage(journalPage)
   if (!clock) return empty
-  const earlier = part.texts.length < sizeOf(source) ? null : encodePage({ kind: 'before', cursor: part.first })
-  return { ...empty, lines: linesOf(source, part.texts, clock), earlier }
+  const earlier =
+    journalPage.texts.length < sizeOf(source) ? null : encodePage({ kind: 'before', cursor: journalPage.first })
+  return { ...empty, lines: linesOf(source, journalPage.texts, clock), earlier }
 }
 
 async function openJournal(source: Source, at: number | undefined): Promise<NodeLogReply> {
-  const part = await journal(source, { lastentries: sizeOf(source), until: at })
-  const clock = clockOfPart(part)
+  const journalPage = await journal(source, { lastentries: sizeOf(source), until: at })
+  const clock = clockOfPage(journalPage)
   if (!clock) return empty
-  const before = earlierPage(source, part)
-  const next = await continuation(source, part, { until: at, clock })
+  const before = earlierPage(source, journalPage)
+  const next = await continuation(source, journalPage, { until: at, clock })
   return joined(before, next.hasLater ? await journalAfter(source, next.cursor, next.clock) : laterPage(next))
 }
 
 async function journalAfter(source: Source, startcursor: string, clock: NodeClock): Promise<NodeLogReply> {
   const until = clock.near + laterSeconds
-  const part = await journal(source, { startcursor, until })
-  const next = await continuation(source, part, { until, clock })
-  return { ...laterPage(next), lines: linesOf(source, part.texts, clock) }
+  const journalPage = await journal(source, { startcursor, until })
+  const next = await continuation(source, journalPage, { until, clock })
+  return { ...laterPage(next), lines: linesOf(source, journalPage.texts, clock) }
 }
 
 type Continuation = { cursor: string; clock: NodeClock; hasLater: boolean }
@@ -93,13 +94,13 @@ type Continuation = { cursor: string; clock: NodeClock; hasLater: boolean }
  */
 async function continuation(
   source: Source,
-  { last }: Part,
+  { last }: JournalPage,
   { until, clock }: { until: number | undefined; clock: NodeClock },
 ): Promise<Continuation> {
   const near = timeOfCursor(last) ?? clock.near
   if (until === undefined || near < until) return { cursor: last, clock: { ...clock, near }, hasLater: false }
   const lastShown = await journal(source, { lastentries: 1, until })
-  return { cursor: lastShown.first, clock: { ...(clockOfPart(lastShown) ?? clock), near }, hasLater: true }
+  return { cursor: lastShown.first, clock: { ...(clockOfPage(lastShown) ?? clock), near }, hasLater: true }
 }
 
 const laterPage = ({ cursor, clock, hasLater }: Continuation): NodeLogReply => ({
@@ -126,7 +127,7 @@ const weekBefore = (clock: NodeClock) => ({
 })
 
 async function openUnit(source: Source, at: number | undefined): Promise<NodeLogReply> {
-  const found = clockOfPart(await journal(source, { lastentries: 1, until: at }))
+  const found = clockOfPage(await journal(source, { lastentries: 1, until: at }))
   if (!found) return empty
   const clock = { ...found, near: at ?? found.near }
   const { texts, total } = await syslog(source, { ...weekBefore(clock), start: 0, limit: pageLines })

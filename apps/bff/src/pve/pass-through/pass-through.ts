@@ -120,10 +120,10 @@ const templates = names.map((name) => ({ name, parts: passThrough[name].path.spl
 
 /** Finds the template of a path. Segments are decoded once, and each must have the format of its parameter. */
 export function matchPassThrough(path: string): Match | null {
-  const parts = decodeSegments(path)
-  if (!parts) return null
+  const actualSegments = decodeSegments(path)
+  if (!actualSegments) return null
   for (const { name, parts: template } of templates) {
-    const params = matchParts(template, parts)
+    const params = matchSegments(template, actualSegments)
     if (params) return { name, params }
   }
   return null
@@ -137,24 +137,24 @@ function decodeSegments(path: string): string[] | null {
   }
 }
 
-function matchParts(template: readonly string[], parts: readonly string[]): Params | null {
-  if (template.length !== parts.length) return null
+function matchSegments(template: readonly string[], actualSegments: readonly string[]): Params | null {
+  if (template.length !== actualSegments.length) return null
   const params: Params = { node: '', kind: 'qemu', vmid: 0, storage: '', upid: '' }
   for (const [index, expected] of template.entries()) {
-    const part = parts[index] ?? ''
+    const actual = actualSegments[index] ?? ''
     const key = /^\{(\w+)\}$/.exec(expected)?.[1]
     if (key === undefined) {
-      if (part !== expected) return null
-    } else if (!take(params, key, part)) return null
+      if (actual !== expected) return null
+    } else if (!take(params, key, actual)) return null
   }
   return params
 }
 
-function take(params: Params, key: string, part: string): boolean {
-  if (!isKey(key) || !segment[key].test(part)) return false
-  if (key === 'vmid') params.vmid = Number(part)
-  else if (key === 'kind') params.kind = part === 'lxc' ? 'lxc' : 'qemu'
-  else params[key] = part
+function take(params: Params, key: string, actual: string): boolean {
+  if (!isKey(key) || !segment[key].test(actual)) return false
+  if (key === 'vmid') params.vmid = Number(actual)
+  else if (key === 'kind') params.kind = actual === 'lxc' ? 'lxc' : 'qemu'
+  else params[key] = actual
   return true
 }
 const isKey = (key: string): key is keyof Params => key in segment
@@ -165,11 +165,11 @@ export async function readThrough(
   request: { path: string; query: Query; clock: Clock; onAddress: OnAddress },
 ): Promise<PassThroughReply> {
   const match = matchPassThrough(request.path)
-  if (!match) throw new AppError('not-found', 'Steward does not pass this call on.')
+  if (!match) throw new AppError('not-found', 'Steward does not forward this call.')
   const entry: { path: string; query?: readonly string[] } = passThrough[match.name]
   const stray = Object.keys(request.query).find((key) => !entry.query?.includes(key))
   if (stray !== undefined)
-    throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not passed on.`, {
+    throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not forwarded.`, {
       fields: { [stray.slice(0, 40)]: 'not allowed' },
     })
   const reply = await reads[match.name](api, match.params, request.query, request.onAddress).catch((error: unknown) => {

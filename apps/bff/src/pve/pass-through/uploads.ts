@@ -48,7 +48,7 @@ type Kept = {
   ending: AbortController
 }
 
-const perPerson = 2
+const perUser = 2
 /** Each upload uses one of the connections to its node. */
 const inAll = 6
 const keptSec = 3600
@@ -114,7 +114,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     async announce(actor, wish) {
       const { cluster, user } = actor
       const open = [...all.values()].filter(({ upload }) => !isOver(upload))
-      if (open.length >= inAll || open.filter((one) => one.user === user).length >= perPerson)
+      if (open.length >= inAll || open.filter((one) => one.user === user).length >= perUser)
         throw new AppError('too-many-requests', 'Other files are being uploaded. Wait until they have arrived.', {
           reason: { key: 'too-many-uploads' },
         })
@@ -144,7 +144,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     async receive(actor, id, file) {
       const kept = keptFor(actor, id)
       if (kept.upload.state !== 'ready')
-        throw new AppError('bad-input', 'This file has been sent already.', { reason: { key: 'upload-repeated' } })
+        throw new AppError('bad-input', 'This file has already been sent.', { reason: { key: 'upload-repeated' } })
       change(kept, { state: 'sending' })
       const { wish, ending } = kept
       try {
@@ -231,11 +231,11 @@ const refused = (field: keyof UploadWish, says: Said) =>
 async function checkPlace(actor: Actor, { node, storage, content, name, bytes }: UploadWish) {
   const { cluster, auth, clusterView } = actor
   if (!isUploadName(content, name)) throw refused('name', say(`upload.name-${content}`))
-  const picture = clusterView.poller.picture()
+  const clusterState = clusterView.poller.picture()
   // Only PVE 9 accepts uncompressed templates (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
-  if (content === 'vztmpl' && /\.tar$/i.test(name) && /^[78]\./.test(picture.nodes.get(node)?.version ?? ''))
+  if (content === 'vztmpl' && /\.tar$/i.test(name) && /^[78]\./.test(clusterState.nodes.get(node)?.version ?? ''))
     throw refused('name', say('upload.name-vztmpl'))
-  const row = picture.storages.get(`${node}/${storage}`)
+  const row = clusterState.storages.get(`${node}/${storage}`)
   const seen = row && clusterView.view.access.row.storages(row)
   if (!seen) throw refused('storage', say('upload.no-storage', { storage, node }))
   if (seen.state !== 'available') throw refused('storage', say('upload.away', { storage, node }))

@@ -7,7 +7,7 @@ type Item = { node: string; id: number }
 function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   const done = new Set<Item>()
   const asked: Item[] = []
-  const atWork: string[] = []
+  const inFlight: string[] = []
   let most = 0
   const stop = new AbortController()
   const running = readAtOnce<Item>({
@@ -20,11 +20,11 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
       ),
     async read(item) {
       asked.push(item)
-      expect(atWork).not.toContain(item.node)
-      atWork.push(item.node)
-      most = Math.max(most, atWork.length)
+      expect(inFlight).not.toContain(item.node)
+      inFlight.push(item.node)
+      most = Math.max(most, inFlight.length)
       await new Promise((answer) => hanging.includes(item.node) || setTimeout(answer, 1))
-      atWork.splice(atWork.indexOf(item.node), 1)
+      inFlight.splice(inFlight.indexOf(item.node), 1)
       done.add(item)
     },
     mayGoOn: () => true,

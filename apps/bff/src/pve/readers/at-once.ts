@@ -3,7 +3,7 @@ import type { Clock } from '../../runtime/clock.ts'
 /** The concurrency limit. PVE has three API workers per node, and users need some of the connections to an endpoint. */
 const atOnce = 4
 /** How often the list of due readings is recomputed: a response may have made something more important due. */
-const lookAgainMs = 1000
+const recheckMs = 1000
 
 type Deps<Item> = {
   clock: Clock
@@ -25,7 +25,7 @@ export async function readAtOnce<Item>({ clock, signal, due, read, mayGoOn }: De
     const queues = due()
     if (queues.size + asked.size === 0) return
     let isCurrent = true
-    const later = clock.sleep(lookAgainMs, signal).then(() => void (isCurrent = false))
+    const later = clock.sleep(recheckMs, signal).then(() => void (isCurrent = false))
     while (isCurrent && isAllowed() && queues.size + asked.size > 0) {
       for (const [node, [next, ...rest]] of queues) {
         if (asked.size >= atOnce) break

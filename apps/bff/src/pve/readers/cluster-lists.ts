@@ -39,15 +39,15 @@ export type ListDeps = {
    */
   awaited(): boolean
   /** Whether a client has recently requested the guests' metrics without a page being open. */
-  figuresWanted(): boolean
+  areMetricsRequested(): boolean
   /** When a fresh cluster state is needed, even if the next reading is due much later (Unix seconds). */
-  wantedAt(): number
+  refreshAt(): number
   /** The link to a guest's web page that a user has confirmed. */
   confirmedPage?: (vmid: string) => string | null
   /** When the guest replaced another one with its VMID (Unix seconds); 0 if it is the first. */
   guestSince?: (vmid: string) => number
-  onPicture: () => void
-  restored: { picture: ClusterState; readAt: number } | null
+  onClusterState: () => void
+  restored: { clusterState: ClusterState; readAt: number } | null
 }
 
 /** A list that is due within this time is read now, because the next check would come too late. */
@@ -57,7 +57,7 @@ const membersEveryMs = 2500
 /** While no page is open, a list that is due this soon is read together with another one. */
 const togetherMs = 4000
 /** While no page is open, guest metrics in the cluster state are updated only this often. */
-const figuresEverySec = 42
+const metricsEverySec = 42
 /**
  * With thousands of guests, an update waits this many times as long as the last cluster state took to build and
  * evaluate.
@@ -65,24 +65,24 @@ const figuresEverySec = 42
 const restFactor = 10
 
 /** A pending update. `of` is what it affects: the cluster state itself, or only the rule inputs. */
-type News = { of: 'picture' | 'rules'; canWait: boolean }
+type News = { of: 'clusterState' | 'rules'; canWait: boolean }
 
 type State = {
   gathered: Gathered
-  parts: SectionStates
+  sections: SectionStates
   connection: ReturnType<typeof createConnection>
   confirmedGuests: ReturnType<typeof createConfirmedGuests>
   signal: AbortSignal
 }
 
 /** Polls PVE's cluster-wide lists, and builds the cluster state from them. */
-export function createClusterLists(deps: ListDeps, { gathered, parts, connection, confirmedGuests, signal }: State) {
+export function createClusterLists(deps: ListDeps, { gathered, sections, connection, confirmedGuests, signal }: State) {
   const { clock, api } = deps
   const nowSec = () => seconds(clock)
   const lastBackup = createLastBackups({
     gathered,
-    picture: (): ClusterState => picture.latest(),
-    restored: deps.restored?.picture,
+    clusterState: (): ClusterState => clusterState.latest(),
+    restored: deps.restored?.clusterState,
     since: deps.guestSince ?? (() => 0),
   })
   let readings: Readings = {
@@ -98,19 +98,24 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   let restsUntilMs = 0
   const restingGuests = createRestingGuests()
   /** When the metrics of all guests were last applied to the cluster state (Unix seconds); null: never. */
-  let figuresAt: number | null = null
+  let metricsAt: number | null = null
   let wasCorrected = false
-  const picture = createLiveState({
+  const clusterState = createLiveState({
     clock,
     transport: deps.transport,
-    parts,
+    sections,
     gathered,
     main: () =>
-      mainAnswer(readings, { status: parts.of('status'), ha: parts.of('ha'), since: membership.since, brokenService }),
+      mainAnswer(readings, {
+        status: sections.of('status'),
+        ha: sections.of('ha'),
+        since: membership.since,
+        brokenService,
+      }),
     before: deps.restored,
-    onPicture: deps.onPicture,
+    onClusterState: deps.onClusterState,
   })
-  const everyMs = createPace(deps.watched, picture.latest)
+  const everyMs = createPace(deps.watched, clusterState.latest)
 
   async function readDue() {
     const due = dueReaders()
@@ -119,55 +124,56 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       const done = await readAll(due)
       await readAll(outdatedSince(before).filter((reader) => !due.includes(reader)))
       if (readings.resources !== before) takeTurnsWithResources()
-      if (hasUnlistedGuest(tasksBefore, readings)) await readAll(readers.filter(({ part }) => part === 'resources'))
+      if (hasUnlistedGuest(tasksBefore, readings))
+        await readAll(readers.filter(({ section }) => section === 'resources'))
       if (signal.aborted) return
       followMembership()
-      publish(done.some(Boolean) || news.some((one) => one.of === 'picture'))
+      publish(done.some(Boolean) || news.some((one) => one.of === 'clusterState'))
     } else if (news.some(({ canWait }) => !canWait || (deps.awaited() && performance.now() >= restsUntilMs)))
-      publish(news.some((one) => one.of === 'picture'))
+      publish(news.some((one) => one.of === 'clusterState'))
   }
 
   function takeTurnsWithResources() {
-    const status = parts.of('status')
-    if (deps.watched() && status.error === null) parts.readBy('status', clock.monotonic() + membersEveryMs)
+    const status = sections.of('status')
+    if (deps.watched() && status.error === null) sections.readBy('status', clock.monotonic() + membersEveryMs)
   }
 
   /** Lists that no longer fit the resources that were just read, or that came from another node than these. */
   function outdatedSince(before: typeof readings.resources): readonly Reader[] {
     const outdated = outdatedLists(before, readings.resources)
-    if (parts.of('resources').via !== parts.of('status').via) outdated.push('status')
-    return readers.filter(({ part }) => parts.of(part).error === null && outdated.includes(part))
+    if (sections.of('resources').via !== sections.of('status').via) outdated.push('status')
+    return readers.filter(({ section }) => sections.of(section).error === null && outdated.includes(section))
   }
 
   /** Reads in parallel while a user is waiting, otherwise sequentially over a single connection. */
   async function readAll(due: readonly Reader[]): Promise<boolean[]> {
-    if (deps.awaited()) return Promise.all(due.map(readPart))
+    if (deps.awaited()) return Promise.all(due.map(readSection))
     const done: boolean[] = []
-    for (const reader of due) if (!signal.aborted) done.push(await readPart(reader))
+    for (const reader of due) if (!signal.aborted) done.push(await readSection(reader))
     return done
   }
 
   function publish(isChanged: boolean) {
     const fromMs = performance.now()
     news = []
-    if (!isChanged) picture.show()
+    if (!isChanged) clusterState.show()
     else if (readings.resources !== null) rebuild(readings.resources)
     restsUntilMs = fromMs + (performance.now() - fromMs) * restFactor
   }
 
-  const mayHoldFigures = () =>
-    figuresAt !== null &&
+  const mayDeferMetrics = () =>
+    metricsAt !== null &&
     !deps.awaited() &&
-    !deps.figuresWanted() &&
-    deps.wantedAt() > nowSec() &&
-    nowSec() - figuresAt < figuresEverySec
+    !deps.areMetricsRequested() &&
+    deps.refreshAt() > nowSec() &&
+    nowSec() - metricsAt < metricsEverySec
 
   function rebuild(resources: readonly PveResource[]) {
     const rows = confirmedGuests.correct(resources)
     const isCorrected = rows !== resources
     // Rebuild all guests if a row is corrected now or was last time: either way it differs from the current cluster
     // state.
-    picture.rebuild(readings, rows, isCorrected || wasCorrected ? undefined : restingGuests.rests)
+    clusterState.rebuild(readings, rows, isCorrected || wasCorrected ? undefined : restingGuests.rests)
     wasCorrected = isCorrected
   }
 
@@ -183,37 +189,37 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       .join()
     if (online === membership.online) return
     // The membership may have changed because corosync.conf was edited.
-    if (membership.online !== '') parts.readBy('configNodes', clock.monotonic())
+    if (membership.online !== '') sections.readBy('configNodes', clock.monotonic())
     membership = { online, since: nowSec() }
-    parts.readBy('ha', clock.monotonic())
+    sections.readBy('ha', clock.monotonic())
   }
 
   /** While PVE does not respond, only the resources are tried: one request instead of six. */
   function dueReaders(): readonly Reader[] {
     const isDueIn = (ms: number) => (reader: Reader) => {
-      const { nextAtMs, doneAtMs } = parts.of(reader.part)
+      const { nextAtMs, doneAtMs } = sections.of(reader.section)
       // The interval may have shortened since the last reading, because a user opened a page or a node left.
       return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
     }
     const isDue = isDueIn(deps.awaited() ? earlyMs.awaited : earlyMs.idle)
-    if (!connection.isUp()) return readers.filter((reader) => reader.part === 'resources' && isDue(reader))
+    if (!connection.isUp()) return readers.filter((reader) => reader.section === 'resources' && isDue(reader))
     const isNeeded = (reader: Reader) =>
-      isDue(reader) || isWanted(reader.part) || (reader.part === 'status' && awaitsLoss())
+      isDue(reader) || needsRefresh(reader.section) || (reader.section === 'status' && awaitsLoss())
     if (deps.awaited() || !readers.some(isNeeded)) return readers.filter(isNeeded)
     return readers.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
   }
 
   /** Whether a section must be refreshed because a problem is about to be confirmed. */
-  function isWanted(part: SectionName): boolean {
-    const { readAt, error } = parts.of(part)
-    const wantedAt = deps.wantedAt()
-    return volatile.has(part) && error === null && wantedAt <= nowSec() && (readAt ?? 0) < wantedAt
+  function needsRefresh(section: SectionName): boolean {
+    const { readAt, error } = sections.of(section)
+    const refreshAt = deps.refreshAt()
+    return volatile.has(section) && error === null && refreshAt <= nowSec() && (readAt ?? 0) < refreshAt
   }
 
   /** A node has just stopped accepting connections: whether the cluster has lost it too is read each second. */
   const awaitsLoss = () =>
-    parts.of('status').error === null &&
-    clock.monotonic() - (parts.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
+    sections.of('status').error === null &&
+    clock.monotonic() - (sections.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
     [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= noticedBeforeSec)
 
   /**
@@ -221,32 +227,32 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
    * guests.
    */
   const isSameAgain = ({ status, tasks }: Partial<Readings>) =>
-    isCalm(picture.latest()) &&
-    !picture.isUndecided() &&
+    isCalm(clusterState.latest()) &&
+    !clusterState.isUndecided() &&
     (status ? isDeepStrictEqual(status, readings.status) : Boolean(tasks) && isDeepStrictEqual(tasks, readings.tasks))
 
   /** Reads one section, and returns whether the cluster state must be rebuilt. */
-  async function readPart(reader: Reader): Promise<boolean> {
-    const state = parts.of(reader.part)
+  async function readSection(reader: Reader): Promise<boolean> {
+    const state = sections.of(reader.section)
     const noting = notingVia({ ...api, call: callPreferred }, (via) => {
       state.via = via
     })
     try {
-      const keepRow = reader.part === 'resources' && mayHoldFigures() ? restingGuests.begin() : undefined
+      const keepRow = reader.section === 'resources' && mayDeferMetrics() ? restingGuests.begin() : undefined
       const brought = await reader.read({ api: noting, signal, nowSec, keepRow })
       const isSame = state.error === null && isSameAgain(brought)
       readings = { ...readings, ...brought }
       if (brought.resources) {
         confirmedGuests.caughtUp(brought.resources)
         if (keepRow === undefined) {
-          figuresAt = nowSec()
+          metricsAt = nowSec()
           restingGuests.takeAll(brought.resources)
         }
       }
       const doneAtMs = clock.monotonic()
       const nextAtMs = doneAtMs + everyMs(reader.everySec)
       Object.assign(state, { readAt: nowSec(), error: null, failures: 0, nextAtMs, doneAtMs })
-      if (reader.part === 'resources') connected()
+      if (reader.section === 'resources') connected()
       return !isSame
     } catch (error) {
       if (!signal.aborted) failed(state, error, everyMs(reader.everySec))
@@ -256,25 +262,25 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
 
   /** In a network split, query the quorate side, or any other node if that side does not respond. */
   const callPreferred: PveApi['call'] = async (name, args, options) => {
-    const preferred = picture.preferred()
+    const preferred = clusterState.preferred()
     if (preferred === null) return api.call(name, args, options)
     try {
       return await api.call(name, args, { ...options, via: preferred })
     } catch (error) {
       // Every node would refuse a forbidden call, but a dead daemon affects only this node.
       if (!(error instanceof PveError) || error.kind === 'forbidden' || error.kind === 'unauthorized') throw error
-      picture.forgetPreferred()
+      clusterState.forgetPreferred()
       return api.call(name, args, options)
     }
   }
 
   function connected() {
     if (connection.isUp()) return
-    deps.log.info({ cluster: deps.cluster.id }, 'the cluster answers')
+    deps.log.info({ cluster: deps.cluster.id }, 'the cluster is responding')
     connection.up()
     // All other sections may be long overdue, so they are read now.
-    for (const { part, error, failures } of parts.all())
-      if (error === null || failures > 0) parts.readBy(part, clock.monotonic())
+    for (const { part: section, error, failures } of sections.all())
+      if (error === null || failures > 0) sections.readBy(section, clock.monotonic())
   }
 
   function failed(state: SectionState, error: unknown, leastMs: number) {
@@ -292,14 +298,14 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     if (state.failures === 1)
       deps.log.warn(
         { cluster: deps.cluster.id, part: state.part, kind, reason: messageOf(error) },
-        'a part could not be read',
+        'a section of the cluster state could not be read',
       )
     if (state.part === 'status') brokenService = brokenServiceOf(error)
     if (state.part === 'resources') connection.down(error, clock.now() + state.nextAtMs - clock.monotonic())
   }
 
   return {
-    picture,
+    clusterState,
     readings: () => readings,
     readDue,
     noteNews(one: News) {
@@ -307,8 +313,8 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     },
     /** A reply from which no cluster state could be built must not count as a fresh reading. */
     notUnderstood() {
-      const resources = parts.of('resources')
-      resources.readAt = picture.resourcesReadAt()
+      const resources = sections.of('resources')
+      resources.readAt = clusterState.resourcesReadAt()
       failed(resources, new AppError('pve-garbled', 'The answer could not be understood.'), 5000)
     },
   }

@@ -49,8 +49,8 @@ async function setUp({ watched = true } = {}) {
   const said: Said = { guest: 'stopped', birch: 'online', quorate: true }
   let now = 1_000_000
   let sleepers: (() => void)[] = []
-  let wantedAt = Infinity
-  let pictures = 0
+  let refreshAt = Infinity
+  let rebuilds = 0
   let isWatched = watched
   let isAsked = false
   const api = {
@@ -81,9 +81,9 @@ async function setUp({ watched = true } = {}) {
     budget: createBudget(600),
     watched: () => isWatched,
     awaited: () => isWatched,
-    figuresWanted: () => isAsked,
-    onPicture: () => void (pictures += 1),
-    wantedAt: () => wantedAt,
+    areMetricsRequested: () => isAsked,
+    onClusterState: () => void (rebuilds += 1),
+    refreshAt: () => refreshAt,
     onHistory() {},
     restored: null,
   })
@@ -103,20 +103,20 @@ async function setUp({ watched = true } = {}) {
   await settled()
   const list = (status: string) => void (said.guest = status)
   /** How many times the cluster state is rebuilt while this many seconds pass. */
-  async function picturesIn(seconds: number) {
-    const before = pictures
+  async function rebuildsIn(seconds: number) {
+    const before = rebuilds
     await readIn(seconds)
-    return pictures - before
+    return rebuilds - before
   }
   return {
     poller,
     said,
     asked,
     readIn,
-    picturesIn,
+    rebuildsIn,
     list,
     nowSec: () => now / 1000,
-    want: (at: number) => void (wantedAt = at),
+    want: (at: number) => void (refreshAt = at),
     look: () => void (isWatched = true),
     ask: () => void (isAsked = true),
   }
@@ -167,14 +167,14 @@ test('a guest shows its confirmed change until PVE’s list has caught up', asyn
 test('with no page open, readings of single nodes and guests are published with the next lists', async () => {
   const quiet = await setUp({ watched: false })
   await quiet.readIn(30)
-  expect(await quiet.picturesIn(60)).toBeLessThanOrEqual(10)
+  expect(await quiet.rebuildsIn(60)).toBeLessThanOrEqual(10)
   quiet.poller.noteGuest({ vmid: 101, status: 'running' })
-  expect(await quiet.picturesIn(1)).toBe(1)
+  expect(await quiet.rebuildsIn(1)).toBe(1)
   await quiet.poller.stop()
 })
 
-describe('while nobody looks', () => {
-  const events: Record<string, { change: Partial<Said>; isTold: (picture: ClusterState) => boolean }> = {
+describe('while no page is open', () => {
+  const events: Record<string, { change: Partial<Said>; isTold: (clusterState: ClusterState) => boolean }> = {
     'a guest that stops': {
       change: { guest: 'stopped' },
       isTold: ({ guests }) => guests.get('101')?.state === 'stopped',

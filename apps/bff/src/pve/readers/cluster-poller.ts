@@ -22,22 +22,22 @@ import { createPowerTasks } from './sources/power-tasks.ts'
 const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
 const hurriedPauseMs = 50
 /** How often to check for a due list, or for updates that a user is waiting for. */
-const lookSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
+const pollSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
 /** The check interval during the initial scan, whose result users are waiting for. */
-const hurriedLookMs = 200
+const initialScanPollMs = 200
 /** Far longer than one turn of the reading loop takes, with all its timeouts and pauses. */
 const stalledMs = 2 * 60_000
 
-export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
+export type PollerDeps = Omit<ListDeps, 'onClusterState'> & {
   /** Called for a new cluster state, and when only the time of reading has changed. */
-  onPicture(poller: ClusterPoller): void
+  onClusterState(poller: ClusterPoller): void
   onHistory(): void
   backupViewerOf: RoundContext['backupViewerOf']
   agentViewerOf?: RoundContext['agentViewerOf']
   isRuleOff?: RoundContext['isRuleOff']
   renumbered?: RoundContext['renumbered']
   restored: {
-    picture: ClusterState
+    clusterState: ClusterState
     readAt: number
     gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'>
   } | null
@@ -50,7 +50,7 @@ export type ClusterPoller = {
   facts(): Omit<ClusterStatus, 'freeze' | 'judgement'>
   history(): NodeLoadSeries[]
   /** When the metrics of a node last moved (Unix seconds). */
-  figuresMovedAt(node: string): number | null
+  metricsChangedAt(node: string): number | null
   gathered(): Gathered
   readings(): Readings
   /**
@@ -92,26 +92,29 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
   const gathered = nothingGathered()
-  const parts = createSectionStates([...readers.map(({ part }) => part), ...rounds.flatMap(({ part }) => part ?? [])])
+  const sections = createSectionStates([
+    ...readers.map(({ section }) => section),
+    ...rounds.flatMap(({ section }) => section ?? []),
+  ])
   const connection = createConnection(transport, nowSec)
   const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
   if (deps.restored) {
-    parts.of('resources').readAt = deps.restored.readAt
+    sections.of('resources').readAt = deps.restored.readAt
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
     for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
   }
   const lists = createClusterLists(
-    { ...deps, onPicture: () => deps.onPicture(poller) },
-    { gathered, parts, connection, confirmedGuests, signal: stop.signal },
+    { ...deps, onClusterState: () => deps.onClusterState(poller) },
+    { gathered, sections, connection, confirmedGuests, signal: stop.signal },
   )
-  const { picture } = lists
-  const everyMs = createPace(deps.watched, picture.latest)
+  const { clusterState } = lists
+  const everyMs = createPace(deps.watched, clusterState.latest)
   const configs = createConfigsNow({
     api: deps.api,
     clock,
     budget: deps.budget,
     signal: stop.signal,
-    picture: picture.latest,
+    clusterState: clusterState.latest,
     gathered,
   })
   const schedule = createRoundSchedule({
@@ -119,8 +122,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     budget: deps.budget,
     watched: deps.watched,
     isConnected: connection.isUp,
-    picture: picture.latest,
-    hasLists: () => readers.every(({ part }) => parts.of(part).readAt !== null || parts.of(part).error !== null),
+    clusterState: clusterState.latest,
+    hasLists: () =>
+      readers.every(({ section }) => sections.of(section).readAt !== null || sections.of(section).error !== null),
     context: () => ({
       api: deps.api,
       backupViewerOf: deps.backupViewerOf,
@@ -129,28 +133,28 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       renumbered: deps.renumbered,
       signal: stop.signal,
       nowSec,
-      picture: picture.latest(),
-      readAt: picture.resourcesReadAt() ?? nowSec(),
+      clusterState: clusterState.latest(),
+      readAt: clusterState.resourcesReadAt() ?? nowSec(),
       gathered,
       ...reachable(transport),
-      mainEndpoint: parts.of('status').via,
+      mainEndpoint: sections.of('status').via,
       showNow,
     }),
-    onRead({ id, part }) {
-      if (part !== null) Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })
-      if (part === 'history') deps.onHistory()
+    onRead({ id, section }) {
+      if (section !== null) Object.assign(sections.of(section), { readAt: nowSec(), error: null, failures: 0 })
+      if (section === 'history') deps.onHistory()
       else if (id === lostViewRound.id) showNow()
-      else lists.noteNews({ of: part === 'diagnosis' ? 'rules' : 'picture', canWait: true })
+      else lists.noteNews({ of: section === 'diagnosis' ? 'rules' : 'clusterState', canWait: true })
     },
-    onMostFailed: (part, error) => noteError(parts.of(part), error, nowSec()),
+    onMostFailed: (section, error) => noteError(sections.of(section), error, nowSec()),
   })
   const powerTasks = createPowerTasks({
     api: deps.api,
     clock,
     signal: stop.signal,
-    picture: picture.latest,
+    clusterState: clusterState.latest,
     onState(vmid, status) {
-      if (picture.latest().guests.get(String(vmid))?.rawState === status) return
+      if (clusterState.latest().guests.get(String(vmid))?.rawState === status) return
       confirmedGuests.note(vmid, status)
       showNow()
     },
@@ -159,18 +163,18 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     clock,
     signal: stop.signal,
     readAtMs: () => (connection.isUp() ? membersShownAtMs : null),
-    isUndecided: picture.isUndecided,
+    isUndecided: clusterState.isUndecided,
     requestReading() {
-      parts.readBy('status', clock.monotonic())
+      sections.readBy('status', clock.monotonic())
       // A node that is known not to answer need not be asked again when the cluster has lost it.
       void schedule.readNow([{ round: connectionRound.id, withinMs: connectionRound.everySec.watched * 1000 }])
-      lookNow()
+      pollNow()
     },
   })
   /** When the members in the cluster state were read; null if they could not be. */
   let membersShownAtMs: number | null = null
   /** Set if a refresh was requested while the lists were being read, so that the loop does not pause. */
-  let isLookWanted = false
+  let isPollRequested = false
   const work: Promise<void>[] = []
   let loopedAtMs = clock.monotonic()
 
@@ -198,55 +202,55 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     pauseEnds = endOfPause()
   }
 
-  function lookNow() {
-    isLookWanted = true
+  function pollNow() {
+    isPollRequested = true
     endPauses()
   }
 
   function showNow() {
-    lists.noteNews({ of: 'picture', canWait: false })
-    lookNow()
+    lists.noteNews({ of: 'clusterState', canWait: false })
+    pollNow()
   }
 
   async function readDue() {
     const wasConnected = connection.isUp()
-    const wasUndecided = picture.isUndecided()
-    const lookedMs = everyMs(lookSec)
+    const wasUndecided = clusterState.isUndecided()
+    const previousPollMs = everyMs(pollSec)
     const tasksBefore = lists.readings().tasks
-    isLookWanted = false
+    isPollRequested = false
     await lists.readDue()
     loopedAtMs = clock.monotonic()
     if (stop.signal.aborted) return
     const { tasks } = lists.readings()
     if (tasks !== null && tasks !== tasksBefore) powerTasks.follow(tasks)
-    membersShownAtMs = parts.of('status').doneAtMs
+    membersShownAtMs = sections.of('status').doneAtMs
     members.check()
     // Something has happened in the cluster: the other loops must not wait for the end of a long pause.
-    if (everyMs(lookSec) < lookedMs || (picture.isUndecided() && !wasUndecided)) endPauses()
+    if (everyMs(pollSec) < previousPollMs || (clusterState.isUndecided() && !wasUndecided)) endPauses()
     // After the first response, all other sections can be read at once.
     if (!wasConnected && connection.isUp()) return schedule.hurry()
-    if (isLookWanted) return
-    const untilWanted = deps.wantedAt() * 1000 - clock.now()
-    const lookAgainMs = schedule.isHurried() ? hurriedLookMs : everyMs(lookSec)
-    await pause(untilWanted > 0 ? Math.min(lookAgainMs, untilWanted) : lookAgainMs)
+    if (isPollRequested) return
+    const untilRefresh = deps.refreshAt() * 1000 - clock.now()
+    const recheckMs = schedule.isHurried() ? initialScanPollMs : everyMs(pollSec)
+    await pause(untilRefresh > 0 ? Math.min(recheckMs, untilRefresh) : recheckMs)
   }
 
   const poller: ClusterPoller = {
-    picture: picture.shown,
-    readAt: () => parts.of('resources').readAt,
+    picture: clusterState.shown,
+    readAt: () => sections.of('resources').readAt,
     facts: () => ({
       ...schedule.firstLook(),
       id: deps.cluster.id,
       at: clock.now(),
-      ...clusterOf(lists.readings(), picture.shown(), gathered),
-      parts: parts.all().map(({ part, readAt, error }) => ({ part, readAt, error })),
+      ...clusterOf(lists.readings(), clusterState.shown(), gathered),
+      parts: sections.all().map(({ part: section, readAt, error }) => ({ part: section, readAt, error })),
       connection: connection.now(),
       ...(poller.isStalled() && { isStalled: true }),
       requestsPerMinute: deps.budget.lastMinute(clock.monotonic()),
       requestBudget: deps.budget.perMinute,
     }),
     history: () => [...gathered.history].map(([node, history]) => ({ node, ...history })),
-    figuresMovedAt: (node) => picture.shown().memory.nodes.get(node)?.movedAt ?? null,
+    metricsChangedAt: (node) => clusterState.shown().memory.nodes.get(node)?.movedAt ?? null,
     gathered: () => gathered,
     readings: lists.readings,
     isStalled: () => clock.monotonic() - loopedAtMs > stalledMs,
@@ -259,10 +263,10 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       ),
     noteGuest({ vmid, status }) {
       confirmedGuests.note(vmid, status)
-      if (picture.latest().guests.get(String(vmid))?.rawState === status) return
-      lists.noteNews({ of: 'picture', canWait: false })
+      if (clusterState.latest().guests.get(String(vmid))?.rawState === status) return
+      lists.noteNews({ of: 'clusterState', canWait: false })
       // The task shows who stopped the guest. A guest that is off without a task looks like a failure.
-      parts.readBy('tasks', clock.monotonic())
+      sections.readBy('tasks', clock.monotonic())
     },
     configsNow: () => configs.read(),
     membersNow: () => members.read(),
@@ -272,12 +276,12 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       forgetGuestReadings(gathered.facts, vmid)
       gathered.reportedAddresses.delete(vmid)
       schedule.forget(vmid)
-      lists.noteNews({ of: 'picture', canWait: false })
+      lists.noteNews({ of: 'clusterState', canWait: false })
     },
     showNow,
     attend: endPauses,
     wake() {
-      for (const state of parts.all()) Object.assign(state, { nextAtMs: 0, failures: 0 })
+      for (const state of sections.all()) Object.assign(state, { nextAtMs: 0, failures: 0 })
       schedule.clear()
       endPauses()
     },

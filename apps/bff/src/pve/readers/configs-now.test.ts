@@ -16,7 +16,7 @@ test('a slow response from before a change does not replace a newer one', async 
     clock: { now: () => 1_000_000, monotonic: () => 1_000_000 },
     budget: { room: () => 100 },
     signal: new AbortController().signal,
-    picture: () => ({ nodes: new Map([['alder', { state: 'online' }]]), guests: new Map() }),
+    clusterState: () => ({ nodes: new Map([['alder', { state: 'online' }]]), guests: new Map() }),
     gathered: { facts: { guestConfigs: { read: new Map() } } },
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- as above
   } as unknown as Parameters<typeof createConfigsNow>[0])

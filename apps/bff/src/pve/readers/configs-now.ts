@@ -22,7 +22,7 @@ type Deps = {
   clock: Clock
   budget: Budget
   signal: AbortSignal
-  picture: () => ClusterState
+  clusterState: () => ClusterState
   gathered: Gathered
 }
 
@@ -40,7 +40,7 @@ type Asked = { id: string; node: string; kind: 'qemu' | 'lxc' }
  * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
  * changed since their last reading come first, then those with the oldest reading, as far as the budget allows.
  */
-export function createConfigsNow({ api, clock, budget, signal, picture, gathered }: Deps): ConfigsNow {
+export function createConfigsNow({ api, clock, budget, signal, clusterState, gathered }: Deps): ConfigsNow {
   const own = new Map<string, Read<GuestConfig>>()
   const written = new Set<string>()
   /**
@@ -63,7 +63,7 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
       const last = lastOf(id)
       return !last || written.has(id) || (changed.get(id) ?? 0) >= last.readAt - skewSec
     }
-    const readable = guests.filter(({ node }) => isThere(picture().nodes.get(node)))
+    const readable = guests.filter(({ node }) => isThere(clusterState().nodes.get(node)))
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
     // Use half of the budget, leaving the rest for readings that become due meanwhile.
@@ -86,7 +86,7 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
   /** If the list cannot be read, the last known guests are used. */
   async function listGuests(): Promise<Asked[]> {
     const reply = await api.call('clusterResources', { type: 'vm' }, { signal }).catch(() => null)
-    if (!reply) return [...picture().guests.values()].map(({ id, node, kind }) => ({ id, node, kind }))
+    if (!reply) return [...clusterState().guests.values()].map(({ id, node, kind }) => ({ id, node, kind }))
     return reply.data.flatMap(({ vmid, node, type }) =>
       vmid !== undefined && node !== undefined && (type === 'qemu' || type === 'lxc')
         ? [{ id: String(vmid), node, kind: type }]

@@ -13,7 +13,7 @@ export type ReadContext = {
 
 /** How one section of the cluster state is read, and how often. */
 export type Reader = {
-  part: SectionName
+  section: SectionName
   everySec: Intervals
   /** Reads the section. If PVE refuses for lack of permission, the section is marked `no-right` and retried rarely. */
   read(context: ReadContext): Promise<Partial<Readings>>
@@ -25,7 +25,7 @@ export type Reader = {
  */
 export const readers: readonly Reader[] = [
   {
-    part: 'resources',
+    section: 'resources',
     // Nothing under /cluster/resources is fresher than 10 s (pvestatd); 5 s halves the time until a change is seen.
     everySec: { watched: 5, idle: 14 },
     async read({ api, signal, nowSec, keepRow }) {
@@ -34,7 +34,7 @@ export const readers: readonly Reader[] = [
     },
   },
   {
-    part: 'status',
+    section: 'status',
     // PVE answers this from memory, and nothing can be shown before the members are known. A node that leaves or returns
     // is also seen in the resources, and a lost quorum in HA's status. While a page is open, it takes turns with the
     // resources.
@@ -42,24 +42,24 @@ export const readers: readonly Reader[] = [
     read: async ({ api, signal }) => ({ status: (await api.call('clusterStatus', {}, { signal })).data }),
   },
   {
-    part: 'tasks',
+    section: 'tasks',
     // The end of a task is the first sign that a guest was started or stopped.
     everySec: { watched: 3.5, idle: 14, calm: 28 },
     read: async ({ api, signal }) => ({ tasks: (await api.call('clusterTasks', {}, { signal })).data }),
   },
   {
-    part: 'ha',
+    section: 'ha',
     // The only list that always shows at once whether there is quorum (docs/pve-behaviour.md §6.4).
     everySec: { watched: 10, watchedCalm: 15, idle: 14 },
     read: async ({ api, signal }) => ({ ha: (await api.call('clusterHaStatus', {}, { signal })).data }),
   },
   {
-    part: 'configNodes',
+    section: 'configNodes',
     everySec: { watched: 120, watchedCalm: 300, idle: 300, calm: 900 },
     read: async ({ api, signal }) => ({ configNodes: (await api.call('clusterConfigNodes', {}, { signal })).data }),
   },
   {
-    part: 'qdevice',
+    section: 'qdevice',
     everySec: { watched: 60, watchedCalm: 140, idle: 140, calm: 300 },
     read: async ({ api, signal }) => ({ qdevice: (await api.call('clusterConfigQdevice', {}, { signal })).data }),
   },

@@ -16,7 +16,7 @@ export type BackupRun = { upid: string; startedAt: number; at: number; results: 
 export type Gathered = {
   facts: ReadingStore
   /** How often each reading that others depend on has changed, by `name/target`. */
-  factChanges: Map<string, number>
+  readingChanges: Map<string, number>
   versioned: VersionedLists
   /** Guests whose configuration has the agent switched on. */
   agentEnabled: Set<string>
@@ -58,7 +58,7 @@ export type Gathered = {
 
 export const nothingGathered = (): Gathered => ({
   facts: createReadingStore(),
-  factChanges: new Map(),
+  readingChanges: new Map(),
   versioned: {
     acl: emptyReadingSet(),
     roles: emptyReadingSet(),

@@ -44,24 +44,24 @@ test.each<[string, Partial<PveResource>]>([
   ['was started again', { uptime: 3 }],
   ['no longer reports figures of its disks', { diskread: 0 }],
   ['fills its disk', { disk: 70 }],
-])('a guest that %s is news', (_, change) => {
+])('a guest that %s counts as changed', (_, change) => {
   expect(restingAfter(change)).toBe(false)
 })
 
-test('what has ended again is news too', () => {
+test('a state that has ended counts as a change too', () => {
   const guests = createRestingGuests()
   guests.takeAll([guest()])
   const rows = [{ lock: 'backup' }, { lock: 'backup' }, {}, {}]
   expect(rows.map((change) => rest(guests, guest(change)))).toEqual([false, true, false, true])
 })
 
-test('a disk that fills slowly is news in the end', () => {
+test('a disk that fills slowly eventually counts as a change', () => {
   const guests = createRestingGuests()
   guests.takeAll([guest()])
   expect([55, 59, 65].map((disk) => rest(guests, guest({ disk })))).toEqual([true, true, false])
 })
 
-test('a new guest is news, and so is a row that cannot be read', () => {
+test('a new guest counts as changed, and so does a row that cannot be read', () => {
   const guests = createRestingGuests()
   guests.takeAll([])
   const keep = guests.begin()

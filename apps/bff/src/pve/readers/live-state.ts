@@ -10,28 +10,28 @@ import type { SectionStates } from './scheduler/section-states.ts'
 import { ownViews } from './sources/own-views.ts'
 
 /** The sections for which the two sides of a network split respond differently. */
-const sidedParts = ['resources', 'status', 'ha'] as const
+const sidedSections = ['resources', 'status', 'ha'] as const
 /** A node that is asked for its own view answers within this time, or counts as silent. */
 const undecidedMs = 6000
 
 type Deps = {
   clock: Clock
   transport: PveTransport
-  parts: SectionStates
+  sections: SectionStates
   gathered: Gathered
   main: () => NodeAnswer
-  before: { picture: ClusterState; readAt: number } | null
-  onPicture: () => void
+  before: { clusterState: ClusterState; readAt: number } | null
+  onClusterState: () => void
 }
 
 /**
  * Builds the cluster state from the readings, and decides when it is published and which side of a network split it
  * comes from.
  */
-export function createLiveState({ clock, transport, parts, gathered, main, before, onPicture }: Deps) {
-  let picture: ClusterState = before?.picture ?? emptyClusterState
+export function createLiveState({ clock, transport, sections, gathered, main, before, onClusterState }: Deps) {
+  let clusterState: ClusterState = before?.clusterState ?? emptyClusterState
   /** Until the meaning of a change is clear, the earlier cluster state is shown. */
-  let shown = picture
+  let shown = clusterState
   let resourcesReadAt: number | null = before?.readAt ?? null
   /** The endpoint that is asked first until all nodes are connected again; null: the one that worked last. */
   let preferred: string | null = null
@@ -45,11 +45,11 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
    * be reused, because only its metrics have changed.
    */
   function rebuild(readings: Readings, resources: Readings['resources'], rests?: (row: PveResource) => boolean) {
-    const guestsBefore = picture.guests
-    const answers = ownViews(main(), { picture, answers: gathered.answers, known: endpoints() })
-    picture = assemble({ ...readings, resources, answers }, picture, { rests })
-    if (picture.guests !== guestsBefore) followGuests(guestsBefore)
-    resourcesReadAt = parts.of('resources').readAt
+    const guestsBefore = clusterState.guests
+    const answers = ownViews(main(), { clusterState, answers: gathered.answers, known: endpoints() })
+    clusterState = assemble({ ...readings, resources, answers }, clusterState, { rests })
+    if (clusterState.guests !== guestsBefore) followGuests(guestsBefore)
+    resourcesReadAt = sections.of('resources').readAt
     const isTurning = chooseSide(readings)
     undecidedSince = isTurning || asksOthers() || asksLost() ? (undecidedSince ?? clock.monotonic()) : null
     show()
@@ -60,7 +60,7 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
       if (before.size > 0 && !before.has(key)) gathered.guestConfigs.delete(key)
     for (const key of gathered.reportedAddresses.keys())
       if (before.size > 0 && !before.has(key)) gathered.reportedAddresses.delete(key)
-    for (const { id, lock, startedAt } of picture.guests.values()) {
+    for (const { id, lock, startedAt } of clusterState.guests.values()) {
       const last = before.get(id)
       const isNew = before.size > 0 && !last
       const isRestarted = last !== undefined && last.startedAt !== startedAt
@@ -77,37 +77,37 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
     if (side === null) gathered.answers.delete(own.node)
     else gathered.answers.set(own.node, { ...own, resources: readings.resources })
     const isTurning = side !== null && side !== preferred
-    const isWhole = ![...picture.nodes.values()].some((node) => !node.ghost && isLost(node))
+    const isWhole = ![...clusterState.nodes.values()].some((node) => !node.ghost && isLost(node))
     // Without quorum each side calls the other one lost, so the cluster state stays with one of them.
-    const kept = picture.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
+    const kept = clusterState.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
     preferred = side ?? (isWhole ? null : (preferred ?? kept))
     // Re-read all side-dependent sections from the new side: a mix of both sides would be wrong for both.
-    if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.monotonic()
+    if (isTurning) for (const section of sidedSections) sections.of(section).nextAtMs = clock.monotonic()
     return isTurning
   }
 
   /** A node of the quorate side, if the node that was asked is cut off from it. */
   function decidingSide(readings: Readings): string | null {
-    if (picture.quorum.state !== 'split') return null
+    if (clusterState.quorum.state !== 'split') return null
     const own = localNode(readings)
-    const isCutOff = picture.quorum.views.some((view) => view.node === own && view.quorate === false)
+    const isCutOff = clusterState.quorum.views.some((view) => view.node === own && view.quorate === false)
     const known = endpoints()
     return isCutOff
-      ? (picture.quorum.views.find((view) => view.quorate === true && known.has(view.node))?.node ?? null)
+      ? (clusterState.quorum.views.find((view) => view.quorate === true && known.has(view.node))?.node ?? null)
       : null
   }
 
   /** A node without quorum is not trusted about the others until they were asked themselves. */
   const asksOthers = () =>
-    picture.quorum.state === 'lost' && picture.quorum.views.some(({ notAsked }) => notAsked === 'not-yet')
+    clusterState.quorum.state === 'lost' && clusterState.quorum.views.some(({ notAsked }) => notAsked === 'not-yet')
 
   /** A node that the cluster has just lost may be off, cut off or without a service, so it is asked first. */
   const asksLost = () =>
-    picture.quorum.views.some(
+    clusterState.quorum.views.some(
       ({ node, notAsked, online }) =>
         // A node that has reported on the others, but not yet on itself, is online.
         (notAsked === 'not-yet' || online !== null) &&
-        picture.nodes.get(node)?.state === 'offline' &&
+        clusterState.nodes.get(node)?.state === 'offline' &&
         (shown.nodes.get(node)?.state ?? 'offline') !== 'offline',
     )
 
@@ -115,12 +115,12 @@ export function createLiveState({ clock, transport, parts, gathered, main, befor
 
   function show() {
     if (isUndecided()) return
-    shown = picture
-    onPicture()
+    shown = clusterState
+    onClusterState()
   }
 
   return {
-    latest: () => picture,
+    latest: () => clusterState,
     shown: () => shown,
     /** When the shown resources were read. */
     resourcesReadAt: () => resourcesReadAt,

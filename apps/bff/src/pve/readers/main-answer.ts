@@ -35,10 +35,10 @@ export const notingVia = (api: PveApi, note: (via: string) => void): PveApi => (
 export const localNode = ({ status }: Readings): string | null =>
   status?.find((row) => row.type === 'node' && row.local)?.name ?? null
 
-type Part = Pick<SectionStatus, 'readAt' | 'error'> & { via: string | null }
+type Section = Pick<SectionStatus, 'readAt' | 'error'> & { via: string | null }
 type Asked = {
-  status: Part | undefined
-  ha: Part | undefined
+  status: Section | undefined
+  ha: Section | undefined
   /** Since when the same nodes are online (Unix seconds): older reports of the HA manager do not count. */
   since?: number
   /** Why the node could not report on the cluster, if it gave a reason. */

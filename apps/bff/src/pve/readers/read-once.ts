@@ -30,13 +30,13 @@ const atOnce = 4
 const ofGuests: readonly ReadingName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
 /** Rounds that no rule needs. */
 const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
-const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
+const needed = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
 
 /** Its calls have their own time limits. */
 const never = new AbortController().signal
 
-type Part = SectionStatus & { via: string | null }
-type State = { readings: Readings; picture: ClusterState; gathered: Gathered; parts: Map<SectionName, Part> }
+type Section = SectionStatus & { via: string | null }
+type State = { readings: Readings; clusterState: ClusterState; gathered: Gathered; sections: Map<SectionName, Section> }
 
 /**
  * Reads everything that the rules may need once, with the readers of the running server.
@@ -47,36 +47,36 @@ export async function readOnce(deps: ReadOnceDeps): Promise<Source> {
   const gathered = nothingGathered()
   const state: State = {
     readings: emptyReadings(gathered),
-    picture: deps.before ?? emptyClusterState,
+    clusterState: deps.before ?? emptyClusterState,
     gathered,
-    parts: new Map(),
+    sections: new Map(),
   }
-  await Promise.all(readers.map((reader) => readPart(reader, deps, state)))
+  await Promise.all(readers.map((reader) => readSection(reader, deps, state)))
   assembleNow(deps, state)
-  for (const round of wanted) {
+  for (const round of needed) {
     await readRound(round, deps, state)
     // The cluster state decides which guests and nodes are read next.
-    if (round.part !== 'diagnosis') assembleNow(deps, state)
+    if (round.section !== 'diagnosis') assembleNow(deps, state)
   }
   // Lowered votes are reported only after a second reading, and readings are distinguished by their second.
-  const status = readers.find(({ part }) => part === 'status')
-  if (status && state.picture.memory.loweredAt !== null) {
+  const status = readers.find(({ section }) => section === 'status')
+  if (status && state.clusterState.memory.loweredAt !== null) {
     await wait(1000)
-    await readPart(status, deps, state)
+    await readSection(status, deps, state)
     assembleNow(deps, state)
   }
-  const readAt = state.parts.get('resources')?.readAt ?? null
+  const readAt = state.sections.get('resources')?.readAt ?? null
   return {
-    picture: () => state.picture,
+    picture: () => state.clusterState,
     readings: () => state.readings,
     readAt: () => readAt,
     gathered: () => gathered,
-    facts: () => ({ parts: [...state.parts.values()] }),
+    facts: () => ({ parts: [...state.sections.values()] }),
   }
 }
 
-async function readPart(reader: Reader, { api, clock }: ReadOnceDeps, state: State) {
-  const { part } = reader
+async function readSection(reader: Reader, { api, clock }: ReadOnceDeps, state: State) {
+  const { section } = reader
   let via: string | null = null
   const noting = notingVia(api, (one) => {
     via = one
@@ -84,21 +84,21 @@ async function readPart(reader: Reader, { api, clock }: ReadOnceDeps, state: Sta
   try {
     const brought = await reader.read({ api: noting, signal: never, nowSec: () => seconds(clock) })
     state.readings = { ...state.readings, ...brought }
-    state.parts.set(part, { part, readAt: seconds(clock), error: null, via })
+    state.sections.set(section, { part: section, readAt: seconds(clock), error: null, via })
   } catch (error) {
     // Without this list there is nothing to check.
-    if (part === 'resources' || !(error instanceof PveError)) throw error
+    if (section === 'resources' || !(error instanceof PveError)) throw error
     const told = { code: codeOf(error), message: messageOf(error), since: seconds(clock) }
-    state.parts.set(part, { part, readAt: null, error: told, via: null })
+    state.sections.set(section, { part: section, readAt: null, error: told, via: null })
   }
 }
 
 function assembleNow({ transport }: ReadOnceDeps, state: State) {
-  const { readings, parts, gathered, picture } = state
-  const main = mainAnswer(readings, { status: parts.get('status'), ha: parts.get('ha') })
+  const { readings, sections, gathered, clusterState } = state
+  const main = mainAnswer(readings, { status: sections.get('status'), ha: sections.get('ha') })
   const known = new Set(transport.endpoints().map(({ name }) => name))
-  const answers = ownViews(main, { picture, answers: gathered.answers, known })
-  state.picture = assemble({ ...readings, answers }, picture)
+  const answers = ownViews(main, { clusterState, answers: gathered.answers, known })
+  state.clusterState = assemble({ ...readings, answers }, clusterState)
 }
 
 async function readRound(round: Round, deps: ReadOnceDeps, state: State) {
@@ -107,11 +107,11 @@ async function readRound(round: Round, deps: ReadOnceDeps, state: State) {
     backupViewerOf: () => null,
     signal: never,
     nowSec: () => seconds(deps.clock),
-    picture: state.picture,
-    readAt: state.parts.get('resources')?.readAt ?? seconds(deps.clock),
+    clusterState: state.clusterState,
+    readAt: state.sections.get('resources')?.readAt ?? seconds(deps.clock),
     gathered: state.gathered,
     ...reachable(deps.transport),
-    mainEndpoint: state.parts.get('status')?.via ?? null,
+    mainEndpoint: state.sections.get('status')?.via ?? null,
   })
   const all = round.targets(context())
   const perGuest = ofGuests.find((name) => name === round.id)
@@ -124,9 +124,9 @@ async function readRound(round: Round, deps: ReadOnceDeps, state: State) {
   })
   if (perGuest === undefined) return
   // If there is no guest to query, the reading set is complete and empty.
-  const part = state.gathered.facts[perGuest]
+  const section = state.gathered.facts[perGuest]
   const why = new Error(`only ${deps.guests} guests are read one by one`)
-  for (const { id } of all.slice(few.length)) noteMissing(part, id, why)
+  for (const { id } of all.slice(few.length)) noteMissing(section, id, why)
 }
 
 async function lanes(targets: readonly Target[], work: (target: Target) => Promise<void>) {

@@ -48,7 +48,7 @@ export type Base = {
   follows?: 'backupJobs' | 'storageConfig' | 'nodeRepositories'
 }
 /** A reading without a `call` whose reply is the value has its own implementation in reading-rounds.ts. */
-type Fact<Name extends ReadingName> = Base & ({ call: CallWithReply<ReadingValues[Name]> } | { call?: never })
+type Definition<Name extends ReadingName> = Base & ({ call: CallWithReply<ReadingValues[Name]> } | { call?: never })
 type CallWithReply<Value> = { [Call in CallName]: CallReply<Call> extends Value ? Call : never }[CallName]
 
 const hour = 3600
@@ -87,7 +87,7 @@ export const readingDefinitions = {
   newestBackups: { per: 'backup-storage', everySec: 12 * hour, slow: true, last: true },
   // A dead agent blocks a worker of the node for three seconds, so it is asked once in six hours, one node at a time.
   agents: { per: 'some-guests', everySec: 6 * hour, slow: true, last: true },
-} as const satisfies { [Name in ReadingName]: Fact<Name> }
+} as const satisfies { [Name in ReadingName]: Definition<Name> }
 
 export const intervalsOf = ({ everySec, calmSec = everySec }: Base): Intervals => ({
   watched: everySec,

@@ -19,20 +19,20 @@ export const createReadingStore = (): ReadingStore =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- made from the table's own names
   Object.fromEntries(readingNames.map((name) => [name, emptyReadingSet()])) as ReadingStore
 
-export function noteRead<Value>(part: ReadingSet<Value>, target: string, read: Read<Value>): void {
-  part.read.set(target, read)
-  part.missing.delete(target)
-  part.version += 1
+export function noteRead<Value>(readingSet: ReadingSet<Value>, target: string, read: Read<Value>): void {
+  readingSet.read.set(target, read)
+  readingSet.missing.delete(target)
+  readingSet.version += 1
 }
 
 /**
  * A target that was never read gets the reason, so that a rule can tell "not checked" from "fine". An earlier reading
  * stays, with its age.
  */
-export function noteMissing(part: ReadingSet, target: string, error: unknown): void {
-  if (part.read.has(target)) return
-  part.missing.set(target, missingOf(error))
-  part.version += 1
+export function noteMissing(readingSet: ReadingSet, target: string, error: unknown): void {
+  if (readingSet.read.has(target)) return
+  readingSet.missing.set(target, missingOf(error))
+  readingSet.version += 1
 }
 
 /**

@@ -11,7 +11,7 @@ import { versionStore } from '../../data/store/tables/versions.ts'
  * Exports all versions of all settings as files: `101.conf` has the current settings, `101/until 2026-12-24
  * 21.13.05.conf` earlier ones. Returns the number of objects; null if the data is from a release without versions.
  */
-export async function writeVersionFiles(dataDir: string, folder: string): Promise<number | null> {
+export async function writeVersionFiles(dataDir: string, directory: string): Promise<number | null> {
   const sqlite = new SQLite(join(dataDir, 'steward.db'), { readonly: true })
   const database = new Kysely<Tables>({ dialect: new SqliteDialect({ database: sqlite }) })
   try {
@@ -20,7 +20,7 @@ export async function writeVersionFiles(dataDir: string, folder: string): Promis
     const objects = await store.all()
     for (const { id, cluster, kind, subject, ...kept } of objects) {
       const versions = await store.versions(id)
-      const path = join(folder, fileName(cluster), kind, fileName(subject.replace(/\.conf$/, '')))
+      const path = join(directory, fileName(cluster), kind, fileName(subject.replace(/\.conf$/, '')))
       // Only the former versions of a removed object remain.
       if (Object.keys(kept.settings).length === 0) rmSync(`${path}.conf`, { force: true })
       else write(`${path}.conf`, toFile(kept.settings))

@@ -27,7 +27,7 @@ type Deps = { clock: Clock; log: Log; store: VersionStore; clusters: () => reado
 
 type Known = {
   /** The version of each kind's readings that was compared completely. */
-  parts: Map<VersionKind, number>
+  comparedVersions: Map<VersionKind, number>
   /** By kind and guest or node: the reading that was compared last. */
   compared: Map<VersionKind, Map<string, Reading>>
   /** By VMID or node: the start time of its last task at the last comparison, by PVE's clock. */
@@ -44,21 +44,21 @@ const packagesWithinSec = 300
 
 export function createVersionKeeper({ clock, log, store, clusters }: Deps): VersionKeeper {
   const known = new Map<string, Known>()
-  let atWork: Promise<void> | null = null
+  let inFlight: Promise<void> | null = null
   let isClosed = false
   let savedMs = clock.monotonic()
   let sweptMs = 0
 
   function knownOf({ record: { id } }: Cluster): Known {
-    const held = known.get(id) ?? { parts: new Map(), compared: new Map(), taskAt: new Map() }
+    const held = known.get(id) ?? { comparedVersions: new Map(), compared: new Map(), taskAt: new Map() }
     known.set(id, held)
     return held
   }
 
   async function compare(cluster: Cluster, poller: ClusterPoller, source: Source) {
-    const { parts, compared, taskAt } = knownOf(cluster)
+    const { comparedVersions: parts, compared, taskAt } = knownOf(cluster)
     const { kind } = source
-    const { version, read: readings } = source.part(poller)
+    const { version, read: readings } = source.readings(poller)
     if (parts.get(kind) === version) return
     const unconfirmed = cluster.identities.unconfirmed(poller)
     const done = compared.get(kind) ?? new Map<string, Reading>()
@@ -159,26 +159,26 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     if (clock.monotonic() - savedMs >= saveMs) await save()
   }
 
-  const settled = () => atWork ?? Promise.resolve()
+  const settled = () => inFlight ?? Promise.resolve()
   const keeper: VersionKeeper = {
     round() {
       if (isClosed) return settled()
-      atWork ??= work()
+      inFlight ??= work()
         // Nothing is lost: the next round finds the same difference.
         .catch((error: unknown) => log.error({ err: error }, 'the versions of settings could not be written'))
         .finally(() => {
-          atWork = null
+          inFlight = null
         })
-      return atWork
+      return inFlight
     },
     async refresh(cluster, objects, withinSec) {
-      const wanted = objects.flatMap(({ kind, subject }) => {
+      const requests = objects.flatMap(({ kind, subject }) => {
         const { round, isList } = sources.find((source) => source.kind === kind) ?? {}
         const target = isList || kind === 'options' || kind === 'corosync' ? whole : subject
         const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
         return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })
-      await pollerOf(cluster)?.readNow(wanted)
+      await pollerOf(cluster)?.readNow(requests)
       // A round that has already begun may have passed these settings.
       await settled()
       await keeper.round()

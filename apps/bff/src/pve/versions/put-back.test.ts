@@ -76,7 +76,7 @@ test('raw lines that an earlier release did not store do not count as a change',
   expect(await list()).toEqual([])
 })
 
-test('features and a bind mount are put back as root@pam', async () => {
+test('features and a bind mount are reverted as root@pam', async () => {
   const before = (await read('guest', '210'))?.settings
   await byHand('PUT', '/nodes/pve/lxc/210/config', { features: 'keyctl=1,nesting=1', delete: 'mp0' })
   const input = { vmid: 210, lines: linesOf(await newest('210')) }

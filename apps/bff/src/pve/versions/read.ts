@@ -29,7 +29,7 @@ export type Asker = {
   logReader: PveApi | null
 }
 /** `fresh`: PVE is asked first. Many changes have no task, so that the last reading may be long before them. */
-type Wanted = { fresh?: boolean | undefined }
+type ReadOptions = { fresh?: boolean | undefined }
 
 const ofAccess = new Set<VersionKind>(versionGroups.permissions)
 const pageSize = 50
@@ -68,8 +68,11 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
 
   return {
     /** The versions of one object. */
-    async read(asker: Asker, wanted: Wanted & { kind: VersionKind; id: string }): Promise<SettingsVersions | null> {
-      const { kind, id: subject, fresh } = wanted
+    async read(
+      asker: Asker,
+      request: ReadOptions & { kind: VersionKind; id: string },
+    ): Promise<SettingsVersions | null> {
+      const { kind, id: subject, fresh } = request
       if (!sightOf(asker)({ kind, subject }))
         throw new AppError('not-found', 'There is no such object, or you may not see its settings.')
       if (fresh) await keeper.refresh(asker.cluster, [{ kind, subject }], oneWithinSec)
@@ -86,9 +89,13 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
     /** The changes of many objects, the newest first. */
     async list(
       asker: Asker,
-      wanted: Wanted & { about?: string | undefined; group?: VersionGroup | undefined; before?: number | undefined },
+      request: ReadOptions & {
+        about?: string | undefined
+        group?: VersionGroup | undefined
+        before?: number | undefined
+      },
     ): Promise<VersionList> {
-      const { about, group, before, fresh } = wanted
+      const { about, group, before, fresh } = request
       const kinds: readonly VersionKind[] | undefined = group && versionGroups[group]
       const sees = sightOf(asker)
       const [of, subject] = about?.split('/') ?? []

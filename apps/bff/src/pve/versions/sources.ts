@@ -6,7 +6,7 @@ import { guestSettings } from './settings.ts'
 
 export type Reading<Value = unknown> = { value: Value; readAt: number }
 /** `version` counts the readings. */
-type Part<Value> = { version: number; read: ReadonlyMap<string, Reading<Value>> }
+type VersionedReadings<Value> = { version: number; read: ReadonlyMap<string, Reading<Value>> }
 export type SettingsById = ReadonlyMap<string, VersionSettings>
 
 export type Source<Value = unknown> = {
@@ -15,7 +15,7 @@ export type Source<Value = unknown> = {
   round: string
   /** One reading has all objects of its kind, so that it also shows which were added and removed. */
   isList: boolean
-  part(poller: ClusterPoller): Part<Value>
+  readings(poller: ClusterPoller): VersionedReadings<Value>
   /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
   settings(value: Value, target: string): SettingsById | null
 }
@@ -23,7 +23,7 @@ export type Source<Value = unknown> = {
 /** Lets each source keep the type of its readings, while all are in one list. */
 const source = <Value>(given: Source<Value>): Source => given
 const one = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
-const factsOf = (poller: ClusterPoller) => poller.gathered().facts
+const readingsOf = (poller: ClusterPoller) => poller.gathered().facts
 
 /** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */
 export const sources: readonly Source[] = [
@@ -31,7 +31,7 @@ export const sources: readonly Source[] = [
     kind: 'network',
     round: 'nodeNetwork',
     isList: false,
-    part: (poller) => factsOf(poller).nodeNetwork,
+    readings: (poller) => readingsOf(poller).nodeNetwork,
     // While changes are pending, PVE lists the settings that they would lead to.
     settings: ({ interfaces, changes }, node) =>
       changes === null
@@ -42,7 +42,7 @@ export const sources: readonly Source[] = [
     kind: 'packages',
     round: 'nodePackages',
     isList: false,
-    part: (poller) => factsOf(poller).nodePackages,
+    readings: (poller) => readingsOf(poller).nodePackages,
     settings: (rows, node) =>
       one(
         node,
@@ -58,35 +58,35 @@ export const sources: readonly Source[] = [
     kind: 'storage',
     round: 'storageConfig',
     isList: true,
-    part: (poller) => factsOf(poller).storageConfig,
+    readings: (poller) => readingsOf(poller).storageConfig,
     settings: (rows) => settingsById(rows, 'storage'),
   }),
   source({
     kind: 'ha',
     round: 'haResources',
     isList: true,
-    part: (poller) => factsOf(poller).haResources,
+    readings: (poller) => readingsOf(poller).haResources,
     settings: (rows) => settingsById(rows, 'sid'),
   }),
   source({
     kind: 'ha-rule',
     round: 'haRules',
     isList: true,
-    part: (poller) => poller.gathered().versioned.haRules,
+    readings: (poller) => poller.gathered().versioned.haRules,
     settings: (rows) => new Map(rows.map((row) => [row.rule, settingsIn(row, /^(rule|digest|order|errors)$/)])),
   }),
   source({
     kind: 'job',
     round: 'backupJobs',
     isList: true,
-    part: (poller) => factsOf(poller).backupJobs,
+    readings: (poller) => readingsOf(poller).backupJobs,
     settings: (rows) => settingsById(rows, 'id'),
   }),
   source({
     kind: 'user',
     round: 'users',
     isList: true,
-    part: (poller) => factsOf(poller).users,
+    readings: (poller) => readingsOf(poller).users,
     settings: (rows) =>
       settingsById(
         rows.map(({ userid, enable = 1, expire }) => ({ userid, enable, expire })),
@@ -97,7 +97,7 @@ export const sources: readonly Source[] = [
     kind: 'group',
     round: 'groups',
     isList: true,
-    part: (poller) => poller.gathered().versioned.groups,
+    readings: (poller) => poller.gathered().versioned.groups,
     settings: (rows) =>
       settingsById(
         rows.map(({ groupid, users }) => ({ groupid, users })),
@@ -108,7 +108,7 @@ export const sources: readonly Source[] = [
     kind: 'role',
     round: 'roles',
     isList: true,
-    part: (poller) => poller.gathered().versioned.roles,
+    readings: (poller) => poller.gathered().versioned.roles,
     // PVE's own roles only change with its packages.
     settings: (rows) =>
       settingsById(
@@ -120,14 +120,14 @@ export const sources: readonly Source[] = [
     kind: 'acl',
     round: 'acl',
     isList: true,
-    part: (poller) => poller.gathered().versioned.acl,
+    readings: (poller) => poller.gathered().versioned.acl,
     settings: aclByPath,
   }),
   source({
     kind: 'options',
     round: 'clusterOptions',
     isList: false,
-    part: (poller) => factsOf(poller).clusterOptions,
+    readings: (poller) => readingsOf(poller).clusterOptions,
     // PVE adds the tags that the asking account may use.
     settings: (options) => one('datacenter.cfg', settingsIn(options, /^(digest|allowed-tags)$/)),
   }),
@@ -135,7 +135,7 @@ export const sources: readonly Source[] = [
     kind: 'corosync',
     round: 'clusterConfigNodes',
     isList: false,
-    part: (poller) => poller.gathered().versioned.clusterConfigNodes,
+    readings: (poller) => poller.gathered().versioned.clusterConfigNodes,
     settings: (rows) =>
       rows.length === 0
         ? null
@@ -148,7 +148,7 @@ export const sources: readonly Source[] = [
     kind: 'guest',
     round: 'guestConfigs',
     isList: false,
-    part: (poller) => factsOf(poller).guestConfigs,
+    readings: (poller) => readingsOf(poller).guestConfigs,
     settings: (config, vmid) =>
       isUnfinished.test(config.values['lock'] ?? '') ? null : one(vmid, guestSettings(atNextStart(config))),
   }),

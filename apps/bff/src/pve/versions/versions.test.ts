@@ -40,7 +40,7 @@ test('a change by hand is kept with its time, and with who has made it', async (
   expect(settingsBefore(found, version?.id ?? 0)).toEqual(settings)
 })
 
-test('a former setting is put back, and the plan names what has changed since', async () => {
+test('a former setting is restored, and the plan names what has changed since', async () => {
   const { versions } = await until('103', ({ versions: all }) => all.length > 0)
   const { from, to } = versions[0]?.changes[0] ?? { from: '', to: '' }
   await set({ net0: 'virtio=BC:24:11:00:00:67,bridge=vmbr8' })

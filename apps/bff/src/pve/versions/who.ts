@@ -36,7 +36,7 @@ export function runSubjectsFor({ kind, subject }: Target): string[] {
   return [runSubjectOf(kind, subject), ...(kind === 'ha' ? [`guest/${subject.replace(/^\w+:/, '')}`] : [])]
 }
 
-const endOf = ({ path }: PveAct) => [path].flat().findLast((part) => typeof part === 'string') ?? ''
+const endOf = ({ path }: PveAct) => [path].flat().findLast((segment) => typeof segment === 'string') ?? ''
 const movesDisks = /\/(resize|move_disk|move_volume|template|migrate)$/
 const restoresOver = (act: PveAct) => /\/(qemu|lxc)$/.test(endOf(act)) && act.parameters['force'] !== undefined
 

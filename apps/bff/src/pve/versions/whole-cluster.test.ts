@@ -47,7 +47,7 @@ test('reading the same settings again and again makes no version', async () => {
   for (let times = 0; times < 4; times += 1) expect(await list()).toEqual([])
 })
 
-test('a change without a task is found when a user looks, with its name from the log', async () => {
+test('a change without a task is found when a user opens the history, with its name from the log', async () => {
   await byHand('PUT', '/nodes/birch/qemu/103/config', { onboot: '0' })
   // Steward's own change of something else is not taken for the cause.
   await succeeds('guest-snapshot', { vmid: 103, name: 'unrelated' })
@@ -57,7 +57,7 @@ test('a change without a task is found when a user looks, with its name from the
   expect((await read('guest', '103'))?.versions[0]?.by).toEqual(version?.by)
 })
 
-test('a storage is named among the causes of its guests, and is put back', async () => {
+test('a storage is named among the causes of its guests, and is reverted', async () => {
   await byHand('PUT', '/storage/nas', { content: 'iso', nodes: 'alder' })
   const version = await newest('storage', 'nas')
   expect(await list('guest/105')).toContainEqual(version)
@@ -118,7 +118,7 @@ test('a job never gets a script that it has not had, whatever a link asks for', 
   expect(plan).toMatchObject({ blocked: true, steps: [] })
 })
 
-test('the former script of a job is put back with the password of root@pam', async () => {
+test('the former script of a job is restored with the password of root@pam', async () => {
   for (const script of ['/usr/local/bin/before.sh', '/usr/local/bin/after.sh']) {
     await byHand('PUT', `/cluster/backup/${job}`, { script })
     await list()
@@ -129,7 +129,7 @@ test('the former script of a job is put back with the password of root@pam', asy
   expect((await newest('job', job)).settings['script']).toBe('/usr/local/bin/before.sh')
 })
 
-test('all former excluded paths of a job are put back, and each export sends them as a list', async () => {
+test('all former excluded paths of a job are restored, and each export sends them as a list', async () => {
   for (const paths of [['/var/cache', '/srv/my files'], ['/tmp']]) {
     await byHand('PUT', `/cluster/backup/${job}`, { 'exclude-path': paths })
     await list()
@@ -146,7 +146,7 @@ test('all former excluded paths of a job are put back, and each export sends the
   expect((await newest('job', job)).settings['exclude-path']).toBe('["/var/cache","/srv/my files"]')
 })
 
-test('an HA group is not put back after PVE has replaced groups by rules', async () => {
+test('an HA group is not restored after PVE has replaced groups by rules', async () => {
   const lines = { type: 'vm', group: 'fast' }
   const { checks } = await world.plan('settings-put-back', { kind: 'ha', id: 'vm:105', lines })
   expect(checks).toContainEqual(expect.objectContaining({ id: 'group', level: 'block' }))
@@ -183,7 +183,7 @@ test('the request state that a stop gives an HA guest has the name of its user',
   })
 })
 
-test('permissions are kept, and are put back after a typed confirmation', async () => {
+test('permissions are kept, and are reverted after a typed confirmation', async () => {
   await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMAdmin', delete: '1' })
   await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMUser', propagate: '0' })
   const version = await newest('acl', '/vms')
@@ -196,7 +196,7 @@ test('permissions are kept, and are put back after a typed confirmation', async 
   expect((await newest('acl', '/vms')).settings['lena@sso']).toBe('PVEAuditor, PVEVMAdmin')
 })
 
-test('a save point names a network that has changed, and it is put back with a removed bridge', async () => {
+test('a save point names a network that has changed, and it is reverted with a removed bridge', async () => {
   const apply = () => succeeds('network-apply', { node: 'alder' }, { confirm: 'alder' })
   await succeeds('network-bridge', { node: 'alder', name: 'vmbr7', cidr: '10.7.0.1/24' })
   await apply()

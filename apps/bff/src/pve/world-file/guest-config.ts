@@ -8,7 +8,7 @@ type Write = (text: string, names: Renaming) => string | null
 const madeUpKey = (count: string) =>
   `ssh-ed25519 ${Buffer.from(`\0\0\0\u000bssh-ed25519\0\0\0 ${count.padEnd(32, '.')}`, 'latin1').toString('base64')} ${count}`
 
-const words: Write = (text) => (isPveWord(text) ? text : null)
+const keywords: Write = (text) => (isPveWord(text) ? text : null)
 const volume: Write = (text, names) => writeVolume(text, names)
 const constant =
   (value: string): Write =>
@@ -19,7 +19,7 @@ const list =
   (text, names) =>
     text
       .split(/([\s,;]+)/)
-      .map((part, index) => (index % 2 === 1 || part === '' ? part : (write(part, names) ?? '')))
+      .map((segment, index) => (index % 2 === 1 || segment === '' ? segment : (write(segment, names) ?? '')))
       .join('')
 const place: Write = (text, names) => names.address(text) ?? (isPveWord(text) ? text : names.name('domain', text))
 
@@ -27,8 +27,8 @@ const place: Write = (text, names) => names.address(text) ?? (isPveWord(text) ? 
 const options: Readonly<Record<string, Write>> = {
   file: volume,
   volume,
-  hwaddr: words,
-  macaddr: words,
+  hwaddr: keywords,
+  macaddr: keywords,
   bridge: (text, names) => names.name('interface', text),
   ip: place,
   ip6: place,
@@ -51,11 +51,11 @@ const macAddress = /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i
  * For example `local-lvm:vm-100-disk-0,discard=on,serial=…`: unknown options are left out, and the rest keeps its
  * order.
  */
-function property(text: string, names: Renaming, first: Write = words): string | null {
+function property(text: string, names: Renaming, first: Write = keywords): string | null {
   const parsed = parseProperty(text)
   const kept = Object.entries(parsed.options).flatMap(([name, value]) => {
     if (!isPveWord(name) && !Object.hasOwn(options, name)) return []
-    const written = macAddress.test(value) ? names.mac(value) : (options[name] ?? words)(value, names)
+    const written = macAddress.test(value) ? names.mac(value) : (options[name] ?? keywords)(value, names)
     return written === null ? [] : [[name, written] as const]
   })
   const head = parsed.first === null ? null : first(parsed.first, names)
@@ -124,24 +124,24 @@ export function writeValue(key: string, value: string, names: Renaming): string 
 const isNumbered = (key: string) => /^[a-z]+\d{1,3}$/.test(key) && Object.hasOwn(keys, key.replace(/\d{1,3}$/, ''))
 
 const known = /^(iso|img|qcow2|raw|vmdk|ova|ovf|yaml|yml|(tar|vma)(\.(gz|xz|zst|lzo))?)$/
-const folders = new Set(['iso', 'vztmpl', 'backup', 'snippets', 'import', 'images', 'vm', 'ct', 'host'])
+const directories = new Set(['iso', 'vztmpl', 'backup', 'snippets', 'import', 'images', 'vm', 'ct', 'host'])
 
 /** PVE's own volume names show the guest and the type; other names are files that users named. */
 export function writeVolume(text: string, names: Renaming): string {
   const parsed = parseVolume(text)
   if (parsed === null)
     return text === 'none' || text === 'cdrom' || /^\d+$/.test(text) ? text : names.name('folder', text)
-  const parts = parsed.name.split('/').map((part) => writePart(part, names))
-  return printVolume({ storage: names.name('storage', parsed.storage), name: parts.join('/') })
+  const segments = parsed.name.split('/').map((segment) => writeSegment(segment, names))
+  return printVolume({ storage: names.name('storage', parsed.storage), name: segments.join('/') })
 }
 
-function writePart(part: string, names: Renaming): string {
-  if (folders.has(part) || /^\d{1,9}$/.test(part)) return part
-  const [, own, rest = ''] = /^((?:vm|base|basevol|subvol)-\d{1,9}-)(.*)$/.exec(part) ?? []
+function writeSegment(segment: string, names: Renaming): string {
+  if (directories.has(segment) || /^\d{1,9}$/.test(segment)) return segment
+  const [, own, rest = ''] = /^((?:vm|base|basevol|subvol)-\d{1,9}-)(.*)$/.exec(segment) ?? []
   const [, stem = '', extension = ''] =
-    /^(.*?)(?:\.((?:tar|vma)\.\w+|\w+))?$/.exec(own === undefined ? part : rest) ?? []
+    /^(.*?)(?:\.((?:tar|vma)\.\w+|\w+))?$/.exec(own === undefined ? segment : rest) ?? []
   const end = known.test(extension) ? `.${extension}` : ''
-  if (own === undefined) return `${names.name('file', part)}${end}`
+  if (own === undefined) return `${names.name('file', segment)}${end}`
   if (/^(disk-\d{1,4}|cloudinit)$/.test(stem)) return `${own}${stem}${end}`
   const [, snapshot] = /^state-(.+)$/.exec(stem) ?? []
   return `${own}${snapshot === undefined ? names.name('file', stem) : `state-${names.name('snapshot', snapshot)}`}${end}`

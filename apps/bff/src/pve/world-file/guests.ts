@@ -3,7 +3,7 @@ import type { Source } from '../readers/cluster-poller.ts'
 import { writeConfig, writeValue } from './guest-config.ts'
 import type { Renaming } from './renaming.ts'
 
-type Facts = ReturnType<Source['gathered']>['facts']
+type Readings = ReturnType<Source['gathered']>['facts']
 export type WorldEntry = Record<string, unknown>
 
 /** States that the simulator knows too. A guest with an unknown state is on a node that is off. */
@@ -20,7 +20,7 @@ const states = new Set([
 ])
 
 type Context = {
-  facts: Facts
+  readings: Readings
   names: Renaming
   now: number
   tasks: readonly TaskRow[]
@@ -28,10 +28,10 @@ type Context = {
 }
 
 export function writeGuest(row: GuestRow, context: Context): WorldEntry {
-  const { facts, names, now } = context
+  const { readings, names, now } = context
   const { id, vmid, kind, node } = row
-  const snapshots = facts.snapshots.read.get(id)?.value.filter(({ name }) => name !== 'current') ?? []
-  const share = (part: number | null, all: number | null) => (part === null || !all ? undefined : round(part / all))
+  const snapshots = readings.snapshots.read.get(id)?.value.filter(({ name }) => name !== 'current') ?? []
+  const share = (used: number | null, all: number | null) => (used === null || !all ? undefined : round(used / all))
   return {
     vmid,
     node: names.name('node', node),
@@ -63,8 +63,8 @@ export function writeGuest(row: GuestRow, context: Context): WorldEntry {
 }
 
 function configOf(row: GuestRow, context: Context): WorldEntry {
-  const { facts, names } = context
-  const config = facts.guestConfigs.read.get(row.id)?.value
+  const { readings, names } = context
+  const config = readings.guestConfigs.read.get(row.id)?.value
   if (!config) return { config: usualConfig(row, context) }
   const waiting = config.pending.flatMap(({ key, pending }) => {
     const value = pending === undefined ? null : writeValue(key, pending, names)
@@ -113,8 +113,8 @@ const isShutdown = (type: string) => /^(qm|vz)(shutdown|reboot)$/.test(type)
 /** After this time, the guest is ignoring the shutdown. */
 const ignoredAfterSec = 15
 
-function behaviourOf({ id }: GuestRow, { facts, now, tasks }: Context): WorldEntry {
-  if (facts.qemuAnswers.read.get(id)?.value === false) return { behaviour: 'frozen-qemu' }
+function behaviourOf({ id }: GuestRow, { readings, now, tasks }: Context): WorldEntry {
+  if (readings.qemuAnswers.read.get(id)?.value === false) return { behaviour: 'frozen-qemu' }
   const asked = tasks.some(
     ({ type, subject, state, startedAt }) =>
       subject === id && isShutdown(type) && state === 'running' && now - startedAt > ignoredAfterSec,
@@ -122,8 +122,8 @@ function behaviourOf({ id }: GuestRow, { facts, now, tasks }: Context): WorldEnt
   return asked ? { behaviour: 'ignores-acpi' } : {}
 }
 
-function agentOf(id: string, { facts, names }: Context): WorldEntry {
-  const agent = facts.agents.read.get(id)?.value
+function agentOf(id: string, { readings, names }: Context): WorldEntry {
+  const agent = readings.agents.read.get(id)?.value
   if (!agent) return {}
   if (!agent.answers) return { agent: 'dead' }
   const { kernel, fileSystems } = agent
@@ -143,5 +143,5 @@ function agentOf(id: string, { facts, names }: Context): WorldEntry {
 
 const round = (value: number) => Math.round(value * 1000) / 1000
 /** Leaves out unknown values. */
-export const given = (part: WorldEntry): WorldEntry =>
-  Object.fromEntries(Object.entries(part).filter(([, value]) => value !== undefined && value !== null))
+export const given = (entry: WorldEntry): WorldEntry =>
+  Object.fromEntries(Object.entries(entry).filter(([, value]) => value !== undefined && value !== null))

@@ -14,8 +14,8 @@ const reasons = {
 } as const
 
 /** The inputs that could not be read. PVE's error messages are omitted, because they name nodes and paths. */
-export function leftOutOf(parts: RuleInputs): { part: string; why: string }[] {
-  const found = Object.entries(parts).flatMap(([part, value]) => {
+export function leftOutOf(inputs: RuleInputs): { part: string; why: string }[] {
+  const found = Object.entries(inputs).flatMap(([part, value]) => {
     if (isMissing(value)) return [{ part, why: reasons[value.reason] }]
     if (!('missing' in value)) return []
     const counts = new Map<string, number>()

@@ -6,7 +6,7 @@ import type { Renaming } from './renaming.ts'
 
 type Context = {
   source: Source
-  facts: ReturnType<Source['gathered']>['facts']
+  readings: ReturnType<Source['gathered']>['facts']
   names: Renaming
   now: number
   guests: readonly GuestRow[]
@@ -19,18 +19,18 @@ const someTime = 3600
 const zfsStates = ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']
 
 export function writeNode(row: NodeRow, context: Context): WorldEntry {
-  const { source, facts, names, now } = context
+  const { source, readings, names, now } = context
   const { name } = row
   const config = source.readings().configNodes?.find(({ node }) => node === name)
-  const status = facts.nodeStatus.read.get(name)?.value
-  const disks = facts.nodeDisks.read.get(name)?.value
-  const pools = facts.nodeZfs.read.get(name)?.value
-  const thin = facts.nodeThinPools.read.get(name)?.value
-  const network = facts.nodeNetwork.read.get(name)?.value
-  const packages = facts.nodePackages.read.get(name)?.value
-  const time = facts.nodeTime.read.get(name)?.value
-  const certificate = facts.nodeCertificates.read.get(name)?.value.find(({ filename }) => filename === 'pve-ssl.pem')
-  const repositories = facts.nodeRepositories.read.get(name)?.value
+  const status = readings.nodeStatus.read.get(name)?.value
+  const disks = readings.nodeDisks.read.get(name)?.value
+  const pools = readings.nodeZfs.read.get(name)?.value
+  const thin = readings.nodeThinPools.read.get(name)?.value
+  const network = readings.nodeNetwork.read.get(name)?.value
+  const packages = readings.nodePackages.read.get(name)?.value
+  const time = readings.nodeTime.read.get(name)?.value
+  const certificate = readings.nodeCertificates.read.get(name)?.value.find(({ filename }) => filename === 'pve-ssl.pem')
+  const repositories = readings.nodeRepositories.read.get(name)?.value
   const second = typeof config?.ring1_addr === 'string' ? names.address(config.ring1_addr) : null
   const isOff = row.state === 'offline' || row.ghost
   return given({
@@ -124,18 +124,20 @@ function ownLoad({ name, cpu, cpuMax, memory }: NodeRow, { guests }: Context): W
 const ownServices =
   /^(chrony|corosync|cron|ksmtuned|lxcfs|postfix|proxmox-firewall|pve-cluster|pve-firewall|pve-ha-crm|pve-ha-lrm|pvedaemon|pvefw-logger|pveproxy|pvescheduler|pvestatd|qmeventd|spiceproxy|sshd|syslog|systemd-journald|systemd-timesyncd)$/
 
-function servicesOf({ name: node, unknown }: NodeRow, { source, facts }: Context): WorldEntry | null {
-  const told = (facts.nodeServices.read.get(node)?.value ?? []).flatMap((service): [name: string, state: string][] => {
-    if (!ownServices.test(service.service)) return []
-    const isFailed = service.state === 'failed' || service['active-state'] === 'failed'
-    if (isDown(service)) return [[service.service, isFailed ? 'failed' : 'dead']]
-    // A service that is not installed or not wanted stays as in a new installation.
-    return service.state === 'running' ? [[service.service, 'running']] : []
-  })
+function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Context): WorldEntry | null {
+  const told = (readings.nodeServices.read.get(node)?.value ?? []).flatMap(
+    (service): [name: string, state: string][] => {
+      if (!ownServices.test(service.service)) return []
+      const isFailed = service.state === 'failed' || service['active-state'] === 'failed'
+      if (isDown(service)) return [[service.service, isFailed ? 'failed' : 'dead']]
+      // A service that is not installed or not wanted stays as in a new installation.
+      return service.state === 'running' ? [[service.service, 'running']] : []
+    },
+  )
   // A node without one of these two services cannot return the list.
   const notAsked = source.picture().quorum.views.find((view) => view.node === node)?.notAsked
   const gone = notAsked === 'no-file-system' ? 'pve-cluster' : notAsked === 'no-daemon' ? 'pvedaemon' : null
-  const found = facts.pvestatd.read.get('*')?.value.find((one) => one.node === node)
+  const found = readings.pvestatd.read.get('*')?.value.find((one) => one.node === node)
   const silent = (found ? !found.runs : unknown === 'statistics-stalled') ? 'pvestatd' : null
   const services = Object.fromEntries([
     ...told,
@@ -146,7 +148,7 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, facts }: Context
 
 function writeInterface(one: NetworkInterface, index: number, names: Renaming): WorldEntry {
   const named = (text: string | undefined) =>
-    text?.replaceAll(/[^\s,;]+/g, (part) => (part === 'none' ? part : writeInterfaceName(part, names)))
+    text?.replaceAll(/[^\s,;]+/g, (token) => (token === 'none' ? token : writeInterfaceName(token, names)))
   const address = (text: string | undefined) => (text === undefined ? null : names.address(text))
   return given({
     iface: writeInterfaceName(one.iface, names),
@@ -216,8 +218,8 @@ function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositor
   })
 }
 
-function subscriptionOf(node: string, { facts }: Context): WorldEntry | null {
-  const held = facts.nodeSubscription.read.get(node)?.value
+function subscriptionOf(node: string, { readings }: Context): WorldEntry | null {
+  const held = readings.nodeSubscription.read.get(node)?.value
   const status = oneOf(held?.status, ['new', 'notfound', 'active', 'invalid', 'expired', 'suspended'])
   if (!held || status === null) return null
   return given({

@@ -2,7 +2,7 @@
  * The keywords that PVE itself writes into configurations, from its API schema for VMs and containers: option names and
  * their possible values. Any other word may be private.
  */
-const words = new Set(
+const keywords = new Set(
   `0 1 1024 2 2011 2023 2023k 2023w 2m 4m AC97 aarch64 acl aio all alpine always amd64 any archlinux arm64 armhf auto aw-bits
   backup bind bps bps_max_length bps_rd bps_rd_length bps_rd_max_length bps_wr bps_wr_length bps_wr_max_length bridge cache
   cdrom centos cifs cirrus clipboard clone cloop configdrive2 console cpus create creation-qemu ctime current debian
@@ -39,4 +39,6 @@ const numbers = [
 export const isPveWord = (text: string): boolean =>
   text
     .split(/[;\s]+/)
-    .every((part) => part === '' || words.has(part) || device.test(part) || numbers.some((one) => one.test(part)))
+    .every(
+      (token) => token === '' || keywords.has(token) || device.test(token) || numbers.some((one) => one.test(token)),
+    )

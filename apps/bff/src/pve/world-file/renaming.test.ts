@@ -28,7 +28,7 @@ const keys =
   ostype rng0 rootfs sata1 scsi0 scsihw searchdomain serial0 smbios1 sshkeys startup tags timezone tpmstate0 unused3 usb0 vga
   virtio0 virtiofs0 vmgenid vmstate vmstatestorage watchdog constructor`.split(/\s+/)
 
-test('no word of the owner remains in a configuration', () => {
+test('no private text remains in a configuration', () => {
   assert(
     property(
       array(tuple(constantFrom(...keys), constantFrom(...lines), own), { minLength: 1, maxLength: 20 }),

@@ -102,6 +102,6 @@ export function keepOf(value: unknown): string | null {
         : ''
   const kept = text
     .split(',')
-    .filter((part) => /^keep-(all|last|hourly|daily|weekly|monthly|yearly)=\d{1,4}$/.test(part))
+    .filter((option) => /^keep-(all|last|hourly|daily|weekly|monthly|yearly)=\d{1,4}$/.test(option))
   return kept.length === 0 ? null : kept.join(',')
 }

@@ -218,8 +218,8 @@ test("the file contains nothing of the owner's data", async () => {
 
 test('the simulator can load the file without a warning', async () => {
   const source = await readWorld(await simulator.ask<Ready>('/scenario', { name: 'home-lab', quiet: true }))
-  const folder = mkdtempSync(join(tmpdir(), 'steward-world-'))
-  const path = join(folder, 'my-home.json')
+  const directory = mkdtempSync(join(tmpdir(), 'steward-world-'))
+  const path = join(directory, 'my-home.json')
   writeFileSync(path, JSON.stringify(writeWorld(source, seconds(systemClock)).file))
   const child = spawn(process.execPath, [simulatorScript, '--world', path], { stdio: ['ignore', 'pipe', 'pipe'] })
   endWithUs(child)
@@ -229,5 +229,5 @@ test('the simulator can load the file without a warning', async () => {
   expect(JSON.parse(String(line))).toMatchObject({ scenario: 'my-home', nodes: [{ name: 'node-1' }, {}, {}] })
   expect(complaints).toBe('')
   child.kill()
-  rmSync(folder, { recursive: true })
+  rmSync(directory, { recursive: true })
 })

@@ -19,24 +19,24 @@ import { writeTask } from './tasks.ts'
  * @param now Unix seconds.
  */
 export function writeWorld(source: Source, now: number): { file: WorldFile; names: ReadonlyMap<string, string> } {
-  const picture = source.picture()
+  const clusterState = source.picture()
   const readings = source.readings()
-  const { facts } = source.gathered()
+  const { facts: store } = source.gathered()
   const names = createRenaming(allTextIn(source))
-  const nodes = [...picture.nodes.values()].toSorted(byName)
-  const guests = [...picture.guests.values()].toSorted((a, b) => a.vmid - b.vmid)
-  const tasks = [...picture.tasks.values()].toSorted((a, b) => a.startedAt - b.startedAt)
-  const storages = [...picture.storages.values()]
-  const parts: WorldEntry = {
+  const nodes = [...clusterState.nodes.values()].toSorted(byName)
+  const guests = [...clusterState.guests.values()].toSorted((a, b) => a.vmid - b.vmid)
+  const tasks = [...clusterState.tasks.values()].toSorted((a, b) => a.startedAt - b.startedAt)
+  const storages = [...clusterState.storages.values()]
+  const sections: WorldEntry = {
     cluster: clusterOf(source, names),
-    nodes: nodes.map((row) => writeNode(row, { source, facts, names, now, guests, storages })),
+    nodes: nodes.map((row) => writeNode(row, { source, readings: store, names, now, guests, storages })),
     storages: writeStorages({ source, names, now }),
-    guests: guests.map((row) => writeGuest(row, { facts, names, now, tasks, storages })),
+    guests: guests.map((row) => writeGuest(row, { readings: store, names, now, tasks, storages })),
     access: {
       pools: [...Map.groupBy(guests, ({ pool }) => pool)].flatMap(([pool, members]) =>
         pool === null ? [] : [{ poolid: names.name('pool', pool), guests: members.map(({ vmid }) => vmid) }],
       ),
-      users: (facts.users.read.get('*')?.value ?? [])
+      users: (store.users.read.get('*')?.value ?? [])
         .filter(({ userid }) => userid !== 'root@pam')
         .map(({ userid, enable, expire }) => ({
           userid: names.name('user', userid),
@@ -46,7 +46,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
     },
     ha: haOf(source, now),
     ceph: cephOf(source),
-    jobs: (facts.backupJobs.read.get('*')?.value ?? []).map((job) => ({
+    jobs: (store.backupJobs.read.get('*')?.value ?? []).map((job) => ({
       id: names.name('job', job.id),
       schedule: scheduleOf(job.schedule),
       storage: names.name('storage', job.storage ?? 'local'),
@@ -61,7 +61,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
         script: job.script === undefined ? null : '/usr/local/bin/backup-hook',
       }),
     })),
-    replications: [...facts.nodeReplication.read].flatMap(([node, { value }]) =>
+    replications: [...store.nodeReplication.read].flatMap(([node, { value }]) =>
       value.flatMap(({ id, guest, target, schedule, disable, last_sync, last_try, fail_count, error }) =>
         guest === undefined || target === undefined
           ? []
@@ -85,7 +85,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
     tasks: tasks.map((task) => writeTask(task, { names, now })),
     cut: cutOf(source, names),
   }
-  const world = given(parts)
+  const world = given(sections)
   const release = nodes.find(({ version }) => version !== null)?.version ?? '9.2'
   const all = ruleInputsOf(source, nothingObserved, newInputCache())
   return {
@@ -107,11 +107,11 @@ const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeServices', 'n
 
 /** All text that was read, without structure, to compare new names with. */
 function allTextIn(source: Source): string {
-  const facts = Object.entries(source.gathered().facts).flatMap(([name, { read }]) =>
+  const gathered = Object.entries(source.gathered().facts).flatMap(([name, { read }]) =>
     nameless.has(name) ? [] : [...read.values()].map(({ value }) => value),
   )
   const { resources, status, tasks, ha, configNodes, qdevice } = source.readings()
-  return JSON.stringify([resources, status, tasks, ha, configNodes, qdevice, facts])
+  return JSON.stringify([resources, status, tasks, ha, configNodes, qdevice, gathered])
 }
 
 function clusterOf(source: Source, names: Renaming): WorldEntry | null {
@@ -182,14 +182,14 @@ const word = (text: string | undefined) => (/^[a-z_]{3,20}$/.test(text ?? '') ? 
 /** References to missing objects: the simulator refuses such a file unless they are listed. */
 function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): WorldEntry {
   const { guests, nodes, storages } = source.picture()
-  const { facts } = source.gathered()
-  const configs = facts.storageConfig.read.get('*')?.value ?? []
-  const jobs = facts.backupJobs.read.get('*')?.value ?? []
-  const replications = [...facts.nodeReplication.read.values()].flatMap(({ value }) => value)
+  const { facts: readings } = source.gathered()
+  const configs = readings.storageConfig.read.get('*')?.value ?? []
+  const jobs = readings.backupJobs.read.get('*')?.value ?? []
+  const replications = [...readings.nodeReplication.read.values()].flatMap(({ value }) => value)
   const storagesHere = new Set([...configs, ...storages.values()].map(({ storage }) => storage))
   const namedStorages = [
     ...jobs.map(({ storage }) => storage ?? 'local'),
-    ...[...facts.guestConfigs.read.values()].flatMap(({ value }) =>
+    ...[...readings.guestConfigs.read.values()].flatMap(({ value }) =>
       parseDisks(value.values).flatMap(({ storage }) => storage ?? []),
     ),
   ]
@@ -199,7 +199,7 @@ function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): Wor
   ]
   const namedGuests = [
     ...replications.flatMap(({ guest }) => guest ?? []),
-    ...[...ha, ...(facts.haResources.read.get('*')?.value ?? [])].flatMap(({ sid }) =>
+    ...[...ha, ...(readings.haResources.read.get('*')?.value ?? [])].flatMap(({ sid }) =>
       /^(vm|ct):\d+$/.test(sid ?? '') ? [Number(sid?.slice(3))] : [],
     ),
   ]

@@ -20,9 +20,10 @@ type Release = {
   names: ReturnType<typeof namesIn>
   files: Record<string, string>
 }
-const folder = join(import.meta.dirname, 'releases')
-const releases = readdirSync(folder).map((file) => file.replace('.json.gz', ''))
-const open = (name: string): Release => JSON.parse(gunzipSync(readFileSync(join(folder, `${name}.json.gz`))).toString())
+const directory = join(import.meta.dirname, 'releases')
+const releases = readdirSync(directory).map((file) => file.replace('.json.gz', ''))
+const open = (name: string): Release =>
+  JSON.parse(gunzipSync(readFileSync(join(directory, `${name}.json.gz`))).toString())
 
 /** Replies that differ because the earlier ones were wrong, as listed in `lost`, each with the reason. */
 const corrected: Readonly<Record<string, string>> = {}

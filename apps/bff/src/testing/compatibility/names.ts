@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Names that users and programs use of the release in this directory. */
-export function namesIn(folder: string): Record<'scripts' | 'variables' | 'pages' | 'flags', string[]> {
-  const read = (file: string) => readFileSync(join(folder, file), 'utf8')
+export function namesIn(directory: string): Record<'scripts' | 'variables' | 'pages' | 'flags', string[]> {
+  const read = (file: string) => readFileSync(join(directory, file), 'utf8')
   const all = (text: string, sought: RegExp) => [...new Set([...text.matchAll(sought)].map(([, name = '']) => name))]
   const scriptsOf = (file: string) => Object.keys(JSON.parse(read(file)).scripts).map((name) => `${file} ${name}`)
-  const web = readdirSync(join(folder, 'apps/web/src'), { recursive: true, encoding: 'utf8' })
+  const web = readdirSync(join(directory, 'apps/web/src'), { recursive: true, encoding: 'utf8' })
   const routers = web.filter((file) => /(^|\/)router\.tsx?$/.test(file))
   return {
     scripts: ['package.json', 'apps/web/package.json'].flatMap(scriptsOf),

@@ -20,10 +20,10 @@ test('a plan that is nested thousands of levels deep is refused as bad input', a
 
 test('a change that is scheduled eight days ahead is refused with its reason', async () => {
   const [guest] = await guestsOf(world.root, cluster)
-  const wanted = { runbook: 'guest-notes', input: { vmid: guest?.vmid, notes: 'later', before: '' } }
-  const { hash } = await world.plan(wanted.runbook, wanted.input)
+  const requested = { runbook: 'guest-notes', input: { vmid: guest?.vmid, notes: 'later', before: '' } }
+  const { hash } = await world.plan(requested.runbook, requested.input)
   const from = Math.floor(world.steward.clock.now() / 1000) + 8 * 86_400
-  const body = { ...wanted, hash, key: pressKey(), planned: { from, until: from + 3600 } }
+  const body = { ...requested, hash, key: pressKey(), planned: { from, until: from + 3600 } }
   expect(await world.root.refusal('startRun', { params, body })).toMatchObject({
     code: 'bad-input',
     reason: { key: 'schedule-too-far' },

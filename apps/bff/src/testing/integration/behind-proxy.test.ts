@@ -33,52 +33,52 @@ const proxies = [
   {
     program: 'nginx',
     file: findProgram('nginx'),
-    start: (file: string, folder: string, { steward, proxy }: Ports) => {
+    start: (file: string, directory: string, { steward, proxy }: Ports) => {
       const site = blockFor('nginx', {
         '443': `127.0.0.1:${proxy}`,
         '127.0.0.1:8088': `127.0.0.1:${steward}`,
-        '/etc/ssl/steward.pem': join(folder, 'cert.pem'),
-        '/etc/ssl/steward.key': join(folder, 'key.pem'),
+        '/etc/ssl/steward.pem': join(directory, 'cert.pem'),
+        '/etc/ssl/steward.key': join(directory, 'key.pem'),
       })
       const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path tmp;`)
       const settings = `daemon off; pid nginx.pid; events {} http { access_log off; ${temporary.join(' ')}\n${site} }`
-      writeFileSync(join(folder, 'nginx.conf'), settings)
-      return spawn(file, ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'], { stdio: 'ignore' })
+      writeFileSync(join(directory, 'nginx.conf'), settings)
+      return spawn(file, ['-p', directory, '-e', 'stderr', '-c', 'nginx.conf'], { stdio: 'ignore' })
     },
   },
   {
     program: 'caddy',
     file: findProgram('caddy'),
-    start: (file: string, folder: string, { steward, proxy }: Ports) => {
+    start: (file: string, directory: string, { steward, proxy }: Ports) => {
       const site = blockFor('caddyfile', { [name]: `${name}:${proxy}`, '8088': String(steward) })
       // With certificates of its own authority, and only on loopback.
       const own = `admin off\nlocal_certs\nskip_install_trust\nauto_https disable_redirects\ndefault_bind 127.0.0.1\n`
-      writeFileSync(join(folder, 'Caddyfile'), `{\n${own}storage file_system ${folder}\n}\n${site}`)
-      const env = { ...process.env, HOME: folder, XDG_CONFIG_HOME: folder, XDG_DATA_HOME: folder }
-      return spawn(file, ['run', '--config', join(folder, 'Caddyfile')], { stdio: 'ignore', env })
+      writeFileSync(join(directory, 'Caddyfile'), `{\n${own}storage file_system ${directory}\n}\n${site}`)
+      const env = { ...process.env, HOME: directory, XDG_CONFIG_HOME: directory, XDG_DATA_HOME: directory }
+      return spawn(file, ['run', '--config', join(directory, 'Caddyfile')], { stdio: 'ignore', env })
     },
   },
 ]
 
 let simulator: Simulator
 let steward: TestSteward
-let folder: string
+let directory: string
 let port: number
 beforeAll(async () => {
   simulator = await openSimulator(['--scenario', 'healthy', '--quiet'])
-  folder = mkdtempSync(join(tmpdir(), 'steward-proxy-'))
-  writeFileSync(join(folder, 'token'), simulator.readingToken)
+  directory = mkdtempSync(join(tmpdir(), 'steward-proxy-'))
+  writeFileSync(join(directory, 'token'), simulator.readingToken)
   const env = { STEWARD_TRUSTED_PROXY: '127.0.0.1', STEWARD_NAMES: name }
-  steward = await startSteward({ ...environmentOf(simulator, join(folder, 'token')), ...env })
+  steward = await startSteward({ ...environmentOf(simulator, join(directory, 'token')), ...env })
   port = Number(new URL(await steward.app.listen({ port: 0, host: '127.0.0.1' })).port)
   const { cert, key } = await issue(await makeRoot(name, [name], Date.now()), [name], Date.now())
-  writeFileSync(join(folder, 'cert.pem'), cert)
-  writeFileSync(join(folder, 'key.pem'), key)
+  writeFileSync(join(directory, 'cert.pem'), cert)
+  writeFileSync(join(directory, 'key.pem'), key)
 })
 afterAll(async () => {
   await steward.end()
   await simulator.stop()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 /** Caddy listens before it has issued its certificate. */
@@ -92,9 +92,9 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
   test.skipIf(file === null && !required.includes(program))(
     `people sign in, watch, upload and open consoles (skipped without ${program}: tools/find-${program}.ts)`,
     async () => {
-      const own = join(folder, program)
+      const own = join(directory, program)
       mkdirSync(join(own, 'tmp'), { recursive: true })
-      for (const one of ['cert.pem', 'key.pem']) writeFileSync(join(own, one), readFileSync(join(folder, one)))
+      for (const one of ['cert.pem', 'key.pem']) writeFileSync(join(own, one), readFileSync(join(directory, one)))
       const proxy = await freePort()
       const server: ChildProcess = start(file ?? program, own, { steward: port, proxy })
       onTestFinished(() => void server.kill())
@@ -120,8 +120,8 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
             let text = ''
             encodings.set(path, answer.headers['content-encoding'])
             const plain = encodings.get(path) === 'gzip' ? answer.pipe(createGunzip()) : answer
-            plain.on('data', (part: Buffer) => {
-              text += part.toString()
+            plain.on('data', (chunk: Buffer) => {
+              text += chunk.toString()
               if (!until?.test(text)) return
               done(text)
               call.destroy()

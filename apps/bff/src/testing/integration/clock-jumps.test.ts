@@ -45,8 +45,10 @@ test.each([
     await world.root.signIn(cluster)
     await seesAGuestStop(world)
   }
-  const facts = await world.root.call('readCluster', { params })
-  expect(Math.max(...facts.parts.map(({ readAt }) => readAt ?? 0))).toBeLessThanOrEqual(steward.clock.now() / 1000)
+  const clusterStatus = await world.root.call('readCluster', { params })
+  expect(Math.max(...clusterStatus.parts.map(({ readAt }) => readAt ?? 0))).toBeLessThanOrEqual(
+    steward.clock.now() / 1000,
+  )
   expect((await world.root.get('/readyz')).status).toBe(200)
 })
 

@@ -79,7 +79,7 @@ test('users who may change settings can snooze or ignore a finding, and both are
   ])
 })
 
-test('users without the right see neither the finding nor names in the list of rules', async () => {
+test('users without the permission see neither the finding nor names in the list of rules', async () => {
   await lost()
   const mia = steward.browser()
   await mia.signIn(cluster, 'mia@pve')

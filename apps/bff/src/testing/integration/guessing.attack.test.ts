@@ -98,7 +98,7 @@ test('an account is protected against many addresses, and its owner is not locke
   expect(() => guessing.check('lena', 'another')).not.toThrow()
 })
 
-describe('a name that leads here from outside (DNS rebinding)', () => {
+describe('a foreign name that resolves to this server (DNS rebinding)', () => {
   test('is refused, for pages and for calls', async () => {
     for (const url of ['/', '/api/session', '/api/clusters/cluster/guests'])
       expect((await steward.app.inject({ url, headers: { host: 'evil.example:8088' } })).statusCode, url).toBe(403)
@@ -170,14 +170,14 @@ test('after too many sign-ins, the oldest session ends with the reason', async (
 })
 
 test('users can list and end their own sessions, but not those of others', async () => {
-  const [here, there, stranger] = [steward.browser(), steward.browser(), steward.browser()]
+  const [here, there, attacker] = [steward.browser(), steward.browser(), steward.browser()]
   await here.signIn(cluster, 'lena@pve')
   await there.signIn(cluster, 'lena@pve')
-  await stranger.signIn(cluster, 'mia@pve')
+  await attacker.signIn(cluster, 'mia@pve')
   const listed = await here.call('listSessions')
   expect(listed.map(({ current }) => current)).toEqual([true, false])
   const other = listed.find(({ current }) => !current)?.id ?? ''
-  await stranger.call('endSession', { body: { id: other } })
+  await attacker.call('endSession', { body: { id: other } })
   expect((await there.call('readSession')).session).not.toBeNull()
   await here.call('endSession', { body: { id: other } })
   expect((await there.call('readSession')).session).toBeNull()

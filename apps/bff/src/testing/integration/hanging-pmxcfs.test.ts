@@ -24,7 +24,7 @@ const blockedOn = async ({ simulator }: World): Promise<Record<string, number>> 
 }
 
 /** Users use the node's pages for two minutes. Returns the highest number of blocked workers on each node. */
-async function look(world: World, vmid: number) {
+async function browsePages(world: World, vmid: number) {
   const { steward, cluster, node, browsers } = world
   const paths = ['status', 'services', 'storage/local/content', `qemu/${vmid}/config`, 'storage']
   const most: Record<string, number> = {}
@@ -79,7 +79,7 @@ test.each([
     await simulator.event('pmxcfs-freeze', { node })
     const start = { runbook: 'guest-power', input, hash, key: 'stop-while-it-hangs' }
     void root.call('startRun', { params, body: start }).catch(() => null)
-    const most = await look(world, vmid)
+    const most = await browsePages(world, vmid)
     expect(most).toEqual(Object.fromEntries(simulator.nodes.map(({ name }) => [name, name === node ? 1 : 0])))
     for (const { name } of simulator.nodes.filter((one) => one.name !== node))
       expect((await root.get(`/api/clusters/${cluster}/pve/nodes/${name}/status`)).status, name).toBe(200)

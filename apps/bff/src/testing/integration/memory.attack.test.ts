@@ -15,13 +15,13 @@ let origin: string
 
 beforeEach(async () => {
   simulator = await startSimulator()
-  const folder = mkdtempSync(join(tmpdir(), 'steward-memory-'))
-  const tokenFile = join(folder, 'token')
+  const directory = mkdtempSync(join(tmpdir(), 'steward-memory-'))
+  const tokenFile = join(directory, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   child = spawn(process.execPath, [...memoryFlags, join(import.meta.dirname, '../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
-      STEWARD_DATA_DIR: folder,
+      STEWARD_DATA_DIR: directory,
       STEWARD_PORT: '0',
       ...environmentOf(simulator, tokenFile),
     },
@@ -42,7 +42,7 @@ afterEach(async () => {
 })
 
 test.each([42, 1.9])(
-  'answers of %i MB, thirty at once, are refused or given, and the process lives',
+  'responses of %i MB, thirty at once, are refused or served, and the process survives',
   async (megabytes) => {
     const reply = await fetch(`${origin}/api/session/sign-in`, {
       method: 'POST',

@@ -15,7 +15,7 @@ import { openSeal } from '../../data/store/seal.ts'
 import { auditLog } from '../../data/store/tables/audit.ts'
 import { listen } from '../listen.ts'
 
-const folder = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
+const directory = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
 
 /** Runs the start command until it ends or reports that it listens. */
 function run(
@@ -48,13 +48,13 @@ function run(
 }
 
 test('the first start prints an address and a code, and stops cleanly on SIGTERM', async () => {
-  const started = await run({ STEWARD_DATA_DIR: folder(), STEWARD_PORT: '0' })
+  const started = await run({ STEWARD_DATA_DIR: directory(), STEWARD_PORT: '0' })
   expect(started.output).toMatch(/Steward is at http:\/\/127\.0\.0\.1:\d+/)
   expect(await started.stop()).toBe(0)
 })
 
 test('with its own TLS, the certificate is created once and kept', async () => {
-  const dataDir = folder()
+  const dataDir = directory()
   const seen: string[] = []
   for (let round = 0; round < 2; round += 1) {
     const started = await run({ STEWARD_DATA_DIR: dataDir, STEWARD_PORT: '0', STEWARD_TLS: 'own' })
@@ -74,7 +74,7 @@ test('with its own TLS, the certificate is created once and kept', async () => {
 test('a port in use is reported with a solution', async () => {
   const server = createServer()
   const port = await listen(server)
-  const ended = await run({ STEWARD_DATA_DIR: folder(), STEWARD_PORT: String(port) })
+  const ended = await run({ STEWARD_DATA_DIR: directory(), STEWARD_PORT: String(port) })
   server.close()
   expect(ended.code).toBe(1)
   expect(ended.output).toContain(`Port ${port} on 127.0.0.1 is already in use`)
@@ -82,7 +82,7 @@ test('a port in use is reported with a solution', async () => {
 })
 
 test('a second server with the same data is refused, also while the first one is busy with it', async () => {
-  const env = { STEWARD_DATA_DIR: folder(), STEWARD_PORT: '0' }
+  const env = { STEWARD_DATA_DIR: directory(), STEWARD_PORT: '0' }
   const first = await run(env)
   const second = await run(env)
   expect(second.code).toBe(1)
@@ -95,7 +95,7 @@ test('a second server with the same data is refused, also while the first one is
 })
 
 test('a lock that cannot be written is not taken for another server', async () => {
-  const dataDir = folder()
+  const dataDir = directory()
   mkdirSync(join(dataDir, 'steward.lock'))
   const ended = await run({ STEWARD_DATA_DIR: dataDir, STEWARD_PORT: '0' })
   expect(ended.code).toBe(1)
@@ -104,7 +104,7 @@ test('a lock that cannot be written is not taken for another server', async () =
 })
 
 test('a data directory that is a file is reported with a solution', async () => {
-  const file = join(folder(), 'file')
+  const file = join(directory(), 'file')
   writeFileSync(file, 'not a folder')
   chmodSync(file, 0o600)
   const ended = await run({ STEWARD_DATA_DIR: file, STEWARD_PORT: '0' })
@@ -113,11 +113,11 @@ test('a data directory that is a file is reported with a solution', async () => 
 })
 
 test('a damaged database and one of a newer version are refused and not changed', async () => {
-  const damaged = folder()
+  const damaged = directory()
   writeFileSync(join(damaged, 'steward.db'), 'this is no database at all, and long enough to be looked at '.repeat(20))
   await expect(openDatabase(damaged)).rejects.toThrow(/cannot be opened/)
 
-  const newer = folder()
+  const newer = directory()
   const database = await openDatabase(newer)
   await database.destroy()
   const sqlite = new SQLite(join(newer, 'steward.db'))
@@ -127,7 +127,7 @@ test('a damaged database and one of a newer version are refused and not changed'
 })
 
 test('an older database is backed up before it is changed', async () => {
-  const dataDir = folder()
+  const dataDir = directory()
   await (await openDatabase(dataDir)).destroy()
   const later = {
     ...migrations,
@@ -152,7 +152,7 @@ test('invalid settings are refused with their name', () => {
 })
 
 test('a sealed text opens only for its own purpose', () => {
-  const seal = openSeal(folder(), null)
+  const seal = openSeal(directory(), null)
   const sealed = seal.seal('secret', 'a')
   expect(sealed).not.toContain(createHash('sha256').update('secret').digest('base64'))
   expect(seal.open(sealed, 'a')).toBe('secret')
@@ -160,7 +160,7 @@ test('a sealed text opens only for its own purpose', () => {
 })
 
 test('the audit log reveals a row that was changed or removed', async () => {
-  const dataDir = folder()
+  const dataDir = directory()
   const database = await openDatabase(dataDir)
   const audit = auditLog(database)
   const entry = {

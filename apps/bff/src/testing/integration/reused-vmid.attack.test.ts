@@ -17,10 +17,10 @@ async function runTask(call: RawCall) {
 }
 const create = (args: Record<string, string>) =>
   runTask({ method: 'POST', path: '/nodes/attic/qemu', args: { vmid, net0: 'virtio,bridge=vmbr0', ...args } })
-const until = <Found>(what: string, look: () => Promise<Found | null | undefined | false>) =>
+const until = <Found>(what: string, check: () => Promise<Found | null | undefined | false>) =>
   eventually(() => {
     world.steward.clock.jump(3)
-    return look()
+    return check()
   }, what)
 const aboutGuest = { params: { cluster, kind: 'guest' }, query: { id: String(vmid) } } as const
 const pastOf = (browser: Browser) =>

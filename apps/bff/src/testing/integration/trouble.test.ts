@@ -73,12 +73,12 @@ describe('when PVE does not respond', () => {
   test('the last known values stay with their age, and PVE gets few requests', async () => {
     for (const node of simulator.nodes) await simulator.event('node-power-off', { node: node.name })
     await pass(6)
-    const facts = await eventually(
+    const clusterStatus = await eventually(
       async () =>
         (await clusterStatusOf(root, cluster)).connection.state === 'away' && (await clusterStatusOf(root, cluster)),
       'away',
     )
-    expect(facts.connection).toMatchObject({ state: 'away' })
+    expect(clusterStatus.connection).toMatchObject({ state: 'away' })
     expect((await guestsOf(root, cluster)).length).toBeGreaterThan(5)
     const lines = steward.log().split('\n').length
     const before = await requests()
@@ -164,22 +164,22 @@ describe('when PVE does not respond', () => {
 test('a changed certificate stops the reading until it is confirmed', async () => {
   await simulator.event('certificate-renew', { node: simulator.nodes[0]?.name })
   await pass(10)
-  const facts = await eventually(
+  const clusterStatus = await eventually(
     async () =>
       (await clusterStatusOf(root, cluster)).connection.state === 'certificate-changed' &&
       (await clusterStatusOf(root, cluster)),
     'the change to be seen',
   )
-  if (facts.connection.state !== 'certificate-changed') throw new Error('unreachable')
-  expect(facts.connection.pinned).toBe(simulator.nodes[0]?.fingerprint)
-  expect(facts.connection.seen).not.toBe(facts.connection.pinned)
+  if (clusterStatus.connection.state !== 'certificate-changed') throw new Error('unreachable')
+  expect(clusterStatus.connection.pinned).toBe(simulator.nodes[0]?.fingerprint)
+  expect(clusterStatus.connection.seen).not.toBe(clusterStatus.connection.pinned)
   const before = await requests()
   await pass(60)
   expect(await requests()).toBe(before)
   const node = simulator.nodes[0]
-  const wanted = { host: node?.host ?? '', port: node?.port ?? 0, fingerprint: facts.connection.seen }
+  const requested = { host: node?.host ?? '', port: node?.port ?? 0, fingerprint: clusterStatus.connection.seen }
   // The cluster cannot confirm the certificate over a trusted connection, but the user is signed in as root.
-  await root.call('repinEndpoint', { params: { cluster }, body: wanted })
+  await root.call('repinEndpoint', { params: { cluster }, body: requested })
   const { session, clusters } = await root.call('readSession')
   expect(session).toBeNull()
   expect(clusters[0]?.news).toMatchObject({ what: 'certificate', by: 'root@pam' })
@@ -314,18 +314,18 @@ describe('a storage that hangs', () => {
 })
 
 describe('garbage from PVE', () => {
-  test.each(['half', 'huge', 'not-json', 'html', 'reset'])('%s: an error on that part only', async (kind) => {
+  test.each(['half', 'huge', 'not-json', 'html', 'reset'])('%s: an error on that section only', async (kind) => {
     await eventually(async () => (await root.call('listTasks', { params: { cluster } })).rows.length > 0, 'tasks')
     await simulator.event('garbage', { kind, path: '/cluster/tasks' })
     await pass(12)
-    const facts = await eventually(
+    const clusterStatus = await eventually(
       async () =>
-        (await clusterStatusOf(root, cluster)).parts.find((part) => part.part === 'tasks')?.error &&
+        (await clusterStatusOf(root, cluster)).parts.find((section) => section.part === 'tasks')?.error &&
         (await clusterStatusOf(root, cluster)),
       'the error',
     )
-    expect(facts.connection.state).toBe('connected')
-    expect(facts.parts.find((part) => part.part === 'resources')?.error).toBeNull()
+    expect(clusterStatus.connection.state).toBe('connected')
+    expect(clusterStatus.parts.find((section) => section.part === 'resources')?.error).toBeNull()
     expect((await root.call('listTasks', { params: { cluster } })).rows.length).toBeGreaterThan(0)
   })
 })

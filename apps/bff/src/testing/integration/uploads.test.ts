@@ -81,7 +81,7 @@ test('a file passes through Steward unchanged, and exists when its task has ende
   expect(entry).toMatchObject({ action: 'upload', user: 'root@pam', outcome: 'done' })
 })
 
-test('a refusal by PVE after the upload is shown in PVE’s own words', async () => {
+test('a refusal by PVE after the upload is shown with PVE’s own message', async () => {
   const { id } = await world.root.call('announceUpload', wish('other.iso', 2, { sha256: sumOf(3) }))
   expect((await send(id, 2 * piece.length, bytes(2)).answer).status).toBe(200)
   await expectEventually(() => state(id)).toMatchObject({ state: 'failed' })
@@ -128,7 +128,7 @@ test.each([
   expect(refusal.says).toHaveProperty(field)
 })
 
-test('users without the right, and uploads that were not announced, are refused', async () => {
+test('users without the permission, and uploads that were not announced, are refused', async () => {
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
   expect((await auditor.refusal('announceUpload', wish('new.iso', 1))).code).toBe('forbidden')

@@ -224,14 +224,14 @@ describe('what changes', () => {
       (await world.simulator.ask<{ log: { path: string; auth: string }[] }>('/requests')).log.filter(
         ({ path, auth }) => path.endsWith('/cluster/resources') && auth.includes('auditor'),
       ).length
-    const look = async () => {
+    const refresh = async () => {
       world.steward.clock.jump(55)
       await guestsOf(auditor, cluster)
     }
-    await look()
+    await refresh()
     const before = await asked()
     expect(before).toBeGreaterThan(0)
-    for (let minute = 0; minute < 3; minute += 1) await look()
+    for (let minute = 0; minute < 3; minute += 1) await refresh()
     expect(await asked()).toBe(before)
   })
 

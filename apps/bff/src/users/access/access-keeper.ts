@@ -40,12 +40,12 @@ export async function readOwnAccess(cluster: Cluster, user: string, api: PveApi,
  * tokens.
  */
 export async function readAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
-  return withOwnList({ cluster, user, api, clock, rights: await readRights(api) })
+  return withOwnList({ cluster, user, api, clock, rights: await readPermissions(api) })
 }
 
 type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; rights: UserAccess['rights'] }
 
-async function withOwnList({ cluster, user, api, clock, rights }: Asked): Promise<UserAccess> {
+async function withOwnList({ cluster, user, api, clock, rights: permissions }: Asked): Promise<UserAccess> {
   const poller = cluster.sharedPoller()
   const denied: string[] = []
   // Without a shared poller users see only their own readings, so nothing must be hidden.
@@ -60,34 +60,34 @@ async function withOwnList({ cluster, user, api, clock, rights }: Asked): Promis
     for (const storage of known.storages.values())
       if (!own.has(`storage/${storage.id}`)) denied.push(`storage/${storage.id}`)
   }
-  return createUserAccess(user, rights, onlyUnexpected(denied, rights), clock.now())
+  return createUserAccess(user, permissions, onlyUnexpected(denied, permissions), clock.now())
 }
 
 /** PVE leaves out the name of a guest on a node that is off, and a pool that the user may not see. */
 const mayBeAnother = (known: GuestRow, { name, pool }: Pick<PveResource, 'name' | 'pool'>) =>
   (name !== undefined && name !== known.name) || (pool !== undefined && pool !== known.pool)
 
-const readRights = async (api: PveApi) => withRoots((await api.call('accessPermissions', {}, { answerMs })).data)
+const readPermissions = async (api: PveApi) => withRoots((await api.call('accessPermissions', {}, { answerMs })).data)
 
 /**
  * PVE always checks these paths and lists them unless the user has no permission there at all (pve-access-control:
  * RPCEnvironment.pm, get_effective_permissions). So a missing path cancels the permissions inherited from above it.
  */
-const withRoots = (rights: UserAccess['rights']): UserAccess['rights'] => ({
+const withRoots = (permissions: UserAccess['rights']): UserAccess['rights'] => ({
   '/nodes': {},
   '/storage': {},
   '/vms': {},
-  ...rights,
+  ...permissions,
 })
 
 /** Objects that the permissions deny anyway are left out, so that users with equal permissions share a view. */
-function onlyUnexpected(denied: readonly string[], rights: UserAccess['rights']): string[] {
+function onlyUnexpected(denied: readonly string[], permissions: UserAccess['rights']): string[] {
   return denied.filter((id) => {
     if (isOutdatedKey(id)) return true
     const [kind, ...rest] = id.split('/')
     return kind === 'guest'
-      ? may(rights, `/vms/${rest[0]}`, 'VM.Audit')
-      : may(rights, `/storage/${rest[1]}`, 'Datastore.Audit')
+      ? may(permissions, `/vms/${rest[0]}`, 'VM.Audit')
+      : may(permissions, `/storage/${rest[1]}`, 'Datastore.Audit')
   })
 }
 
@@ -106,7 +106,7 @@ type Deps = {
   clock: Clock
   log: Log
   registry: Registry
-  hub: Pick<Hub, 'people'>
+  hub: Pick<Hub, 'users'>
   sessions: Pick<Sessions, 'ticketOf' | 'dropTicket'>
 }
 type Judged = {
@@ -123,10 +123,10 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   const shared = new WeakMap<Cluster, { atMs: number; paths: Promise<string | null> }>()
 
   function judgedOf(cluster: Cluster, user: string): Judged {
-    const people = known.get(cluster) ?? new Map<string, Judged>()
-    known.set(cluster, people)
-    const judged = people.get(user) ?? { count: 0, paths: null, failedAtMs: -retryMs, busy: null }
-    people.set(user, judged)
+    const users = known.get(cluster) ?? new Map<string, Judged>()
+    known.set(cluster, users)
+    const judged = users.get(user) ?? { count: 0, paths: null, failedAtMs: -retryMs, busy: null }
+    users.set(user, judged)
     return judged
   }
 
@@ -160,32 +160,32 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   }
 
   /** The user's own list is long, and cannot change while neither their permissions nor the paths have changed. */
-  async function lookAsPerson(cluster: Cluster, user: string, judged: Judged, auth: PveAuth) {
+  async function refreshWithTicket(cluster: Cluster, user: string, judged: Judged, auth: PveAuth) {
     const { count } = cluster.newObjects
     // Read the paths first, so that any change from now on is noticed next time.
     const paths = await pathsOf(cluster)
     const api = cluster.api(auth)
-    const rights = await readRights(api)
+    const permissions = await readPermissions(api)
     const viewer = cluster.userAccess.get(user)
     const isSame = paths !== null && paths === judged.paths && count === judged.count
     const next =
-      viewer && isSame && isDeepStrictEqual(rights, viewer.rights)
+      viewer && isSame && isDeepStrictEqual(permissions, viewer.rights)
         ? { ...viewer, readAtMs: clock.now() }
-        : await withOwnList({ cluster, user, api, clock, rights })
+        : await withOwnList({ cluster, user, api, clock, rights: permissions })
     await cluster.setUserAccess(next, true)
     judged.paths = paths
   }
 
-  async function look(cluster: Cluster, user: string, judged: Judged) {
+  async function refreshAccess(cluster: Cluster, user: string, judged: Judged) {
     const { count } = cluster.newObjects
     const auth = sessions.ticketOf(cluster.record.id, user)
     try {
-      if (auth) await lookAsPerson(cluster, user, judged, auth)
-      else await lookFromOutside(cluster, user, judged)
+      if (auth) await refreshWithTicket(cluster, user, judged, auth)
+      else await refreshWithToken(cluster, user, judged)
     } catch (error) {
       judged.failedAtMs = clock.monotonic()
       const kind = error instanceof PveError ? error.kind : null
-      log.info({ cluster: cluster.record.id, kind }, 'the rights of a person could not be read')
+      log.info({ cluster: cluster.record.id, kind }, 'the permissions of a user could not be read')
       if (auth && kind === 'unauthorized') {
         // PVE no longer accepts this ticket: from now on the token reads the user's permissions.
         sessions.dropTicket(cluster.record.id, auth)
@@ -197,27 +197,27 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   }
 
   /** For a user without a ticket, the reading token asks for their permissions but cannot read as that user. */
-  async function lookFromOutside(cluster: Cluster, user: string, judged: Judged) {
+  async function refreshWithToken(cluster: Cluster, user: string, judged: Judged) {
     const { data } = (await cluster.reader()?.call('accessPermissions', { userid: user }, { answerMs })) ?? {}
     if (data) await hideNewObjects(cluster, user, judged, withRoots(data))
   }
 
-  async function hideNewObjects(cluster: Cluster, user: string, judged: Judged, rights?: UserAccess['rights']) {
+  async function hideNewObjects(cluster: Cluster, user: string, judged: Judged, permissions?: UserAccess['rights']) {
     judged.paths = null
     const viewer = cluster.userAccess.get(user)
     const denied = new Set([...(viewer?.denied ?? []), ...cluster.newObjects.since(judged.count)])
-    const held = rights ?? viewer?.rights ?? {}
+    const held = permissions ?? viewer?.rights ?? {}
     // Without the user's own list, a guest that they have just been given may be the successor of the known one.
-    for (const guest of viewer && rights ? (cluster.sharedPoller()?.picture().guests.values() ?? []) : [])
+    for (const guest of viewer && permissions ? (cluster.sharedPoller()?.picture().guests.values() ?? []) : [])
       if (`/vms/${guest.id}` in held && !viewer?.access.row.guests(guest)) denied.add(outdatedKey(guest))
-    const readAtMs = rights ? clock.now() : (viewer?.readAtMs ?? 0)
+    const readAtMs = permissions ? clock.now() : (viewer?.readAtMs ?? 0)
     await cluster.setUserAccess(createUserAccess(user, held, onlyUnexpected([...denied], held), readAtMs), false)
   }
 
   async function freshen(cluster: Cluster, user: string, lifeMs = accessLifeMs) {
     const judged = judgedOf(cluster, user)
     if (!judged.busy && !isDue(cluster, user, lifeMs)) return
-    judged.busy ??= look(cluster, user, judged).finally(() => {
+    judged.busy ??= refreshAccess(cluster, user, judged).finally(() => {
       judged.busy = null
     })
     await judged.busy
@@ -225,8 +225,8 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
 
   /** How old the permissions of a user with an open page may be. `isTurn`: the permissions of another user are due. */
   function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
-    const rights = cluster.userAccess.get(user)?.rights
-    const isEmpty = rights && Object.values(rights).every((one) => Object.keys(one).length === 0)
+    const permissions = cluster.userAccess.get(user)?.rights
+    const isEmpty = permissions && Object.values(permissions).every((one) => Object.keys(one).length === 0)
     // Refresh a little early, together with other users, to avoid a separate request later.
     if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs
     return isTurn ? togetherMs : accessLifeMs
@@ -235,11 +235,11 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   return {
     freshen: (cluster, user) => freshen(cluster, user),
     async round() {
-      const people = hub.people()
+      const users = hub.users()
       await Promise.all(
         registry.all().map(async (cluster) => {
           const { count } = cluster.newObjects
-          const here = people.filter((person) => person.cluster === cluster.record.id)
+          const here = users.filter((owner) => owner.cluster === cluster.record.id)
           const isTurn = here.some(({ user }) => isDue(cluster, user, lifeOf(cluster, user, false)))
           await Promise.all(here.map(({ user }) => freshen(cluster, user, lifeOf(cluster, user, isTurn))))
           cluster.showNewObjects(count)

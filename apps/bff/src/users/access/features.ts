@@ -44,17 +44,17 @@ export function checkFeatures(input: Judged & { now: number }): PermissionCheck 
 }
 
 function checkFeature(feature: FeatureId, judged: Judged): FeatureCheck {
-  const { rights, major } = judged
+  const { rights: permissions, major } = judged
   const asked = needs[feature].map((need) =>
     need.privilege === 'VM.GuestAgent.Audit' && major !== null && major < 9
       ? { ...need, privilege: 'VM.Monitor' }
       : need,
   )
-  const checked = asked.map((need) => ({ ...need, granted: may(rights, need.path, need.privilege) }))
+  const checked = asked.map((need) => ({ ...need, granted: may(permissions, need.path, need.privilege) }))
   const missing = checked.filter((need) => !need.granted)
   const partly = missing.some((need) =>
-    Object.keys(rights).some(
-      (path) => path.startsWith(`${need.path === '/' ? '' : need.path}/`) && may(rights, path, need.privilege),
+    Object.keys(permissions).some(
+      (path) => path.startsWith(`${need.path === '/' ? '' : need.path}/`) && may(permissions, path, need.privilege),
     ),
   )
   return {
@@ -63,17 +63,17 @@ function checkFeature(feature: FeatureId, judged: Judged): FeatureCheck {
     needs: checked,
     // A token and its user may need the same role, which can be added only once.
     commands: [
-      ...new Set(missing.flatMap((need) => [...ownersLines(judged, need), ...linesFor(judged, rights, need)])),
+      ...new Set(missing.flatMap((need) => [...ownersLines(judged, need), ...linesFor(judged, permissions, need)])),
     ],
   }
 }
 
 /** Permissions of PVEAuditor are granted on `/`, for everything at once, unless a deeper entry would hide them. */
-function linesFor({ identity, roles }: Pick<Judged, 'identity' | 'roles'>, rights: Rights, need: Need): string[] {
+function linesFor({ identity, roles }: Pick<Judged, 'identity' | 'roles'>, permissions: Rights, need: Need): string[] {
   const { privilege } = need
-  const nothingNearer = [...heldAt(rights, need.path)].every((name) => may(rights, '/', name))
+  const nothingNearer = [...heldAt(permissions, need.path)].every((name) => may(permissions, '/', name))
   const path = roles.get('PVEAuditor')?.has(privilege) && nothingNearer ? '/' : need.path
-  return grantLines({ identity, path, privilege, held: heldAt(rights, path), roles })
+  return grantLines({ identity, path, privilege, held: heldAt(permissions, path), roles })
 }
 
 /**

@@ -39,9 +39,9 @@ const all = async (api: PveApi) => (await api.call('accessPermissions', {})).dat
 
 /** Checks that no permission was lost anywhere. */
 async function losesNothing(api: PveApi, before: Awaited<ReturnType<typeof all>>) {
-  for (const [path, rights] of Object.entries(before)) {
+  for (const [path, permissions] of Object.entries(before)) {
     const now = (await api.call('accessPermissions', { path })).data[path] ?? {}
-    expect(Object.keys(now), path).toEqual(expect.arrayContaining(Object.keys(rights)))
+    expect(Object.keys(now), path).toEqual(expect.arrayContaining(Object.keys(permissions)))
   }
 }
 
@@ -54,7 +54,7 @@ test.each([
   ['mia', 'VM.Audit', '/vms/101'],
   ['mia', 'VM.Allocate', '/vms/101'],
   ['mia', 'Sys.Audit', '/'],
-])('the lines for %s grant %s on %s and take no right away', async (name, privilege, path) => {
+])('the lines for %s grant %s on %s and remove no permission', async (name, privilege, path) => {
   const api = await as(name, 'pve')
   const before = await all(api)
   const lines = await grantFor(api, { identity: `${name}@pve`, path, privilege })
@@ -63,7 +63,7 @@ test.each([
   expect((await api.call('accessPermissions', { path })).data[path]).toHaveProperty([privilege])
 })
 
-test('the lines on the permissions page turn on each feature and take no right away', async () => {
+test('the lines on the permissions page turn on each feature and remove no permission', async () => {
   for (const name of ['mia', 'auditor']) {
     const api = await as(name, 'pve')
     const judge = async () =>

@@ -22,7 +22,7 @@ export type Grant = {
  */
 export function grantLines({ identity, path, privilege, held, roles }: Grant): string[] {
   const auditor = roles.get('PVEAuditor')
-  const wanted = auditor?.has(privilege) ? auditor : new Set([privilege])
+  const required = auditor?.has(privilege) ? auditor : new Set([privilege])
   const made: string[] = []
   const single = (name: string): string => {
     const role = `Steward${name.replaceAll('.', '')}`
@@ -34,8 +34,8 @@ export function grantLines({ identity, path, privilege, held, roles }: Grant): s
   }
   const kept = rolesWithin(held, roles)
   const covered = new Set(kept.flatMap((role) => [...(roles.get(role) ?? [])]))
-  const rest = [...held].filter((name) => !covered.has(name) && !wanted.has(name)).toSorted()
-  const names = new Set([...kept, ...rest.map(single), wanted === auditor ? 'PVEAuditor' : single(privilege)])
+  const rest = [...held].filter((name) => !covered.has(name) && !required.has(name)).toSorted()
+  const names = new Set([...kept, ...rest.map(single), required === auditor ? 'PVEAuditor' : single(privilege)])
   const option = identity.includes('!') ? 'tokens' : 'users'
   return [...made, `pveum acl modify ${path} --${option} ${shellWord(identity)} --roles ${[...names].join(',')}`]
 }
@@ -55,9 +55,9 @@ function rolesWithin(held: ReadonlySet<string>, roles: Roles): string[] {
 }
 
 /** The permissions on a path according to a listing: those listed there or inherited. */
-export function heldAt(rights: Rights, path: string): Set<string> {
-  const names = new Set(Object.values(rights).flatMap((privileges) => Object.keys(privileges)))
-  return new Set([...names].filter((name) => may(rights, path, name)))
+export function heldAt(permissions: Rights, path: string): Set<string> {
+  const names = new Set(Object.values(permissions).flatMap((privileges) => Object.keys(privileges)))
+  return new Set([...names].filter((name) => may(permissions, path, name)))
 }
 
 export async function readRoles(api: PveApi): Promise<Roles> {
@@ -66,7 +66,13 @@ export async function readRoles(api: PveApi): Promise<Roles> {
 }
 
 /** The shell commands that add a privilege, based on the permissions and roles that PVE has now. */
-export async function grantFor(api: PveApi, wanted: Pick<Grant, 'identity' | 'path' | 'privilege'>): Promise<string[]> {
-  const [roles, rights] = await Promise.all([readRoles(api), api.call('accessPermissions', { path: wanted.path })])
-  return grantLines({ ...wanted, roles, held: new Set(Object.keys(rights.data[wanted.path] ?? {})) })
+export async function grantFor(
+  api: PveApi,
+  required: Pick<Grant, 'identity' | 'path' | 'privilege'>,
+): Promise<string[]> {
+  const [roles, permissions] = await Promise.all([
+    readRoles(api),
+    api.call('accessPermissions', { path: required.path }),
+  ])
+  return grantLines({ ...required, roles, held: new Set(Object.keys(permissions.data[required.path] ?? {})) })
 }

@@ -11,11 +11,15 @@ const auditor: Rights = Object.fromEntries(
 
 describe('permissions', () => {
   test('the nearest listed path decides, and only propagating permissions are inherited', () => {
-    const rights: Rights = { '/': { 'Sys.Audit': 0 }, '/vms': { 'VM.Audit': 1 }, '/vms/100': { 'VM.PowerMgmt': 1 } }
-    expect(may(rights, '/', 'Sys.Audit')).toBe(true)
-    expect(may(rights, '/nodes/a', 'Sys.Audit')).toBe(false)
-    expect(may(rights, '/vms/101', 'VM.Audit')).toBe(true)
-    expect(may(rights, '/vms/100', 'VM.Audit')).toBe(false)
+    const permissions: Rights = {
+      '/': { 'Sys.Audit': 0 },
+      '/vms': { 'VM.Audit': 1 },
+      '/vms/100': { 'VM.PowerMgmt': 1 },
+    }
+    expect(may(permissions, '/', 'Sys.Audit')).toBe(true)
+    expect(may(permissions, '/nodes/a', 'Sys.Audit')).toBe(false)
+    expect(may(permissions, '/vms/101', 'VM.Audit')).toBe(true)
+    expect(may(permissions, '/vms/100', 'VM.Audit')).toBe(false)
   })
 
   test('without permissions nothing is visible', () => {
@@ -48,7 +52,8 @@ describe('permissions', () => {
   test('data from a guest agent is visible only with the permission to ask the agent', () => {
     const address = { text: '192.0.2.7', toldAt: 5 }
     const told = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
-    const seenBy = (rights: Rights['']) => accessFilterOf('a@pve', { '/vms': rights ?? {} }, new Set()).row.guests(told)
+    const seenBy = (permissions: Rights['']) =>
+      accessFilterOf('a@pve', { '/vms': permissions ?? {} }, new Set()).row.guests(told)
     expect(seenBy({ 'VM.Audit': 1 })).toMatchObject({ address: null, addresses: [], proposedWebPage: null })
     const auditor = accessFilterOf('a@pve', { '/vms': { 'VM.Audit': 1 } }, new Set())
     expect(auditor.row.guests({ ...told, kind: 'lxc' })?.addresses).toEqual([address])
@@ -63,10 +68,10 @@ describe('permissions', () => {
     expect(access.row.guests(guest('101', 'work'))).toBeNull()
   })
 
-  test('everybody sees whether there is quorum, and only users with the right see who votes', () => {
+  test('everybody sees whether there is quorum, and only users with the permission see who votes', () => {
     const quorum = { state: 'quorate', votes: [{ node: 'a', votes: 1, present: true }], views: [] }
-    const facts = { quorum, judgement: { unchecked: [] }, parts: [] } as never
-    expect(accessFilterOf('a@pve', {}, new Set()).cluster(facts).quorum).toMatchObject({
+    const clusterStatus = { quorum, judgement: { unchecked: [] }, parts: [] } as never
+    expect(accessFilterOf('a@pve', {}, new Set()).cluster(clusterStatus).quorum).toMatchObject({
       state: 'quorate',
       unknown: 'no-right',
       votes: [],
@@ -82,7 +87,7 @@ describe('features', () => {
     for (const { commands } of checkFeatures(judged).features) expect(commands).toEqual([...new Set(commands)])
   })
 
-  test('a privilege-separated token without an ACL is recognised, and both it and its user get the right', () => {
+  test('a privilege-separated token without an ACL is recognised, and both it and its user get the permission', () => {
     const check = checkFeatures({ identity: 'steward@pve!reading', rights: {}, owner: null, roles, major: 9, now: 1 })
     expect(check.separatedWithoutAcl).toBe(true)
     expect(check.features.find((item) => item.feature === 'guests')?.commands).toEqual([

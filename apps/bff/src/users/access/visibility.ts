@@ -21,7 +21,7 @@ export type AccessFilter = {
   /** Equal for users with the same access. */
   key: string
   row: { [N in CollectionName]: (row: Collections[N]) => Collections[N] | null }
-  cluster(facts: ClusterStatus): ClusterStatus
+  cluster(clusterStatus: ClusterStatus): ClusterStatus
 }
 
 const outdated = 'outdated '
@@ -42,7 +42,7 @@ export const fullAccess: AccessFilter = {
     tasks: (row) => row,
     findings: (row) => row,
   },
-  cluster: (facts) => facts,
+  cluster: (clusterStatus) => clusterStatus,
 }
 
 /**
@@ -50,35 +50,35 @@ export const fullAccess: AccessFilter = {
  * `/cluster/resources`: `/access/permissions` leaves out paths without any permission, so a NoAccess below a wide grant
  * shows only there.
  */
-export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet<string>): AccessFilter {
-  const audit = may(rights, '/', 'Sys.Audit')
+export function accessFilterOf(user: string, permissions: Rights, denied: ReadonlySet<string>): AccessFilter {
+  const audit = may(permissions, '/', 'Sys.Audit')
   const everything =
     audit &&
-    granted(rights, '/vms', 'VM.Audit') &&
-    granted(rights, '/storage', 'Datastore.Audit') &&
-    granted(rights, '/nodes', 'Sys.Audit') &&
+    granted(permissions, '/vms', 'VM.Audit') &&
+    granted(permissions, '/storage', 'Datastore.Audit') &&
+    granted(permissions, '/nodes', 'Sys.Audit') &&
     [...denied].every(isOutdatedKey)
-  if (everything && !hasOverrides(rights)) return fullAccess
+  if (everything && !hasOverrides(permissions)) return fullAccess
   return {
     key: createHash('sha256')
-      .update(JSON.stringify([audit ? '' : user, canonical(rights), [...denied].toSorted()]))
+      .update(JSON.stringify([audit ? '' : user, canonical(permissions), [...denied].toSorted()]))
       .digest('hex')
       .slice(0, 16),
     row: {
-      guests: (row) => (seesGuest(rights, denied, row) ? withoutAgent(rights, row) : null),
-      nodes: (row) => (may(rights, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
-      storages: (row) => (seesStorage(rights, denied, row) ? row : null),
+      guests: (row) => (seesGuest(permissions, denied, row) ? withoutAgent(permissions, row) : null),
+      nodes: (row) => (may(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
+      storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
-      findings: (row) => (seesSubject(rights, denied, row) ? row : null),
+      findings: (row) => (seesSubject(permissions, denied, row) ? row : null),
     },
     cluster: (whole) => {
-      const facts = withoutWords(whole)
+      const clusterStatus = withoutErrorMessages(whole)
       return audit
-        ? facts
+        ? clusterStatus
         : {
-            ...facts,
+            ...clusterStatus,
             quorum: {
-              ...facts.quorum,
+              ...clusterStatus.quorum,
               // Everybody sees whether there is quorum, because all work depends on it. Votes are visible only with
               // permissions on the cluster.
               unknown: 'no-right',
@@ -100,22 +100,28 @@ export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet
 }
 
 /** Strips PVE's error messages, which may name objects that this user may not see. */
-const withoutWords = (facts: ClusterStatus): ClusterStatus => ({
-  ...facts,
-  judgement: { ...facts.judgement, unchecked: facts.judgement.unchecked.map((part) => ({ ...part, message: '' })) },
-  parts: facts.parts.map((part) => ({ ...part, error: part.error && { ...part.error, message: '' } })),
+const withoutErrorMessages = (clusterStatus: ClusterStatus): ClusterStatus => ({
+  ...clusterStatus,
+  judgement: {
+    ...clusterStatus.judgement,
+    unchecked: clusterStatus.judgement.unchecked.map((section) => ({ ...section, message: '' })),
+  },
+  parts: clusterStatus.parts.map((section) => ({
+    ...section,
+    error: section.error && { ...section.error, message: '' },
+  })),
 })
 
 /** Whether a path has fewer permissions than the default path above it, because of a narrower role. */
-function hasOverrides(rights: Rights): boolean {
+function hasOverrides(permissions: Rights): boolean {
   return (
-    Object.keys(rights).some((path) => path.startsWith('/vms/') && !may(rights, path, 'VM.Audit')) ||
-    Object.keys(rights).some((path) => path.startsWith('/storage/') && !may(rights, path, 'Datastore.Audit'))
+    Object.keys(permissions).some((path) => path.startsWith('/vms/') && !may(permissions, path, 'VM.Audit')) ||
+    Object.keys(permissions).some((path) => path.startsWith('/storage/') && !may(permissions, path, 'Datastore.Audit'))
   )
 }
 
-const canonical = (rights: Rights) =>
-  Object.entries(rights)
+const canonical = (permissions: Rights) =>
+  Object.entries(permissions)
     .map(([path, privileges]) => [path, Object.entries(privileges).toSorted(([a], [b]) => (a < b ? -1 : 1))] as const)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
 
@@ -123,25 +129,25 @@ const canonical = (rights: Rights) =>
  * PVE's rule: the nearest listed path decides, and only propagating permissions are inherited (pve-access-control:
  * src/PVE/AccessControl.pm).
  */
-export function may(rights: Rights, path: string, privilege: string): boolean {
+export function may(permissions: Rights, path: string, privilege: string): boolean {
   // The permission to run commands in a guest includes the lesser agent permissions (qemu-server:
   // src/PVE/API2/Qemu/Agent.pm).
   const isAgents = privilege.startsWith('VM.GuestAgent.') && privilege !== 'VM.GuestAgent.Unrestricted'
-  return grants(rights, path, privilege) || (isAgents && grants(rights, path, 'VM.GuestAgent.Unrestricted'))
+  return grants(permissions, path, privilege) || (isAgents && grants(permissions, path, 'VM.GuestAgent.Unrestricted'))
 }
 
-function grants(rights: Rights, path: string, privilege: string): boolean {
-  const exact = rights[path]
+function grants(permissions: Rights, path: string, privilege: string): boolean {
+  const exact = permissions[path]
   if (exact) return privilege in exact
   for (let at = parentOf(path); at !== null; at = parentOf(at)) {
-    const listed = rights[at]
+    const listed = permissions[at]
     if (listed) return listed[privilege] === 1
   }
   return false
 }
 
-const granted = (rights: Rights, path: string, privilege: string) =>
-  rights[path]?.[privilege] === 1 || (rights[path] === undefined && may(rights, path, privilege))
+const granted = (permissions: Rights, path: string, privilege: string) =>
+  permissions[path]?.[privilege] === 1 || (permissions[path] === undefined && may(permissions, path, privilege))
 
 function parentOf(path: string): string | null {
   if (path === '/') return null
@@ -149,34 +155,34 @@ function parentOf(path: string): string | null {
   return cut <= 0 ? '/' : path.slice(0, cut)
 }
 
-function seesGuest(rights: Rights, denied: ReadonlySet<string>, row: GuestRow): boolean {
+function seesGuest(permissions: Rights, denied: ReadonlySet<string>, row: GuestRow): boolean {
   if (denied.has(`guest/${row.id}`) || (denied.size > 0 && denied.has(outdatedKey(row)))) return false
-  if (may(rights, `/vms/${row.id}`, 'VM.Audit')) return true
-  return row.pool !== null && may(rights, `/pool/${row.pool}`, 'VM.Audit')
+  if (may(permissions, `/vms/${row.id}`, 'VM.Audit')) return true
+  return row.pool !== null && may(permissions, `/pool/${row.pool}`, 'VM.Audit')
 }
 
 /** PVE has a separate permission for data from the agent; before 9 it was VM.Monitor. */
 export const agentRights = ['VM.GuestAgent.Audit', 'VM.Monitor']
 
 /** The addresses of a container need no more than VM.Audit. */
-function withoutAgent(rights: Rights, row: GuestRow): GuestRow {
+function withoutAgent(permissions: Rights, row: GuestRow): GuestRow {
   if (row.kind === 'lxc' || row.addresses.every(({ toldAt }) => toldAt === null)) return row
-  if (agentRights.some((privilege) => may(rights, `/vms/${row.id}`, privilege))) return row
+  if (agentRights.some((privilege) => may(permissions, `/vms/${row.id}`, privilege))) return row
   const addresses = row.addresses.filter(({ toldAt }) => toldAt === null)
   // A suggested web page link may be derived from the address, and would reveal it.
   const isRevealing = row.addresses.some(({ text, toldAt }) => toldAt !== null && row.proposedWebPage?.includes(text))
   return { ...row, addresses, address: addresses[0] ?? null, proposedWebPage: isRevealing ? null : row.proposedWebPage }
 }
 
-function seesStorage(rights: Rights, denied: ReadonlySet<string>, row: StorageRow): boolean {
+function seesStorage(permissions: Rights, denied: ReadonlySet<string>, row: StorageRow): boolean {
   if (denied.has(`storage/${row.id}`)) return false
   const path = `/storage/${row.storage}`
-  return may(rights, path, 'Datastore.Audit') || may(rights, path, 'Datastore.AllocateSpace')
+  return may(permissions, path, 'Datastore.Audit') || may(permissions, path, 'Datastore.AllocateSpace')
 }
 
 /** Node names and states are shown to everybody; metrics need Sys.Audit on the node. */
 function bareNode(row: NodeRow, audit: boolean): NodeRow {
-  const figures = {
+  const metrics = {
     startedAt: null,
     cpu: null,
     cpuMax: null,
@@ -196,7 +202,7 @@ function bareNode(row: NodeRow, audit: boolean): NodeRow {
   }
   return {
     ...row,
-    ...figures,
+    ...metrics,
     unknown: row.state === 'online' || row.state === 'cut-off' ? 'no-right' : row.unknown,
     ...(audit ? {} : { address: null, votes: null, nodeId: null }),
   }
@@ -204,16 +210,16 @@ function bareNode(row: NodeRow, audit: boolean): NodeRow {
 
 /** A finding is visible to users who may see its subject. */
 function seesSubject(
-  rights: Rights,
+  permissions: Rights,
   denied: ReadonlySet<string>,
   { subject: { kind, id }, params }: FindingRow,
 ): boolean {
   const [first = ''] = id.split('/')
-  if (kind === 'guest') return !denied.has(`guest/${first}`) && may(rights, `/vms/${first}`, 'VM.Audit')
-  if (kind === 'node') return may(rights, `/nodes/${first}`, 'Sys.Audit')
+  if (kind === 'guest') return !denied.has(`guest/${first}`) && may(permissions, `/vms/${first}`, 'VM.Audit')
+  if (kind === 'node') return may(permissions, `/nodes/${first}`, 'Sys.Audit')
   if (kind === 'storage')
-    return !denied.has(`storage/${id}`) && may(rights, `/storage/${params['storage']}`, 'Datastore.Audit')
-  return may(rights, '/', 'Sys.Audit')
+    return !denied.has(`storage/${id}`) && may(permissions, `/storage/${params['storage']}`, 'Datastore.Audit')
+  return may(permissions, '/', 'Sys.Audit')
 }
 
 const ownsTask = (user: string, task: TaskRow) => task.user === user

@@ -51,8 +51,8 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
   async function stateOf(cluster: Cluster, access: StoredAccess | null, guests: readonly string[]) {
     if (!access) return 'missing'
     try {
-      const rights = await cluster.api({ kind: 'token', token: access.token }).call('accessPermissions', {})
-      const { missing, excess } = compare(rights.data, guests)
+      const permissions = await cluster.api({ kind: 'token', token: access.token }).call('accessPermissions', {})
+      const { missing, excess } = compare(permissions.data, guests)
       return missing.length + excess.length === 0 ? 'ready' : 'partly'
     } catch (error) {
       return error instanceof PveError && error.kind === 'unauthorized' ? 'missing' : 'unknown'
@@ -109,7 +109,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
         throw new AppError('token-refused', 'A board only accepts a token that was created with the commands shown.', {
           reason: { key: 'board-token-foreign' },
         })
-      const rights = await cluster
+      const permissions = await cluster
         .api({ kind: 'token', token })
         .call('accessPermissions', {})
         .catch((error: unknown) => {
@@ -120,7 +120,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
             )
           throw error
         })
-      const { excess } = compare(rights.data, guestsOf(board).get(id) ?? [])
+      const { excess } = compare(permissions.data, guestsOf(board).get(id) ?? [])
       if (excess.length > 0)
         throw new AppError('token-refused', `This token may do more than the board needs: ${excess.join(', ')}`, {
           reason: { key: 'board-token-excess', params: { excess: excess.join(', ') } },

@@ -61,17 +61,17 @@ export const removeToken = (api: PveApi, identity: string) =>
   api.call('tokenDelete', { userid: user, tokenid: identity.slice(user.length + 1) })
 
 /** The permissions that the token lacks on these guests, and those it has beyond them. */
-export function compare(rights: Rights, guests: readonly string[]): { missing: string[]; excess: string[] } {
-  const wanted = new Set(guests.map((guest) => `/vms/${guest}`))
-  const missing = guests.filter((guest) => !privileges.every((name) => name in (rights[`/vms/${guest}`] ?? {})))
-  const excess = Object.entries(rights).flatMap(([path, held]) =>
-    Object.keys(held).some((name) => !wanted.has(path) || !privileges.includes(name)) ? [path] : [],
+export function compare(permissions: Rights, guests: readonly string[]): { missing: string[]; excess: string[] } {
+  const required = new Set(guests.map((guest) => `/vms/${guest}`))
+  const missing = guests.filter((guest) => !privileges.every((name) => name in (permissions[`/vms/${guest}`] ?? {})))
+  const excess = Object.entries(permissions).flatMap(([path, held]) =>
+    Object.keys(held).some((name) => !required.has(path) || !privileges.includes(name)) ? [path] : [],
   )
   return { missing, excess }
 }
 
 /**
- * PVE's right to start and shut down includes stop and reset, so Steward decides here which calls a board's token
+ * PVE's permission to start and shut down includes stop and reset, so Steward decides here which calls a board's token
  * sends.
  */
 export function mayBoardSend(act: Act): boolean {

@@ -31,13 +31,13 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
   const backup = { cluster: 'cluster', kind: 'backup' as const, id: job }
   await world.saveBoard({ tiles: [tile('1', 'Films', one.id), tile('2', 'Backups', '', { watches: [backup] })] })
   const tablet = await world.paired('Kitchen')
-  const until = (wanted: string) =>
+  const until = (expected: string) =>
     eventually(async () => {
       await world.simulator.advance(10)
       world.steward.clock.jump(10)
       const [films, backups] = shownOn(await tablet.call('readBoard')).tiles
-      return `${backups?.state} ${films?.backupAt !== null}` === wanted && films?.backupAt
-    }, wanted)
+      return `${backups?.state} ${films?.backupAt !== null}` === expected && films?.backupAt
+    }, expected)
 
   expect(shownOn(await tablet.call('readBoard')).tiles.map(({ state, backupAt }) => [state, backupAt])).toEqual([
     ['works', null],

@@ -41,10 +41,10 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
   const known = new Map<string, Known>()
 
   async function read(cluster: string, one: Known) {
-    const [api, picture] = [reader(cluster), seen(cluster)]
-    if (!api || !picture) return
+    const [api, clusterState] = [reader(cluster), seen(cluster)]
+    if (!api || !clusterState) return
     const guests = new Map<string, LastBackup>()
-    const nodes = [...picture.nodes.values()].filter(({ state }) => state === 'online')
+    const nodes = [...clusterState.nodes.values()].filter(({ state }) => state === 'online')
     const runs: BackupRun[] = []
     const moved = (await renumbered?.(cluster)) ?? []
     for (const { name } of nodes)
@@ -52,7 +52,7 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
     for (const run of runs) note(guests, run.results, run.at)
     const jobs = new Map<string, BackupJobNow>()
     for (const job of (await api.call('clusterBackup', {})).data)
-      jobs.set(job.id, await jobNow(api, job, { guests, all: [...picture.guests.values()], now: seconds(clock) }))
+      jobs.set(job.id, await jobNow(api, job, { guests, all: [...clusterState.guests.values()], now: seconds(clock) }))
     Object.assign(one, { backups: { guests, jobs }, readAt: seconds(clock), runs })
   }
 

@@ -81,11 +81,11 @@ test('reads at the same time as a visit or the pairing change nothing', async ()
   const tablet = world.steward.browser()
   const reply = await tablet.call('openBoard')
   const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Attic', board }
-  const look = () => world.steward.browser(tablet.cookie()).call('readBoard')
-  await Promise.all([look(), world.root.call('approveBoardDevice', { body }), look(), look()])
-  expect((await look()).state).toBe('shown')
+  const readBoard = () => world.steward.browser(tablet.cookie()).call('readBoard')
+  await Promise.all([readBoard(), world.root.call('approveBoardDevice', { body }), readBoard(), readBoard()])
+  expect((await readBoard()).state).toBe('shown')
   for (let visit = 0; visit < 5; visit += 1) {
-    await Promise.all([look(), tablet.call('openBoard'), look(), look()])
+    await Promise.all([readBoard(), tablet.call('openBoard'), readBoard(), readBoard()])
     world.steward.clock.jump(120)
     expect((await tablet.call('readBoard')).state).toBe('shown')
   }

@@ -164,7 +164,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
     for (const one of old) await store.removeDevice(one.id)
     const left = waiting.filter((one) => !old.includes(one))
     if (left.length >= waitingAtMost.all || left.filter((one) => one.address === address).length >= waitingAtMost.each)
-      throw new TooManyAttempts('Too many devices wait to be paired. Try again in 15 minutes.')
+      throw new TooManyAttempts('Too many devices are waiting to be paired. Try again in 15 minutes.')
     const device: StoredDevice = {
       id,
       createdAt: now,

@@ -11,7 +11,7 @@ export type Embeds = {
   list(board: string): Promise<BoardEmbed[]>
   /** Creates an embed. Its key is only ever returned here. */
   create(
-    wanted: { board: string; name: string; origins: string[] },
+    requested: { board: string; name: string; origins: string[] },
     actor: Requester,
   ): Promise<BoardEmbed & { key: string }>
   remove(id: string, actor: Requester): Promise<void>
@@ -55,14 +55,14 @@ export function createEmbeds({ clock, note, store }: Deps): Embeds {
     },
     async remove(id, actor) {
       const embed = await find(id)
-      if (!embed) throw new AppError('not-found', 'This is not there any more.')
+      if (!embed) throw new AppError('not-found', 'This no longer exists.')
       await store.removeEmbed(id)
       await note('board-embed-removed', actor, embed.name)
     },
     async boardOf(id, key = '') {
       const embed = await find(id)
       if (!embed || !timingSafeEqual(Buffer.from(hash(key)), Buffer.from(embed.keyHash)))
-        throw new AppError('signed-out', 'This address shows no board any more.')
+        throw new AppError('signed-out', 'This address no longer shows a board.')
       const now = seconds(clock)
       if (Math.abs(now - (embed.lastSeenAt ?? 0)) > seenEverySec) await store.saveEmbed({ ...embed, lastSeenAt: now })
       return embed.board

@@ -11,6 +11,6 @@ export async function hashPin(pin: string): Promise<string> {
 }
 
 export async function isPin(pin: string, hash: string): Promise<boolean> {
-  const [salt = '', wanted = ''] = hash.split('.')
-  return timingSafeEqual(await derive(pin, Buffer.from(salt, 'hex'), bytes), Buffer.from(wanted, 'hex'))
+  const [salt = '', expected = ''] = hash.split('.')
+  return timingSafeEqual(await derive(pin, Buffer.from(salt, 'hex'), bytes), Buffer.from(expected, 'hex'))
 }

@@ -16,7 +16,7 @@ const patienceSec = 120
 /**
  * After a successful start the tile shows the action for this long, until the cluster state has the guest's new state.
  */
-const pictureSec = 20
+const stateLagSec = 20
 
 type Asked = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
 type Press = Pick<Asked, 'board' | 'action'> & { at: number; runs: { cluster: string; id: number }[] }
@@ -66,11 +66,11 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
     const actor = await tokens.actorOf(board, { cluster, address })
     if (!actor)
       throw new AppError('forbidden', 'This board has no token for the cluster.', { reason: { key: 'board-no-token' } })
-    const wanted = { runbook: 'guest-power', input }
-    const plan = await service.plan(actor, wanted)
+    const requested = { runbook: 'guest-power', input }
+    const plan = await service.plan(actor, requested)
     // HA ends a shutdown with a stop, whose consequences a user at a tablet cannot judge.
-    if (plan.impact.data !== 'none') throw new AppError('run-blocked', 'It could cost data that is not saved.')
-    return service.start(actor, { ...wanted, hash: plan.hash, key: `${key}-${input.vmid}` })
+    if (plan.impact.data !== 'none') throw new AppError('run-blocked', 'This action could lose unsaved data.')
+    return service.start(actor, { ...requested, hash: plan.hash, key: `${key}-${input.vmid}` })
   }
 
   const recordOf = async ({ cluster, id }: Press['runs'][number]) =>
@@ -93,7 +93,7 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
           const { id } = await startOne(asked, cluster, { vmid: row.vmid, action: power })
           started.push({ cluster, id })
         } catch (error) {
-          log.info({ err: error, board, tile: tile.id }, 'a press on a board was not carried out')
+          log.info({ err: error, board, tile: tile.id }, 'a board action was not carried out')
           if (codeOf(error) === 'frozen') result = 'paused'
         }
       }
@@ -110,10 +110,10 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
       for (const record of records)
         if (record.state === 'paused' && !record.cancelling && now - at > patienceSec)
           await giveUp(record, press.board).catch((error: unknown) => {
-            log.info({ err: error, run: record.id }, 'a press that came to nothing could not be cancelled')
+            log.info({ err: error, run: record.id }, 'a board action that never started could not be cancelled')
           })
       const isActive = ({ state, endedAt }: RunRecord) =>
-        state === 'running' || state === 'paused' || (state === 'succeeded' && now - (endedAt ?? 0) < pictureSec)
+        state === 'running' || state === 'paused' || (state === 'succeeded' && now - (endedAt ?? 0) < stateLagSec)
       if (records.some(isActive)) return { action, at, state: 'running' }
       const hasFailed = records.some((record) => record.state !== 'succeeded')
       if (hasFailed && now - at < reportedSec) return { action, at, state: 'failed' }

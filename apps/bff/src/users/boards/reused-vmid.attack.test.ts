@@ -18,10 +18,10 @@ async function create(name: string) {
   await runTask('POST', '', { vmid, name, memory: 64, net0: 'virtio,bridge=vmbr0' })
   await runTask('POST', `/${vmid}/status/start`)
 }
-const until = (what: string, look: () => Promise<boolean>) =>
+const until = (what: string, check: () => Promise<boolean>) =>
   eventually(() => {
     world.steward.clock.jump(3)
-    return look()
+    return check()
   }, what)
 const savedTiles = async (): Promise<BoardTile[]> => (await world.root.call('listBoards'))[0]?.tiles ?? []
 

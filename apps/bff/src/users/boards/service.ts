@@ -56,7 +56,7 @@ export type BoardService = {
   readEmbed(id: string, key: string | undefined, photos?: number): Promise<EmbedReply>
   summary(id: string, key: string | undefined): Promise<BoardSummary>
   devices(): Promise<BoardDevice[]>
-  approve(wanted: { code: string; name: string; board: string }, actor: Requester): Promise<BoardDevice>
+  approve(requested: { code: string; name: string; board: string }, actor: Requester): Promise<BoardDevice>
   removeDevice(id: string, actor: Requester): Promise<void>
 }
 
@@ -261,8 +261,8 @@ export function createBoards(deps: Deps): BoardService {
     },
     async summary(id, key) {
       const { tiles } = await view(await find(await embeds.boardOf(id, key)), null)
-      const named = (wanted: TileState) =>
-        tiles.flatMap(({ name, state }) => (state === wanted ? [name] : [])).join(', ')
+      const named = (requested: TileState) =>
+        tiles.flatMap(({ name, state }) => (state === requested ? [name] : [])).join(', ')
       const works = tiles.filter(({ state }) => state === 'works').length
       return { works, all: tiles.length, broken: named('broken'), unknown: named('unknown') }
     },

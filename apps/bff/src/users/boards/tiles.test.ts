@@ -57,7 +57,7 @@ test('a tile shows the worst state of its objects', () => {
   expect(state([of('guest', '1'), of('storage', 'ash/nas')])).toBe('unknown')
 })
 
-test('an object that is being changed or was marked by an administrator is cared for', () => {
+test('an object that is being changed or was marked by an administrator is under maintenance', () => {
   expect(state([of('guest', '2')], { work: 'none' })).toBe('cared-for')
   // PVE calls a guest running while it restarts. A backup does not interrupt it.
   expect(state([of('guest', '1')], { work: 'restart' })).toBe('cared-for')

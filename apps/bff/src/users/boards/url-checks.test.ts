@@ -42,7 +42,7 @@ test('a service that asks for a sign-in or redirects counts as working, and redi
 test('an address is broken after two failures, and unknown without a recent check', async () => {
   const clock = testClock()
   const { answers } = createUrlChecks({ clock, proxy: null })
-  const becomes = (wanted: boolean | null) => eventually(() => answers(url, true) === wanted, `${wanted}`)
+  const becomes = (expected: boolean | null) => eventually(() => answers(url, true) === expected, `${expected}`)
   status = 200
   expect(answers(url, true)).toBe(null)
   await becomes(true)

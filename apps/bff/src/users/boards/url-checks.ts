@@ -17,7 +17,7 @@ export type UrlChecks = {
   tryNow: (url: string, isOpened: boolean) => Promise<UrlReply>
 }
 
-type Known = { works: boolean | null; failures: number; checkedAt: number; wantedAt: number; isBusy: boolean }
+type Known = { works: boolean | null; failures: number; checkedAt: number; requestedAt: number; isBusy: boolean }
 
 /** Whether a status means that the service works: it may ask for a sign-in first. */
 const isAnswer = (status: number) => status < 400 || status === 401 || status === 403
@@ -43,11 +43,11 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
   return {
     answers(url, isOpened) {
       const now = seconds(clock)
-      for (const [key, { wantedAt }] of known) if (now - wantedAt > forgetSec) known.delete(key)
+      for (const [key, { requestedAt }] of known) if (now - requestedAt > forgetSec) known.delete(key)
       const key = `${isOpened} ${url}`
-      const one = known.get(key) ?? { works: null, failures: 0, checkedAt: 0, wantedAt: now, isBusy: false }
+      const one = known.get(key) ?? { works: null, failures: 0, checkedAt: 0, requestedAt: now, isBusy: false }
       known.set(key, one)
-      one.wantedAt = now
+      one.requestedAt = now
       const isDue = Math.abs(now - one.checkedAt) >= (one.failures === 1 ? againSec : everySec)
       if (isDue && !one.isBusy) void check(url, isOpened, one)
       // Results from before a pause say nothing about the present.

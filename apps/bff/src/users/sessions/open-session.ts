@@ -25,7 +25,7 @@ export function sessionOpener({ clock, registry, sessions, cookies, requestAuth 
       cluster.attend(holder.user)
       // Without known permissions users see nothing, so the permissions are read before the first list is sent.
       await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch((error: unknown) =>
-        request.log.warn({ err: error }, 'the rights of a person could not be read'),
+        request.log.warn({ err: error }, 'the permissions of a user could not be read'),
       )
     }
     return requestAuth.facts(session)

@@ -31,7 +31,7 @@ type Pending = {
 export type OpenIdService = {
   begin(
     cluster: Cluster,
-    wanted: { realm: string; redirectUrl: string; from: string | null },
+    requested: { realm: string; redirectUrl: string; from: string | null },
   ): Promise<{ id: string; url: string }>
   finish(id: string | undefined, answer: OpenIdAnswer): Promise<{ holder: Holder; from: string | null }>
 }
@@ -47,7 +47,7 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
       // The browser opens this address.
       const parsed = URL.parse(url)
       if (!parsed || !['https:', 'http:'].includes(parsed.protocol))
-        throw new AppError('pve-garbled', 'PVE has answered with something else than a web address.')
+        throw new AppError('pve-garbled', 'PVE has answered with something other than a web address.')
       for (const [id, { untilMs }] of pending)
         if (untilMs < clock.monotonic() || pending.size >= pendingAtMost) pending.delete(id)
       const id = randomBytes(32).toString('base64url')
@@ -72,9 +72,9 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
           'This sign-in took longer than ten minutes, was used already, or was begun in another browser.',
         )
       if (code === undefined) {
-        const words = [error, description].filter((part) => part !== undefined).join(': ')
-        throw new AppError('openid-denied', `The provider has refused the sign-in: ${words}`, {
-          pve: { status: null, path: '', message: words },
+        const details = [error, description].filter((part) => part !== undefined).join(': ')
+        throw new AppError('openid-denied', `The provider has refused the sign-in: ${details}`, {
+          pve: { status: null, path: '', message: details },
         })
       }
       const { cluster, address, redirectUrl, from } = held

@@ -74,7 +74,7 @@ export type Sessions = {
    * Keeps users signed in for one run, independent of their browsers and of this process. The session is in their list
    * and ends when they end all sessions. @throws AppError when one of them is not signed in
    */
-  keepFor(run: number, people: readonly Pick<Holder, 'cluster' | 'user'>[], untilMs: number): Promise<void>
+  keepFor(run: number, users: readonly Pick<Holder, 'cluster' | 'user'>[], untilMs: number): Promise<void>
   /**
    * `signed-out`: Steward was off for longer than a ticket is valid, or PVE refuses it; the next sign-in of the user
    * renews it. `ended`: the session was ended by a user.
@@ -177,7 +177,7 @@ export async function createSessions(deps: {
     async open(holder, previous, place) {
       await api.expire()
       if (sessions.size >= sessionLimits.total)
-        throw new AppError('too-many-sessions', 'Too many people are signed in at once. Try again later.', {
+        throw new AppError('too-many-sessions', 'Too many users are signed in at once. Try again later.', {
           reason: { key: 'sessions-full' },
         })
       const id = randomBytes(32).toString('base64url')
@@ -227,8 +227,8 @@ export async function createSessions(deps: {
     },
     all: () => [...sessions.values()],
     ticketOf: (cluster, user, run) => newestOf(cluster, user, run)?.auth ?? null,
-    async keepFor(run, people, untilMs) {
-      const holders = people.map(({ cluster, user }) => {
+    async keepFor(run, users, untilMs) {
+      const holders = users.map(({ cluster, user }) => {
         const held = newestOf(cluster, user, run)
         if (!held) throw new AppError('signed-out', 'Sign in first: this run would wait for you.')
         return { ...held }

@@ -91,7 +91,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
       if (cluster.realms?.some((known) => known.realm === realm && !known.usable))
         throw new AppError(
           'realm-unsupported',
-          `The realm ${realm} has no passwords: people sign in on the page of its provider (OpenID).`,
+          `The realm ${realm} has no passwords: users sign in on the page of its provider (OpenID).`,
         )
       try {
         return await attempt(`${cluster.record.id}/${username}@${realm}`, address, async () =>

@@ -54,7 +54,7 @@ test('after an update, the data from before comes back, and what came later is n
   expect(settings()).toEqual(['first', 'third'])
 })
 
-test('the release before goes back from data that it does not understand', async () => {
+test('the previous release downgrades data that it does not understand', async () => {
   await use('one', 'first')
   const up = async (db: Kysely<never>) => void (await sql`create table later (id integer) strict`.execute(db))
   await use('two', 'second', { ...migrations, '9999-later': { up } })
@@ -76,7 +76,7 @@ test('the same build makes no copy, and of many builds the newest three stay', a
   expect(copies()).toEqual(['b4', 'b5', 'b6'].map((build) => `steward.db.before-build-${build}`))
 })
 
-test('going back from a package with the same code restores the data from before that update', async () => {
+test('downgrading from a package with the same code restores the data from before that update', async () => {
   const idOf = (hash: string, stamp: string) => buildId({ hash, stamp, committedAt: 0, repository: null }) ?? ''
   await use(idOf('one', '1'), 'first')
   await use(idOf('two', '2'), 'second')
@@ -94,7 +94,7 @@ test('a damaged copy does not hide an older one', async () => {
   expect(settings()).toEqual(['first'])
 })
 
-test('without a copy nothing changes, and going back twice keeps both states', async () => {
+test('without a copy nothing changes, and downgrading twice keeps both states', async () => {
   await use('one', 'first')
   expect(await restore()).toBeNull()
   expect(settings()).toEqual(['first'])
@@ -105,7 +105,7 @@ test('without a copy nothing changes, and going back twice keeps both states', a
   expect(copies()).toEqual(['steward.db.before-build-two', 'steward.db.before-restore', 'steward.db.before-restore-2'])
 })
 
-test('an update that never opened the data does not go back to the update before it', async () => {
+test('an update that never opened the data does not restore the copy from the update before it', async () => {
   await use('one', 'first')
   expect(await downgrade(place(), 'two')).toBe('unused')
   await use('two', 'second')

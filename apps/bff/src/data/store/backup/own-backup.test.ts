@@ -26,7 +26,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await database.destroy()
-  for (const folder of [from, to]) rmSync(folder, { recursive: true, force: true })
+  for (const directory of [from, to]) rmSync(directory, { recursive: true, force: true })
 })
 
 const restore = (dataDir: string, password: string) =>

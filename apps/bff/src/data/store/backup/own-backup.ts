@@ -16,9 +16,9 @@ export type OwnBackups = {
 
 export function createOwnBackups(place: DataLocation, database: Database): OwnBackups {
   const made = new Map<string, string>()
-  async function makeIn(folder: string, password: string): Promise<OwnBackup> {
+  async function makeIn(directory: string, password: string): Promise<OwnBackup> {
     const id = randomBytes(12).toString('hex')
-    const file = join(folder, `steward-backup-${id}`)
+    const file = join(directory, `steward-backup-${id}`)
     const { bytes } = await writeBackup(place, { file, password, live: connectionOf(database) })
     made.set(id, file)
     return { id, bytes }

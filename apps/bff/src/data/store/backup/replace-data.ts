@@ -19,7 +19,7 @@ export async function withDataLocked<T>(place: DataLocation, work: (prepared: st
       await giveToOwner(lockPath(dataDir), dataDir)
       if (mergeLog(databasePath(place)) === 'in-use') throw running
       await removeLeftovers(dataDir)
-      return withWorkFolder(dataDir, (folder) => work(join(folder, 'steward.db')))
+      return withWorkFolder(dataDir, (directory) => work(join(directory, 'steward.db')))
     })
   } finally {
     unlock()

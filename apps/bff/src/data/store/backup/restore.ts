@@ -27,7 +27,7 @@ export type Restored = {
   /** Where the previous database is kept; null if there was none. */
   beside: string | null
 }
-type Wanted = {
+type RestoreOptions = {
   file: string
   /** Called once the data is known not to be in use. The first password that fits is used. */
   passwords: () => Promise<readonly string[]>
@@ -40,7 +40,7 @@ const stagedKeyPath = (place: DataLocation) => `${keyPath(place)}.restoring`
  * Replaces the data with a backup. Everything is prepared and verified first; renaming the database is the commit
  * point.
  */
-export function restoreBackup(place: DataLocation, { file, passwords }: Wanted): Promise<Restored> {
+export function restoreBackup(place: DataLocation, { file, passwords }: RestoreOptions): Promise<Restored> {
   return withDataLocked(place, async (prepared) => {
     const key = await decodeBackup(file, await passwords(), (database) => writePrivate(prepared, database))
     const present = readKey(keyPath(place))
@@ -50,16 +50,16 @@ export function restoreBackup(place: DataLocation, { file, passwords }: Wanted):
     const keptKey = place.keyFile !== null && typeof present !== 'string' && !isSame ? present : null
     const rollback = prepare(prepared, { file, key, keptKey })
     if (isSame || keptKey) return { rollback, beside: await replaceDatabase(place, prepared) }
-    const keyFolder = dirname(keyPath(place))
+    const keyDirectory = dirname(keyPath(place))
     let beside: string | null
     try {
-      await inFolder(keyFolder, () => stageKey(place, key))
+      await inFolder(keyDirectory, () => stageKey(place, key))
       beside = await replaceDatabase(place, prepared)
     } catch (error) {
       await removeQuietly(stagedKeyPath(place))
       throw error
     }
-    await inFolder(keyFolder, () => useStagedKey(place))
+    await inFolder(keyDirectory, () => useStagedKey(place))
     return { rollback, beside }
   })
 }

@@ -9,14 +9,14 @@ const prefix = 'tmp-steward-'
  * Runs `work` with a private directory for unencrypted copies. It is in the data directory, which holds the same data
  * anyway, and is locked, so that another process can tell whether it is still in use.
  */
-export async function withWorkFolder<T>(dataDir: string, work: (folder: string) => Promise<T>): Promise<T> {
-  const folder = await mkdtemp(join(dataDir, prefix))
-  return withTemporary(folder, async () => {
-    const lock = join(folder, 'lock')
+export async function withWorkFolder<T>(dataDir: string, work: (directory: string) => Promise<T>): Promise<T> {
+  const directory = await mkdtemp(join(dataDir, prefix))
+  return withTemporary(directory, async () => {
+    const lock = join(directory, 'lock')
     const unlock = tryLock(lock)
     try {
-      for (const path of [folder, lock]) await giveToOwner(path, dataDir)
-      return await work(folder)
+      for (const path of [directory, lock]) await giveToOwner(path, dataDir)
+      return await work(directory)
     } finally {
       unlock?.()
     }
@@ -26,14 +26,14 @@ export async function withWorkFolder<T>(dataDir: string, work: (folder: string) 
 /** Removes the work directories of commands that were killed. */
 export async function removeAbandonedFolders(dataDir: string): Promise<void> {
   for (const name of await readdir(dataDir)) {
-    const folder = join(dataDir, name)
-    if (name.startsWith(prefix) && isAbandoned(folder)) await removeQuietly(folder)
+    const directory = join(dataDir, name)
+    if (name.startsWith(prefix) && isAbandoned(directory)) await removeQuietly(directory)
   }
 }
 
-function isAbandoned(folder: string): boolean {
+function isAbandoned(directory: string): boolean {
   try {
-    const unlock = tryLock(join(folder, 'lock'))
+    const unlock = tryLock(join(directory, 'lock'))
     unlock?.()
     return unlock !== null
   } catch {

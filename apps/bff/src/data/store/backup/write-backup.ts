@@ -26,7 +26,7 @@ export type BackupOptions = {
   /** The server's database connection, if the server writes the backup itself. */
   live?: SQLite.Database
 }
-type Wanted = BackupOptions & {
+type WriteOptions = BackupOptions & {
   file: string
   /** Called after the backup has been verified and before it gets its final name. */
   onVerified?: (backup: WrittenBackup) => Promise<void>
@@ -38,12 +38,12 @@ export const backupName = (atMs: number): string => `steward-${new Date(atMs).to
  * Writes an encrypted backup, also while the server runs. The file appears only when it is complete and has been
  * decrypted again, and never replaces another one.
  */
-export function writeBackup(place: DataLocation, wanted: Wanted): Promise<WrittenBackup> {
+export function writeBackup(place: DataLocation, options: WriteOptions): Promise<WrittenBackup> {
   return inFolder(place.dataDir, async () => {
     await removeAbandonedFolders(place.dataDir)
-    return withCopy(place, wanted.live, (sqlite, content) => {
+    return withCopy(place, options.live, (sqlite, content) => {
       const key = checkCopy(place, sqlite)
-      return inFolder(dirname(resolve(wanted.file)), () => writeVerified(key, content, wanted))
+      return inFolder(dirname(resolve(options.file)), () => writeVerified(key, content, options))
     })
   })
 }
@@ -57,8 +57,8 @@ async function withCopy(place: DataLocation, live: SQLite.Database | undefined, 
   if (live && isExclusive(live)) return withImage(live.serialize(), use)
   let isCopied = false
   try {
-    return await withWorkFolder(place.dataDir, async (folder) => {
-      const copy = join(folder, 'steward.db')
+    return await withWorkFolder(place.dataDir, async (directory) => {
+      const copy = join(directory, 'steward.db')
       await withDatabase(new SQLite(file, { readonly: true }), (source) => source.backup(copy))
       return withDatabase(new SQLite(copy), (sqlite) => {
         // Without shared memory, reading needs no further space.
@@ -122,11 +122,11 @@ function checkCopy(place: DataLocation, sqlite: SQLite.Database): Buffer {
   const key = readKey(keyPath(place))
   if (typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))) return key
   const problem = describeKeyProblem(keyPath(place), typeof key === 'string' ? key : 'wrong')
-  throw new DataError('key', `${problem} No backup was written. Put the right key there, or set STEWARD_KEY_FILE.`)
+  throw new DataError('key', `${problem} No backup was written. Restore the correct key file, or set STEWARD_KEY_FILE.`)
 }
 
-async function writeVerified(key: Buffer, content: () => Chunks, wanted: Wanted): Promise<WrittenBackup> {
-  const { file, password, onVerified } = wanted
+async function writeVerified(key: Buffer, content: () => Chunks, options: WriteOptions): Promise<WrittenBackup> {
+  const { file, password, onVerified } = options
   await removePartialFiles(file)
   const partial = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.steward-partial`)
   return withTemporary(partial, async () => {
@@ -157,7 +157,7 @@ async function publish(partial: string, file: string) {
   try {
     await link(partial, file)
   } catch {
-    if (existsSync(file)) throw new DataError('other', `${file} exists already. Choose another name.`)
+    if (existsSync(file)) throw new DataError('other', `${file} already exists. Choose another name.`)
     await rename(partial, file)
   }
   await syncFolder(dirname(file))
@@ -167,13 +167,13 @@ const abandonedAfterMs = 3_600_000
 
 /** A recent partial file of another name may belong to a backup that is still being written. */
 async function removePartialFiles(file: string) {
-  const folder = dirname(file)
+  const directory = dirname(file)
   // A drop directory may be writable without being readable.
-  for (const name of await readdir(folder).catch(() => [])) {
+  for (const name of await readdir(directory).catch(() => [])) {
     const target = /^\.(.+)\.[0-9a-f]{12}\.steward-partial$/.exec(name)?.[1]
     if (target === undefined) continue
-    const changedMs = (await stat(join(folder, name)).catch(() => null))?.mtimeMs ?? 0
+    const changedMs = (await stat(join(directory, name)).catch(() => null))?.mtimeMs ?? 0
     if (target === basename(file) || Math.abs(Date.now() - changedMs) > abandonedAfterMs)
-      await removeQuietly(join(folder, name))
+      await removeQuietly(join(directory, name))
   }
 }

@@ -29,8 +29,8 @@ const waiting = {
 
 /** Stores the runs in the pre-schedule format, with ids from 1, and then migrates the database. */
 async function migrate(...runs: { active: number; record: object }[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'steward-schedules-'))
-  const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 22)))
+  const directory = mkdtempSync(join(tmpdir(), 'steward-schedules-'))
+  const old = await openDatabase(directory, Object.fromEntries(Object.entries(migrations).slice(0, 22)))
   for (const [index, { active, record }] of runs.entries()) {
     await sql`insert into runs (cluster, subject, active, user, key, started_at, record, plan)
       values ('home', 'guest/101', ${active}, 'lena@pve', ${`key-${index}`}, 1000, ${JSON.stringify(record)}, ${JSON.stringify(plan)})`.execute(
@@ -40,10 +40,10 @@ async function migrate(...runs: { active: number; record: object }[]) {
     await runStore(old).note(index + 1, 1000, 'lena@pve', { step: null, kind: 'state', text: 'paused-time' })
   }
   await old.destroy()
-  const database = await openDatabase(folder)
+  const database = await openDatabase(directory)
   onTestFinished(async () => {
     await database.destroy()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   })
   return { runs: runStore(database), schedules: await scheduleStore(database).list() }
 }

@@ -18,18 +18,18 @@ const container = (hostname: string, mac: string, memory = '512') => ({
 
 /** Stores the settings as versions of one guest, 100 s apart, in the old format, and then migrates the database. */
 async function updated(first: VersionSettings, ...later: VersionSettings[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'steward-vmids-'))
-  const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 17)))
+  const directory = mkdtempSync(join(tmpdir(), 'steward-vmids-'))
+  const old = await openDatabase(directory, Object.fromEntries(Object.entries(migrations).slice(0, 17)))
   const formerId = await versionStore(old).begin(object, first, 100)
   for (const [index, settings] of later.entries()) {
     const [at, changes] = [200 + index * 100, changesBetween(later[index - 1] ?? first, settings)]
     await versionStore(old).add(formerId, settings, { at, after: at - 10, by: null, changes })
   }
   await old.destroy()
-  const database = await openDatabase(folder)
+  const database = await openDatabase(directory)
   onTestFinished(async () => {
     await database.destroy()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   })
   const store = versionStore(database)
   const kept = await store.find(object)

@@ -40,8 +40,8 @@ export type ClusterStore = {
   userAccess(): Promise<StoredUserAccess[]>
   saveViewer(viewer: StoredUserAccess): Promise<void>
   /** The last saved cluster state, serialised; null if there is none. */
-  picture(cluster: string): Promise<{ at: number; text: string } | null>
-  savePicture(cluster: string, at: number, text: string): Promise<void>
+  clusterState(cluster: string): Promise<{ at: number; text: string } | null>
+  saveClusterState(cluster: string, at: number, text: string): Promise<void>
   /** Calls to nodes that never returned. */
   hangs(cluster: string): Promise<Hang[]>
   saveHangs(cluster: string, hangs: readonly Hang[]): Promise<void>
@@ -52,7 +52,7 @@ export type ClusterStore = {
 }
 
 export function clusterStore(database: Database): ClusterStore {
-  const facts: ClusterStore = {
+  const store: ClusterStore = {
     async userAccess() {
       const rows = await database.selectFrom('viewers').selectAll().execute()
       return rows.map((row) => ({
@@ -76,11 +76,11 @@ export function clusterStore(database: Database): ClusterStore {
 
       await writeOrDefer(database, `viewer/${viewer.cluster}/${viewer.user}`, () => query.execute())
     },
-    async picture(cluster) {
+    async clusterState(cluster) {
       const row = await database.selectFrom('pictures').selectAll().where('cluster', '=', cluster).executeTakeFirst()
       return row ? { at: row.at, text: row.picture } : null
     },
-    async savePicture(cluster, at, text) {
+    async saveClusterState(cluster, at, text) {
       await database
         .insertInto('pictures')
         .values({ cluster, at, picture: text })
@@ -88,15 +88,15 @@ export function clusterStore(database: Database): ClusterStore {
         .execute()
     },
     async hangs(cluster) {
-      const text = await facts.setting(`hangs/${cluster}`)
+      const text = await store.setting(`hangs/${cluster}`)
       return text === null ? [] : Hangs.parse(JSON.parse(text))
     },
-    saveHangs: (cluster, hangs) => facts.saveSetting(`hangs/${cluster}`, JSON.stringify(hangs)),
+    saveHangs: (cluster, hangs) => store.saveSetting(`hangs/${cluster}`, JSON.stringify(hangs)),
     async news(cluster) {
-      const text = await facts.setting(`news/${cluster}`)
+      const text = await store.setting(`news/${cluster}`)
       return text === null ? null : News.parse(JSON.parse(text))
     },
-    saveNews: (cluster, news) => facts.saveSetting(`news/${cluster}`, JSON.stringify(news)),
+    saveNews: (cluster, news) => store.saveSetting(`news/${cluster}`, JSON.stringify(news)),
     async setting(key) {
       return (
         (await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst())?.value ?? null
@@ -110,5 +110,5 @@ export function clusterStore(database: Database): ClusterStore {
         .execute()
     },
   }
-  return facts
+  return store
 }

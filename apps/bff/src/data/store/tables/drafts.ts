@@ -18,7 +18,7 @@ export type DraftStore = {
 }
 
 /** The draft limit per user. Beyond it, the oldest draft is replaced. */
-const perPerson = 20
+const perUser = 20
 
 const Kept = z.record(z.string(), z.union([z.string(), z.boolean(), z.array(z.string())]))
 
@@ -76,7 +76,7 @@ export function draftStore(database: Database): DraftStore {
         .onConflict((conflict) => conflict.doNothing())
         .executeTakeFirst()
       if (numInsertedOrUpdatedRows === 0n) return null
-      const left = await select(owner).select('id').orderBy('saved_at', 'desc').offset(perPerson).limit(100).execute()
+      const left = await select(owner).select('id').orderBy('saved_at', 'desc').offset(perUser).limit(100).execute()
       if (left.length > 0)
         await remove(
           owner,

@@ -8,9 +8,9 @@ import { guestIdentityStore } from './guest-identities.ts'
 import { versionStore } from './versions.ts'
 
 test('after the update, earlier runs of a reused VMID belong to its former guest', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'steward-identities-'))
+  const directory = mkdtempSync(join(tmpdir(), 'steward-identities-'))
   const earlier = Object.entries(migrations).filter(([name]) => name < '0020')
-  const old = await openDatabase(folder, Object.fromEntries(earlier))
+  const old = await openDatabase(directory, Object.fromEntries(earlier))
   const begin = (subject: string, name: string, at: number) =>
     versionStore(old).begin({ cluster: 'home', kind: 'guest', subject }, { name, memory: '512' }, at)
   await begin('200', 'payroll', 100)
@@ -32,10 +32,10 @@ test('after the update, earlier runs of a reused VMID belong to its former guest
       .execute()
   await old.destroy()
 
-  const database = await openDatabase(folder)
+  const database = await openDatabase(directory)
   onTestFinished(async () => {
     await database.destroy()
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   })
   expect(await guestIdentityStore(database).list('home')).toMatchObject([
     { vmid: '200', name: 'minecraft', config: '{"name":"minecraft"}', lastRun: 1 },

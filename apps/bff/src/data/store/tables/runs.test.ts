@@ -9,15 +9,15 @@ import { migrations } from '../migrations/migrations.ts'
 import { freezeStore } from './freezes.ts'
 import { runStore, type NewRun } from './runs.ts'
 
-let folder: string
+let directory: string
 let database: Database
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'steward-store-'))
-  database = await openDatabase(folder)
+  directory = mkdtempSync(join(tmpdir(), 'steward-store-'))
+  database = await openDatabase(directory)
 })
 afterEach(async () => {
   await database.destroy()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 let keys = 0
@@ -126,7 +126,7 @@ test('a waiting run cannot continue while another uses its objects', async () =>
 })
 
 test('runs of an earlier release are read and keep their reservations', async () => {
-  const dataDir = join(folder, 'old')
+  const dataDir = join(directory, 'old')
   const old = await openDatabase(dataDir, Object.fromEntries(Object.entries(migrations).slice(0, 5)))
   const { record, plan } = newRun(101)
   const row = { cluster: 'cluster', user: record.user, key: record.key, parent: null, started_at: 1 }
@@ -162,16 +162,16 @@ test('a running change is listed, however many newer ones there are', async () =
   expect(ids).toEqual(ids.toSorted((a, b) => b - a))
 })
 
-test('a part of a larger run is listed separately only while it waits', async () => {
+test('a child run is listed separately only while it waits', async () => {
   const store = runStore(database)
   const many = await create(newRun(600))
-  const part = newRun(601, { parent: many })
-  const id = await create(part)
+  const child = newRun(601, { parent: many })
+  const id = await create(child)
   const listed = async () => (await store.list('cluster')).some(({ record }) => record.id === id)
   expect(await listed()).toBe(false)
-  await store.save({ ...part.record, id, state: 'paused', pausedFor: 'person' })
+  await store.save({ ...child.record, id, state: 'paused', pausedFor: 'person' })
   expect(await listed()).toBe(true)
-  await store.save({ ...part.record, id, state: 'succeeded' })
+  await store.save({ ...child.record, id, state: 'succeeded' })
   expect(await listed()).toBe(false)
 })
 

@@ -88,7 +88,7 @@ const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value 
 export const recordIn = (row: { id: number; record: string }): RunRecord =>
   upgradeRun({ ...Record.parse(JSON.parse(row.record)), id: row.id })
 const listed = 300
-const listedParts = 50
+const listedChildRuns = 50
 
 /**
  * The values of `runs.active`: how a run locks its objects. Only one run may change an object at a time, which the
@@ -144,8 +144,8 @@ export function runStore(database: Database): RunStore {
         .where('key', '=', key)
         .executeTakeFirst(),
     )
-  async function busy(cluster: string, wanted: readonly RunLock[]): Promise<number | null> {
-    for (const hold of wanted) {
+  async function busy(cluster: string, requested: readonly RunLock[]): Promise<number | null> {
+    for (const hold of requested) {
       const other = await idOf(
         database
           .selectFrom('run_holds')
@@ -165,10 +165,10 @@ export function runStore(database: Database): RunStore {
   type Touch = { cluster: string; holds: readonly RunLock[]; since: Moment; own?: number }
   async function findTouch(
     from: Pick<Database, 'selectFrom'>,
-    { cluster, holds: wanted, since, own = 0 }: Touch,
+    { cluster, holds: requested, since, own = 0 }: Touch,
   ): Promise<number | null> {
     const oldest = Math.min(since.last + 1, ...since.active.keys())
-    for (const hold of wanted) {
+    for (const hold of requested) {
       const others = await from
         .selectFrom('run_holds')
         .innerJoin('runs', 'runs.id', 'run_holds.run')
@@ -228,7 +228,7 @@ export function runStore(database: Database): RunStore {
       const waiting = scheduled.map(({ run }) => ({ id: run, active: holds.waits }))
       return { last: newest?.id ?? 0, active: new Map([...waiting, ...active].map((run) => [run.id, run.active])) }
     },
-    touchedBy: (cluster, wanted, since) => findTouch(database, { cluster, holds: wanted, since }),
+    touchedBy: (cluster, requested, since) => findTouch(database, { cluster, holds: requested, since }),
     async heldGuests(cluster) {
       const rows = await database
         .selectFrom('run_holds')
@@ -345,8 +345,8 @@ export function runStore(database: Database): RunStore {
       const rows = await newest().where('parent', 'is', null).limit(listed).execute()
       // Waiting child runs are queried separately, so that they cannot crowd other runs out of the list.
       const waiting = newest().where('parent', 'is not', null).where('active', '=', holds.waits)
-      const parts = await waiting.limit(listedParts).execute()
-      return [...rows, ...parts].toSorted((a, b) => b.id - a.id).map(read)
+      const childRuns = await waiting.limit(listedChildRuns).execute()
+      return [...rows, ...childRuns].toSorted((a, b) => b.id - a.id).map(read)
     },
     async waitingOn(cluster, subject) {
       const rows = await select()

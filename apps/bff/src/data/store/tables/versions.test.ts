@@ -5,12 +5,12 @@ import { afterAll, expect, test } from 'vitest'
 import { openDatabase } from '../database.ts'
 import { versionStore } from './versions.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'steward-versions-'))
-const database = await openDatabase(folder)
+const directory = mkdtempSync(join(tmpdir(), 'steward-versions-'))
+const database = await openDatabase(directory)
 const store = versionStore(database)
 afterAll(async () => {
   await database.destroy()
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(directory, { recursive: true, force: true })
 })
 
 test('the time of the last reading is saved for the named objects of one cluster and kind', async () => {

@@ -13,9 +13,9 @@ import { connectionStore } from '../tables/connections.ts'
 
 /** A directory that is removed after the test. */
 export function testFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'steward-data-'))
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-  return folder
+  const directory = mkdtempSync(join(tmpdir(), 'steward-data-'))
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
+  return directory
 }
 
 /** Creates data with one cluster, whose sealed token identifies the data directory. */

@@ -9,9 +9,9 @@ import { eventually, clusterStatusOf, pollInRealTime } from '../../../testing/st
 import type { TypedTarget } from '../targets.ts'
 
 /** Starts an MQTT broker on this machine, and waits until it accepts connections. */
-export async function startMosquitto(program: string | null, folder: string) {
+export async function startMosquitto(program: string | null, directory: string) {
   const port = await freePort()
-  const settings = join(folder, 'mosquitto.conf')
+  const settings = join(directory, 'mosquitto.conf')
   writeFileSync(settings, `listener ${port} 127.0.0.1\nallow_anonymous true\nuser root\n`)
   const broker = spawn(program ?? '', ['-c', settings], { stdio: 'ignore' })
   const accepts = () =>

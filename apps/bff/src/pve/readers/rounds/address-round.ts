@@ -19,7 +19,7 @@ const pauseSec = 6 * hour
 /** Asks running containers and guest agents for their IP addresses, which rarely change while a guest runs. */
 export const addressRound: Round = {
   id: 'addresses',
-  part: null,
+  section: null,
   everySec: { watched: 6 * hour, idle: 24 * hour },
   everySecOfFew: { watched: 900, idle: 2 * hour },
   slow: true,
@@ -28,7 +28,7 @@ export const addressRound: Round = {
   refusedRetryMs: noRightRetryMs * 15,
   targets: addressTargets,
   async read({ id }, context) {
-    const guest = context.picture.guests.get(id)
+    const guest = context.clusterState.guests.get(id)
     if (!guest) return
     const devices = await (guest.kind === 'lxc' ? askContainer(guest, context) : askAgent(guest, context))
     noteAddresses(context.gathered, id, { devices, at: context.nowSec() })
@@ -37,11 +37,11 @@ export const addressRound: Round = {
 
 /** Without an address in the response, the last known ones stay. */
 export function noteAddresses(
-  { reportedAddresses, facts }: Gathered,
+  { reportedAddresses, facts: store }: Gathered,
   id: string,
   { devices, at }: { devices: readonly GuestInterface[]; at: number },
 ): void {
-  const found = agentAddresses(devices, facts.guestConfigs.read.get(id)?.value.values)
+  const found = agentAddresses(devices, store.guestConfigs.read.get(id)?.value.values)
   if (found.length > 0)
     reportedAddresses.set(
       id,
@@ -51,12 +51,13 @@ export function noteAddresses(
 
 /** Guests without a known address come first: with thousands of guests, a whole round takes more than an hour. */
 function addressTargets(context: RoundContext): Target[] {
-  const { picture } = context
+  const { clusterState } = context
   const now = context.nowSec()
   const [first, later]: [Target[], Target[]] = [[], []]
-  for (const guest of picture.guests.values()) {
+  for (const guest of clusterState.guests.values()) {
     const { id, state, startedAt, lock } = guest
-    if (state !== 'running' || startedAt === null || lock !== null || !isThere(picture.nodes.get(guest.node))) continue
+    if (state !== 'running' || startedAt === null || lock !== null || !isThere(clusterState.nodes.get(guest.node)))
+      continue
     const stage = afterStartSec.findLastIndex((sec) => now - startedAt >= sec)
     if (stage < 0 || (guest.kind === 'qemu' && !mayAskAgent(guest, context))) continue
     const list = guest.address === null ? first : later
@@ -66,9 +67,9 @@ function addressTargets(context: RoundContext): Target[] {
 }
 
 function mayAskAgent({ id, startedAt }: GuestRow, context: RoundContext): boolean {
-  const { agentEnabled, agentFailedAt, facts } = context.gathered
+  const { agentEnabled, agentFailedAt, facts: store } = context.gathered
   if (!agentEnabled.has(id)) return false
-  const pinged = facts.agents.read.get(id)
+  const pinged = store.agents.read.get(id)
   const failedAt = Math.max(agentFailedAt.get(id) ?? 0, pinged && !pinged.value.answers ? pinged.readAt : 0)
   const isDead = failedAt >= (startedAt ?? 0) + bootedSec && context.nowSec() - failedAt < pauseSec
   return !isDead && (!isRefused(id, context) || Boolean(context.agentViewerOf?.(id)))

@@ -15,17 +15,17 @@ const pagesAtMost = 6
 /** Reads a node's backup tasks again when one has ended. */
 export const backupRunsRound: Round = {
   id: 'backupRuns',
-  part: null,
+  section: null,
   everySec: { watched: 6 * 3600, idle: 6 * 3600 },
   slow: true,
   last: true,
   early: true,
   refusedRetryMs: noRightRetryMs * 15,
-  targets({ picture }) {
+  targets({ clusterState }) {
     const ends = new Map<string, number>()
-    for (const { type, node, endedAt } of picture.tasks.values())
+    for (const { type, node, endedAt } of clusterState.tasks.values())
       if (type === 'vzdump' && endedAt !== null) ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
-    return [...picture.nodes.values()]
+    return [...clusterState.nodes.values()]
       .filter(isThere)
       .map(({ id }) => (ends.has(id) ? { id, due: String(ends.get(id)) } : { id }))
   },

@@ -15,8 +15,8 @@ export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map
 }
 
 /** A storage becomes due at once when a user signs in who may see its backups. */
-export const serversToRead = ({ picture, backupViewerOf }: RoundContext): Target[] =>
-  [...backupServers(picture)].flatMap(([storage, row]) => {
+export const serversToRead = ({ clusterState, backupViewerOf }: RoundContext): Target[] =>
+  [...backupServers(clusterState)].flatMap(([storage, row]) => {
     if (!row) return []
     return backupViewerOf(storage) ? [{ id: storage, due: 'seen' }] : [{ id: storage }]
   })
@@ -27,15 +27,15 @@ export const serversToRead = ({ picture, backupViewerOf }: RoundContext): Target
  */
 export async function listAllBackups({ node, storage }: StorageRow, { api, backupViewerOf, signal }: RoundContext) {
   const seer = backupViewerOf(storage)
-  const rights = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
-  if (rights && !may(rights, `/storage/${storage}`, 'Datastore.Allocate'))
+  const permissions = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
+  if (permissions && !may(permissions, `/storage/${storage}`, 'Datastore.Allocate'))
     throw new NotYet(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
   return (await (seer ?? api).call('storageContent', { node, storage, content: 'backup' }, { signal })).data
 }
 
 /** Keeps only the damaged backups of a long list. */
 export async function readBrokenBackups(storage: string, context: RoundContext) {
-  const row = backupServers(context.picture).get(storage)
+  const row = backupServers(context.clusterState).get(storage)
   if (!row) return []
   return (await listAllBackups(row, context)).flatMap(({ volid, vmid, ctime, verification }): BrokenBackup[] =>
     verification?.state === 'failed' ? [{ volid, vmid: vmid ?? null, takenAt: ctime ?? null }] : [],

@@ -23,13 +23,13 @@ import { isThere } from '../sources/own-views.ts'
 /** PVE has no call that lists configurations, so they are read one by one. */
 export const configRound: Round = {
   id: 'guestConfigs',
-  part: 'guestConfigs',
+  section: 'guestConfigs',
   // A change that PVE has a task for is read at once.
   everySec: intervalsOf(readingDefinitions.guestConfigs),
   // PVE has no task for a change of a container, so that it is only noticed here.
   everySecOfFew: { watched: readingDefinitions.guestConfigs.everySec, idle: readingDefinitions.guestConfigs.everySec },
   refusedRetryMs: noRightRetryMs * 10,
-  targets: ({ picture, gathered }) => configTargets(picture, gathered),
+  targets: ({ clusterState, gathered }) => configTargets(clusterState, gathered),
   read: readConfig,
 }
 
@@ -37,27 +37,27 @@ export const configRound: Round = {
  * `/pending` returns both the current configuration and the changes that wait for the next start. "off on purpose"
  * needs the first, the rules need both.
  */
-async function readConfig({ id, due = '' }: Target, { api, signal, picture, gathered, nowSec }: RoundContext) {
-  const guest = picture.guests.get(id)
+async function readConfig({ id, due = '' }: Target, { api, signal, clusterState, gathered, nowSec }: RoundContext) {
+  const guest = clusterState.guests.get(id)
   if (!guest) return
-  const part = gathered.facts.guestConfigs
+  const readingSet = gathered.facts.guestConfigs
   const at = { node: guest.node, vmid: guest.vmid }
   const read = async (): Promise<GuestConfig> => {
     const found = configIn((await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data)
     if (guest.kind === 'qemu') return found
     // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
     const raw =
-      unchangedRawLines(part.read.get(id)?.value.values, found.values) ??
+      unchangedRawLines(readingSet.read.get(id)?.value.values, found.values) ??
       rawSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
     return { ...found, values: { ...found.values, ...raw } }
   }
   const config = await read().catch((error: unknown) => {
-    noteMissing(part, id, error)
+    noteMissing(readingSet, id, error)
     throw error
   })
   const { values } = config
-  if (isBeingMade(values['lock'])) throw new TooEarly(`${id} is still being made`)
-  noteRead(part, id, {
+  if (isBeingMade(values['lock'])) throw new TooEarly(`${id} is still being created`)
+  noteRead(readingSet, id, {
     value: config,
     readAt: nowSec(),
     call: `GET /nodes/${guest.node}/${guest.kind}/${id}/pending`,
@@ -99,13 +99,13 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 })
 
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(picture: ClusterState, { outdatedAt, changedAt }: Gathered): Target[] {
-  for (const { type, subject, endedAt, state } of picture.tasks.values())
+function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: Gathered): Target[] {
+  for (const { type, subject, endedAt, state } of clusterState.tasks.values())
     // A start often fails because of a change that had no task.
     if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))
       changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
-  const readable = [...picture.guests.values()].filter(
-    (guest) => !guest.template && !isBeingMade(guest.lock) && isThere(picture.nodes.get(guest.node)),
+  const readable = [...clusterState.guests.values()].filter(
+    (guest) => !guest.template && !isBeingMade(guest.lock) && isThere(clusterState.nodes.get(guest.node)),
   )
   return [
     ...readable.filter((guest) => guest.state === 'stopped'),
@@ -124,14 +124,14 @@ export const isBeingMade = (lock: string | null | undefined) =>
   lock === 'clone' || lock === 'create' || lock === 'restore'
 
 /** Guests whose last configuration no longer counts: they are being made, or were changed since it was read. */
-export function outdatedConfigs(picture: ClusterState, gathered: Gathered): Set<string> {
-  const dues = new Map(configTargets(picture, gathered).map(({ id, due = '' }) => [id, due]))
+export function outdatedConfigs(clusterState: ClusterState, gathered: Gathered): Set<string> {
+  const dues = new Map(configTargets(clusterState, gathered).map(({ id, due = '' }) => [id, due]))
   const isOld = (id: string) => {
     const [now, then] = [dues.get(id), gathered.configReadAs.get(id)]
     return now !== undefined && then !== undefined && now !== then
   }
   return new Set(
-    [...picture.guests.values()].filter(({ id, lock }) => isBeingMade(lock) || isOld(id)).map(({ id }) => id),
+    [...clusterState.guests.values()].filter(({ id, lock }) => isBeingMade(lock) || isOld(id)).map(({ id }) => id),
   )
 }
 /** After one of these tasks a configuration is read at once. */

@@ -4,12 +4,12 @@ import { whole } from '../reading-store.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 
 /** Storages that guests refer to but PVE does not list: removed, or hidden from the account that reads. */
-function unlisted({ gathered, picture }: RoundContext): string[] {
+function unlisted({ gathered, clusterState }: RoundContext): string[] {
   const settings = gathered.facts.storageConfig.read.get(whole)
   if (!settings) return []
   const known = new Set([
     ...settings.value.map(({ storage }) => storage),
-    ...[...picture.storages.values()].map(({ storage }) => storage),
+    ...[...clusterState.storages.values()].map(({ storage }) => storage),
   ])
   const named = [...gathered.facts.guestConfigs.read.values()].flatMap(({ value }) =>
     disksOf(value).flatMap(({ storage }) => (storage === null || known.has(storage) ? [] : [storage])),
@@ -25,7 +25,7 @@ export const whenUnlisted = (context: RoundContext): Target[] => [{ id: whole, d
  * before it looks up the storage.
  */
 export async function readGoneStorages(_: string, context: RoundContext): Promise<string[]> {
-  const node = [...context.picture.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
+  const node = [...context.clusterState.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
   const asked = unlisted(context).map(async (storage) => {
     const refusal = await context.api
       .call('storageContent', { node, storage, content: 'none' }, { signal: context.signal })

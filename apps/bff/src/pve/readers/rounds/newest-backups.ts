@@ -15,9 +15,9 @@ export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Ma
 }
 
 /** While a user is signed in who may see its backups, a storage is due at once, and again after each backup. */
-export function storagesToRead({ picture, backupViewerOf }: RoundContext): Target[] {
-  const backups = [...picture.tasks.values()].filter(({ type }) => type === 'vzdump')
-  return [...backupStorages(picture)].flatMap(([id, row]): Target[] => {
+export function storagesToRead({ clusterState, backupViewerOf }: RoundContext): Target[] {
+  const backups = [...clusterState.tasks.values()].filter(({ type }) => type === 'vzdump')
+  return [...backupStorages(clusterState)].flatMap(([id, row]): Target[] => {
     if (!row) return []
     const ends = backups.map(({ node, endedAt }) => (row.shared || node === row.node ? (endedAt ?? 0) : 0))
     return backupViewerOf(row.storage) ? [{ id, due: `seen ${Math.max(0, ...ends)}` }] : [{ id }]
@@ -25,7 +25,7 @@ export function storagesToRead({ picture, backupViewerOf }: RoundContext): Targe
 }
 
 export async function readNewestBackups(id: string, context: RoundContext): Promise<NewestBackups> {
-  const row = backupStorages(context.picture).get(id)
+  const row = backupStorages(context.clusterState).get(id)
   if (!row) return []
   const renumbered = (await context.renumbered?.()) ?? []
   const newest = new Map<number, number>()

@@ -8,12 +8,12 @@ import { arcOf, lastArc } from '../sources/arc.ts'
 import { isThere } from '../sources/own-views.ts'
 
 const nodesThere = (context: RoundContext) =>
-  [...context.picture.nodes.values()].filter(isThere).map(({ name }) => name)
+  [...context.clusterState.nodes.values()].filter(isThere).map(({ name }) => name)
 
 /** Reads each node's status, which both the cluster state and the rules need. */
 export const detailsRound: Round = {
   id: 'nodeDetails',
-  part: 'nodeDetails',
+  section: 'nodeDetails',
   everySec: { ...intervalsOf(readingDefinitions.nodeStatus), watched: 30, watchedCalm: 45 },
   refusedRetryMs: noRightRetryMs * 5,
   targets: (context) => targetsOf(nodesThere(context)),
@@ -23,11 +23,11 @@ export const detailsRound: Round = {
 /** PVE's list for the cluster has only 25 tasks of each node, so a busy hour pushes out the failures of the night. */
 export const failuresRound: Round = {
   id: 'failures',
-  part: 'nodeDetails',
+  section: 'nodeDetails',
   everySec: { watched: 300, idle: 900 },
   refusedRetryMs: noRightRetryMs * 5,
   targets(context) {
-    const troubles = lastTroubles(context.picture.tasks.values())
+    const troubles = lastTroubles(context.clusterState.tasks.values())
     return nodesThere(context).map((node) => ({ id: node, due: String(troubles.get(node) ?? 0) }))
   },
   read: readFailures,
@@ -35,7 +35,7 @@ export const failuresRound: Round = {
 
 export const historyRound: Round = {
   id: 'history',
-  part: 'history',
+  section: 'history',
   everySec: { watched: 300, idle: 600, calm: 1800 },
   refusedRetryMs: noRightRetryMs * 5,
   targets: (context) => targetsOf(nodesThere(context)),

@@ -5,7 +5,7 @@ import { nothingGathered } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readingRounds } from './reading-rounds.ts'
 
-const picture = assemble(
+const clusterState = assemble(
   {
     now: 10_000,
     resources: [
@@ -45,7 +45,7 @@ function setUp(configs: Record<string, Record<string, string>>, answers: Record<
     if (answer instanceof Error) throw answer
     return { data: answer }
   }
-  const context = roundContext(call, { picture, gathered })
+  const context = roundContext(call, { clusterState, gathered })
   const round = (id: string) => readingRounds.find((one) => one.id === id)
   const valueOf = (id: 'agents' | 'cloudInit') => gathered.facts[id].read.get('100')?.value
   return { asked, context, round, valueOf }
@@ -124,7 +124,10 @@ test('only services that PVE needs are read again and again while they are down'
 test('replication is not read without quorum, because PVE would leave the call waiting', () => {
   const { context, round } = setUp({}, {})
   const targets = (state: 'quorate' | 'lost') =>
-    round('nodeReplication')?.targets({ ...context, picture: { ...picture, quorum: { ...picture.quorum, state } } })
+    round('nodeReplication')?.targets({
+      ...context,
+      clusterState: { ...clusterState, quorum: { ...clusterState.quorum, state } },
+    })
   expect(targets('quorate')).toEqual([{ id: 'alder' }])
   expect(targets('lost')).toEqual([])
 })
@@ -133,7 +136,7 @@ test('the guests without a backup job are read again as soon as the jobs have ch
   const gathered = nothingGathered()
   const [jobs, notBackedUp] = ['backupJobs', 'notBackedUp'].map((name) => readingRounds.find(({ id }) => id === name))
   async function dueAfter(data: readonly object[]) {
-    const context = roundContext(async () => ({ data }), { picture, gathered })
+    const context = roundContext(async () => ({ data }), { clusterState, gathered })
     await jobs?.read({ id: '*' }, context)
     return notBackedUp?.targets(context)[0]?.due
   }

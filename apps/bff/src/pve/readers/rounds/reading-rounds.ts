@@ -75,7 +75,7 @@ const readings: Readings = {
   nodeDisks: { targets: nodesForSmart, source: ofNode('disks/list'), read: readDisks },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
   qemuAnswers: {
-    targets: ({ picture }) => targetsOf(silentMachines(picture)),
+    targets: ({ clusterState }) => targetsOf(silentMachines(clusterState)),
     source: (id) => `GET /nodes/…/qemu/${id}/status/current`,
     read: readQemuAnswers,
   },
@@ -83,8 +83,8 @@ const readings: Readings = {
     targets: (context) =>
       targetsOf(machinesWith(context, (config) => disksOf(config).some(({ role }) => role === 'cloudinit'))),
     source: (id) => `GET /nodes/…/qemu/${id}/cloudinit`,
-    async read(id, { api, signal, picture }) {
-      const guest = picture.guests.get(id)
+    async read(id, { api, signal, clusterState }) {
+      const guest = clusterState.guests.get(id)
       if (!guest) return []
       return (await api.call('qemuCloudinit', { node: guest.node, vmid: guest.vmid }, { signal })).data
     },
@@ -104,33 +104,37 @@ const readings: Readings = {
 
 const followed = new Set<ReadingName | undefined>(Object.values<Base>(readingDefinitions).map(({ follows }) => follows))
 
-function factRound<Name extends ReadingName>(name: Name, reading: Reading<Name>): Round {
-  const fact: Base & { call?: CallName } = readingDefinitions[name]
-  const { targets = targetsPer(fact.per), read = readCall<Name>(fact), source = sourceOf(fact) } = reading
+function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Name>): Round {
+  const definition: Base & { call?: CallName } = readingDefinitions[name]
+  const {
+    targets = targetsPer(definition.per),
+    read = readCall<Name>(definition),
+    source = sourceOf(definition),
+  } = reading
   return {
     id: name,
-    part: 'diagnosis',
-    everySec: intervalsOf(fact),
+    section: 'diagnosis',
+    everySec: intervalsOf(definition),
     refusedRetryMs: noRightRetryMs * 15,
-    ...(fact.slow && { slow: fact.slow }),
-    ...(fact.urgent && { urgent: fact.urgent }),
-    ...(fact.last && { last: fact.last }),
+    ...(definition.slow && { slow: definition.slow }),
+    ...(definition.urgent && { urgent: definition.urgent }),
+    ...(definition.last && { last: definition.last }),
     targets: (context) =>
       targets(context).map((target) => {
-        const changes = fact.follows && context.gathered.factChanges.get(`${fact.follows}/${target.id}`)
+        const changes = definition.follows && context.gathered.readingChanges.get(`${definition.follows}/${target.id}`)
         return changes ? { ...target, due: `${target.due ?? ''} after change ${changes}` } : target
       }),
     async read({ id }, context) {
-      const part = context.gathered.facts[name]
+      const readingSet = context.gathered.facts[name]
       try {
         const value = await read(id, context)
-        const before = followed.has(name) ? part.read.get(id) : undefined
-        const { factChanges } = context.gathered
+        const before = followed.has(name) ? readingSet.read.get(id) : undefined
+        const { readingChanges } = context.gathered
         if (before && !isDeepStrictEqual(before.value, value))
-          factChanges.set(`${name}/${id}`, (factChanges.get(`${name}/${id}`) ?? 0) + 1)
-        noteRead(part, id, { value, readAt: context.nowSec(), call: source(id) })
+          readingChanges.set(`${name}/${id}`, (readingChanges.get(`${name}/${id}`) ?? 0) + 1)
+        noteRead(readingSet, id, { value, readAt: context.nowSec(), call: source(id) })
       } catch (error) {
-        noteMissing(part, id, error)
+        noteMissing(readingSet, id, error)
         throw error
       }
     },
@@ -149,7 +153,7 @@ type Called = { call?: CallName }
 const readCall =
   <Name extends ReadingName>({ call }: Called) =>
   async (id: string, { api, signal }: RoundContext): Promise<ReadingValues[Name]> => {
-    if (call === undefined) throw new Error('this fact has no call of its own')
+    if (call === undefined) throw new Error('this reading has no call of its own')
     const { data } = await api.call(call, id === whole ? {} : { node: id }, { signal })
     // Safe cast: the table's type checks that the call's reply matches the reading's value.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -173,12 +177,12 @@ const doubtAfterSec = 20
  * more at once.
  */
 function nodesForServices(context: RoundContext): Target[] {
-  const members = [...context.picture.nodes.values()].filter(({ ghost }) => !ghost).length
+  const members = [...context.clusterState.nodes.values()].filter(({ ghost }) => !ghost).length
   return nodesThere(context).map((node) => {
     const services = context.gathered.facts.nodeServices.read.get(node)?.value
     if (services?.some((service) => missedSeverity(service, members) !== null))
       return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}` }
-    if (context.picture.nodes.get(node)?.state === 'cut-off') return { id: node, due: 'cut off' }
+    if (context.clusterState.nodes.get(node)?.state === 'cut-off') return { id: node, due: 'cut off' }
     const isSilent = wroteAt(node, context) > 0 && silentFor(node, context) >= doubtAfterSec
     return isSilent ? { id: node, due: 'silent' } : { id: node }
   })
@@ -186,14 +190,14 @@ function nodesForServices(context: RoundContext): Target[] {
 
 /** Without quorum, PVE waits ten seconds for a lock before it refuses to list them, which looks like a node that hangs. */
 function nodesWithQuorum(context: RoundContext): Target[] {
-  const { state, views } = context.picture.quorum
+  const { state, views } = context.clusterState.quorum
   const isCutOff = (node: string) => views.some((view) => view.node === node && view.quorate === false)
   return state === 'lost' ? [] : targetsOf(nodesThere(context).filter((node) => !isCutOff(node)))
 }
 
 /** Read at once after the network was reloaded: then its changes are no longer pending. */
 function nodesForNetwork(context: RoundContext): Target[] {
-  const reloads = [...context.picture.tasks.values()].filter(
+  const reloads = [...context.clusterState.tasks.values()].filter(
     ({ type, subject }) => type === 'srvreload' && subject === 'networking',
   )
   return nodesThere(context).map((node) => {
@@ -221,19 +225,19 @@ function agentsToAsk(context: RoundContext): Target[] {
 const isFilling = ({ gathered }: RoundContext, id: string) =>
   gathered.facts.agents.read.get(id)?.value.fileSystems?.some(({ used, max }) => used / max >= 0.85) ?? false
 
-const guestsOn = ({ picture }: Pick<RoundContext, 'picture'>) =>
-  [...picture.guests.values()].filter((guest) => isThere(picture.nodes.get(guest.node)))
+const guestsOn = ({ clusterState }: Pick<RoundContext, 'clusterState'>) =>
+  [...clusterState.guests.values()].filter((guest) => isThere(clusterState.nodes.get(guest.node)))
 
-async function readSnapshots(id: string, { api, signal, picture }: RoundContext) {
-  const guest = picture.guests.get(id)
+async function readSnapshots(id: string, { api, signal, clusterState }: RoundContext) {
+  const guest = clusterState.guests.get(id)
   if (!guest) return []
   const call = guest.kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots'
   const { data } = await api.call(call, { node: guest.node, vmid: guest.vmid }, { signal })
   return data.filter((snapshot) => snapshot.name !== 'current')
 }
 
-async function readQemuAnswers(id: string, { api, signal, picture }: RoundContext) {
-  const guest = picture.guests.get(id)
+async function readQemuAnswers(id: string, { api, signal, clusterState }: RoundContext) {
+  const guest = clusterState.guests.get(id)
   if (!guest) return true
   const { data, ms } = await api.call('qemuStatus', { node: guest.node, vmid: guest.vmid }, { signal })
   return currentOf(data, ms).qemuAnswers
@@ -243,11 +247,11 @@ async function readQemuAnswers(id: string, { api, signal, picture }: RoundContex
  * A QEMU that does not respond reports no disk metrics, and pvestatd then reports that it has never read or written
  * (qemu-server: src/PVE/QemuServer.pm vmstatus). A frozen QEMU is asked until it answers.
  */
-export const silentMachines = (picture: ClusterState) =>
-  guestsOn({ picture })
+export const silentMachines = (clusterState: ClusterState) =>
+  guestsOn({ clusterState })
     .filter(({ id, kind, state, unknown }) => {
       if (kind !== 'qemu' || state !== 'running' || unknown !== null) return false
-      const motion = picture.memory.guests.get(id)
+      const motion = clusterState.memory.guests.get(id)
       return motion !== undefined && motion.uptime > 60 && motion.counters.diskRead + motion.counters.diskWrite === 0
     })
     .map(({ id }) => id)
@@ -266,11 +270,11 @@ const configOf = ({ gathered }: RoundContext, id: string): GuestConfig | null =>
   gathered.facts.guestConfigs.read.get(id)?.value ?? null
 /** Removed nodes that are on and still count members of this cluster as theirs. */
 async function readRemovedNodes(_: string, context: RoundContext): Promise<string[]> {
-  const { api, signal, picture, removed, reaches } = context
+  const { api, signal, clusterState, removed, reaches } = context
   const told = removed.map(async (node) => {
     if (!(await reaches(node, 'connects'))) return []
     const reply = await api.call('clusterStatus', {}, { signal, via: node, evenIfPaused: true }).catch(() => null)
-    const claims = reply?.data.some((row) => row.type === 'node' && picture.nodes.get(row.name)?.ghost === false)
+    const claims = reply?.data.some((row) => row.type === 'node' && clusterState.nodes.get(row.name)?.ghost === false)
     return claims ? [node] : []
   })
   return (await Promise.all(told)).flat()
@@ -289,5 +293,5 @@ async function readVnets(_: string, { api, signal }: RoundContext) {
 /** One poller round per reading. Together they are reported as the section "diagnosis". */
 export const readingRounds: readonly Round[] = readingNames.flatMap((name) =>
   // These also serve the lists of guests and nodes, and have their own rounds.
-  name === 'guestConfigs' || name === 'nodeStatus' ? [] : factRound(name, readings[name] ?? {}),
+  name === 'guestConfigs' || name === 'nodeStatus' ? [] : readingRound(name, readings[name] ?? {}),
 )

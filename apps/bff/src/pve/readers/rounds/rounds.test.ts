@@ -18,7 +18,7 @@ function setUp() {
     return { data: { loadavg: ['1.5'] } }
   }
   const context = roundContext(call, { nowSec: () => world.now, gathered })
-  const details = rounds.find(({ part }) => part === 'nodeDetails')
+  const details = rounds.find(({ section }) => section === 'nodeDetails')
   const read = () => details?.read({ id: 'alder' }, context).catch(() => undefined)
   return { world, gathered, read, context }
 }
@@ -95,8 +95,8 @@ test('a configuration is read at once after a change', () => {
       answers: [],
     }
     const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
-    const picture = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
-    return sweep?.targets({ ...context, picture })
+    const clusterState = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
+    return sweep?.targets({ ...context, clusterState })
   }
   expect(targets([])).toEqual([{ id: '101' }])
   expect(targets([task('qmstart', 900)])).toEqual([{ id: '101' }])
@@ -111,7 +111,7 @@ test('the configuration of a guest that is being made is not kept, and is read a
   const sweep = rounds.find(({ id }) => id === 'guestConfigs')
   const rows = [{ key: 'lock', value: 'clone' }]
   const guest = { id: 'qemu/101', type: 'qemu' as const, node: 'alder', vmid: 101, status: 'stopped' }
-  const context = roundContext(async () => ({ data: rows }), { picture: pictureOf('online', guest) })
+  const context = roundContext(async () => ({ data: rows }), { clusterState: clusterStateOf('online', guest) })
   const { gathered } = context
   await expect(sweep?.read({ id: '101' }, context)).rejects.toBeInstanceOf(TooEarly)
   expect(gathered.facts.guestConfigs.read.size + gathered.facts.guestConfigs.missing.size).toBe(0)
@@ -129,7 +129,9 @@ test('a node that accepts connections without answering is on, even if the clust
   const asked = { ...context, answeredBefore: new Set(['alder']), reaches }
   await knocks?.read({ id: 'alder' }, asked)
   expect(gathered.answers.get('alder')?.notAsked).toBe('failed')
-  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture: pictureOf('offline') }).catch(() => {})
+  await lostViews
+    ?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState: clusterStateOf('offline') })
+    .catch(() => {})
   expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
 })
 
@@ -142,28 +144,28 @@ test('a node that refused connections just before the cluster lost it is off, wi
   const asked = { ...context, answeredBefore: new Set(['alder']), reaches: async () => false }
   await knocks?.read({ id: 'alder' }, asked)
   world.now += 5
-  const picture = pictureOf('offline')
+  const clusterState = clusterStateOf('offline')
   const neverEnds = () => new Promise<boolean>(() => {})
-  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: neverEnds })
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState, reaches: neverEnds })
   expect(gathered.answers.get('alder')).toMatchObject({ notAsked: 'offline', askedAt: 1005 })
   // The shortcut applies only once: later the node is tried again.
-  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: async () => true })
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, clusterState, reaches: async () => true })
   expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
 })
 
 test('a node whose view is unknown is asked at once, beside the others', () => {
   const { context, gathered } = setUp()
-  const asked = { ...context, picture: pictureOf('online'), endpoints: new Set(['alder']) }
+  const asked = { ...context, clusterState: clusterStateOf('online'), endpoints: new Set(['alder']) }
   const askedBy = () =>
     rounds
-      .filter((round) => round.part === 'views' && round.id !== 'knocks' && round.targets(asked).length > 0)
+      .filter((round) => round.section === 'views' && round.id !== 'knocks' && round.targets(asked).length > 0)
       .map(({ id }) => id)
   expect(askedBy()).toEqual(['lostViews'])
   gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
   expect(askedBy()).toEqual(['views'])
 })
 
-function pictureOf(status: string, ...guests: NonNullable<Parameters<typeof assemble>[0]['resources']>) {
+function clusterStateOf(status: string, ...guests: NonNullable<Parameters<typeof assemble>[0]['resources']>) {
   const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
   const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status }, ...guests]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
@@ -192,7 +194,7 @@ test('a stopped service stays the reason while the node takes seconds to say so 
   const api = { ...context.api, call: () => new Promise<never>(() => {}) }
   void rounds
     .find(({ id }) => id === 'lostViews')
-    ?.read({ id: 'alder' }, { ...asked, api, picture: pictureOf('offline') })
+    ?.read({ id: 'alder' }, { ...asked, api, clusterState: clusterStateOf('offline') })
   await vi.advanceTimersByTimeAsync(10_000)
   vi.useRealTimers()
   expect(gathered.answers.get('alder')).toBe(answer)

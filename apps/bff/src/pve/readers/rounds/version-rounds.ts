@@ -8,18 +8,18 @@ const hour = 3600
 
 const listRound = (name: keyof VersionedLists): Round => ({
   id: name,
-  part: 'diagnosis',
+  section: 'diagnosis',
   everySec: { watched: hour, idle: hour },
   refusedRetryMs: noRightRetryMs * 15,
   targets: () => targetsOf([whole]),
   async read(_, { api, signal, gathered, nowSec }) {
-    const part: ReadingSet = gathered.versioned[name]
+    const readingSet: ReadingSet = gathered.versioned[name]
     const reply = await api.call(name, {}, { signal }).catch((error: unknown) => {
       // PVE 8 has no HA rules.
       if (error instanceof PveError && error.kind === 'not-in-this-version') return null
       throw error
     })
-    if (reply) noteRead(part, whole, { value: reply.data, readAt: nowSec(), call: name })
+    if (reply) noteRead(readingSet, whole, { value: reply.data, readAt: nowSec(), call: name })
   },
 })
 

@@ -34,15 +34,15 @@ const isNew = ({ name }: NodeRow, { gathered }: RoundContext) => !gathered.answe
 
 /** The nodes to ask for their own view. `isUrgent` selects those that must be asked at once, or else the others. */
 function viewTargets(context: RoundContext, isUrgent: boolean): Target[] {
-  const { picture, endpoints, mainEndpoint } = context
+  const { clusterState, endpoints, mainEndpoint } = context
   // When the node that is read from has lost quorum, the earlier responses of the others are outdated.
-  const alone = picture.quorum.views.some(({ node, quorate }) => node === mainEndpoint && quorate === false)
-  return [...picture.nodes.values()]
+  const alone = clusterState.quorum.views.some(({ node, quorate }) => node === mainEndpoint && quorate === false)
+  return [...clusterState.nodes.values()]
     .filter((node) => endpoints.has(node.name) && node.name !== mainEndpoint)
     .filter((node) => (isLost(node) || fellSilent(node, context) || isNew(node, context)) === isUrgent)
     .map((node) => {
       // A node that has just left or returned is asked at once.
-      const since = picture.memory.presence.get(node.name)?.since ?? 0
+      const since = clusterState.memory.presence.get(node.name)?.since ?? 0
       const why = `${alone ? ' alone' : ''}${!isLost(node) && isUrgent ? ' again' : ''}`
       return { id: node.name, due: `${since}${why}` }
     })
@@ -51,7 +51,7 @@ function viewTargets(context: RoundContext, isUrgent: boolean): Target[] {
 /** First among the rounds that can wait: it reveals a dead service, and the budget may not last for all. */
 export const ownViewRound: Round = {
   id: 'views',
-  part: 'views',
+  section: 'views',
   everySec: { watched: 10, watchedCalm: 30, idle: 30, calm: 56 },
   refusedRetryMs: noRightRetryMs,
   targets: (context) => viewTargets(context, false),
@@ -61,7 +61,7 @@ export const ownViewRound: Round = {
 /** A node that the cluster has lost may still answer Steward: its own view distinguishes a split from a dead node. */
 export const lostViewRound: Round = {
   id: 'lostViews',
-  part: 'views',
+  section: 'views',
   everySec: { watched: 10, idle: 30 },
   urgent: true,
   refusedRetryMs: noRightRetryMs,
@@ -72,7 +72,7 @@ export const lostViewRound: Round = {
 /** Opening a connection costs a node next to nothing, so a node that no longer accepts any is soon noticed. */
 export const connectionRound: Round = {
   id: 'knocks',
-  part: 'views',
+  section: 'views',
   // With the three seconds that a connection may take, this is over before the cluster has lost the node.
   everySec: { watched: 3, idle: 15, calm: 35 },
   urgent: true,
@@ -104,8 +104,8 @@ const isQuorate = (status: CallReply<'clusterStatus'>) =>
   status.some((row) => row.type === 'cluster' && Boolean(row.quorate))
 
 async function readView(node: string, isUrgent: boolean, context: RoundContext) {
-  const { api, signal, nowSec, picture, gathered, reaches } = context
-  const lost = isLost(picture.nodes.get(node))
+  const { api, signal, nowSec, clusterState, gathered, reaches } = context
+  const lost = isLost(clusterState.nodes.get(node))
   const again = isUrgent && !lost
   const options = { signal, via: node, evenIfPaused: again, ...(lost ? { answerMs: lostAnswerMs } : {}) }
   const askedAt = nowSec()
@@ -139,7 +139,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
   try {
     const status = await api.call('clusterStatus', {}, options)
     const ha =
-      lost || again || !isQuorate(status.data) || picture.quorum.state !== 'quorate'
+      lost || again || !isQuorate(status.data) || clusterState.quorum.state !== 'quorate'
         ? await api.call('clusterHaStatus', {}, options).catch(() => null)
         : null
     // The other nodes' metrics of a lost node are outdated.

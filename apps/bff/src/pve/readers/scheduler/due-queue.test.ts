@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { createDueQueue } from './due-queue.ts'
 
 function setUp(due: number[], watched = false) {
-  const world = { now: 1_000_000, looks: 0, picture: {}, due: new Set(due) }
+  const world = { now: 1_000_000, lookups: 0, clusterState: {}, due: new Set(due) }
   const next = createDueQueue<number>({
     clock: { now: () => world.now, monotonic: () => world.now, sleep: () => Promise.resolve() },
     watched: () => watched,
-    picture: () => world.picture,
-    look() {
-      world.looks += 1
+    clusterState: () => world.clusterState,
+    listDue() {
+      world.lookups += 1
       return [...world.due]
     },
     isDue: (turn) => world.due.has(turn),
@@ -25,7 +25,7 @@ function setUp(due: number[], watched = false) {
 test('what is due comes in its order, and is looked up once', () => {
   const { world, take } = setUp([3, 1, 2])
   expect([take(), take(), take(), take(), take()]).toEqual([3, 1, 2, null, null])
-  expect(world.looks).toBe(1)
+  expect(world.lookups).toBe(1)
 })
 
 test('with no page open, the requests to one node are sent together', () => {
@@ -40,7 +40,7 @@ test('due readings are looked up again after a new cluster state or a minute', (
   expect(take()).toBeNull()
   world.due.add(4)
   expect(take()).toBeNull()
-  world.picture = {}
+  world.clusterState = {}
   expect(take()).toBe(4)
   world.due.add(5)
   world.now += 60_000
@@ -50,13 +50,13 @@ test('due readings are looked up again after a new cluster state or a minute', (
 test('with no page open, a new cluster state is ignored until the queue is empty', () => {
   const { world, take } = setUp([1, 2])
   expect(take()).toBe(1)
-  world.picture = {}
-  expect([take(), world.looks]).toEqual([2, 1])
-  expect([take(), world.looks]).toEqual([null, 2])
+  world.clusterState = {}
+  expect([take(), world.lookups]).toEqual([2, 1])
+  expect([take(), world.lookups]).toEqual([null, 2])
   const seen = setUp([1, 2], true)
   expect(seen.take()).toBe(1)
-  seen.world.picture = {}
-  expect([seen.take(), seen.world.looks]).toEqual([2, 2])
+  seen.world.clusterState = {}
+  expect([seen.take(), seen.world.lookups]).toEqual([2, 2])
 })
 
 test('leaves out what was read in the meantime, and forgets nothing of a long list', () => {

@@ -1,16 +1,16 @@
 import type { Clock } from '../../../runtime/clock.ts'
 
 /** How often the list of due readings is recomputed even if the cluster state is unchanged. */
-const lookAgainMs = { watched: 1000, idle: 60_000 }
+const recheckMs = { watched: 1000, idle: 60_000 }
 /** The most due readings to cache: more than can be read before the list is recomputed. */
 const mostKept = 200
 
 type Deps<Turn> = {
   clock: Clock
   watched: () => boolean
-  picture: () => unknown
+  clusterState: () => unknown
   /** Everything that is due now, the most important first. */
-  look: () => Turn[]
+  listDue: () => Turn[]
   isDue: (turn: Turn) => boolean
   /** The node that has to respond. */
   nodeOf: (turn: Turn) => string
@@ -20,15 +20,22 @@ type Deps<Turn> = {
  * A queue of due readings. It is cached because, with thousands of guests, scanning them all for each reading took more
  * CPU time than the readings.
  */
-export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nodeOf }: Deps<Turn>): () => Turn | null {
+export function createDueQueue<Turn>({
+  clock,
+  watched,
+  clusterState,
+  listDue: look,
+  isDue,
+  nodeOf,
+}: Deps<Turn>): () => Turn | null {
   let waiting: Turn[] = []
-  let lookedAtMs = -Infinity
-  let lookedAt: unknown = null
+  let listedAtMs = -Infinity
+  let listedFor: unknown = null
   let isComplete = false
 
   function lookUp() {
-    lookedAt = picture()
-    lookedAtMs = clock.monotonic()
+    listedFor = clusterState()
+    listedAtMs = clock.monotonic()
     const due = look()
     isComplete = due.length <= mostKept
     waiting = inOrder(due.slice(0, mostKept)).toReversed()
@@ -41,11 +48,11 @@ export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nod
   const inOrder = (due: Turn[]) => (watched() ? due : [...Map.groupBy(due, nodeOf).values()].flat())
 
   return () => {
-    const ageMs = clock.monotonic() - lookedAtMs
-    const isOld = ageMs >= lookAgainMs[watched() ? 'watched' : 'idle']
+    const ageMs = clock.monotonic() - listedAtMs
+    const isOld = ageMs >= recheckMs[watched() ? 'watched' : 'idle']
     const isEmpty = waiting.length === 0
     // While no page is open, a new cluster state matters only when there is nothing left to do.
-    const isOutdated = lookedAt !== picture() && (isEmpty || watched())
+    const isOutdated = listedFor !== clusterState() && (isEmpty || watched())
     if (isOld || isOutdated || (isEmpty && !isComplete)) lookUp()
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) if (isDue(next)) return next
     return null

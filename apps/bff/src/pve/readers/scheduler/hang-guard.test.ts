@@ -21,7 +21,7 @@ function setUp(known: readonly Hang[] = []) {
   /** Metrics move every ten seconds, as pvestatd makes them. */
   const pass = (ms: number, { moving = true } = {}) => {
     for (const end = state.now + ms; state.now < end; state.now += 10_000)
-      if (moving) guard.observe('alder', { figuresMovedAt: state.now / 1000, startedAt: 1, returnedAt: 0 })
+      if (moving) guard.observe('alder', { metricsChangedAt: state.now / 1000, startedAt: 1, returnedAt: 0 })
   }
   return { state, guard, ask, hang, pass }
 }
@@ -50,10 +50,10 @@ test('metrics that change again after a standstill end the hang', async () => {
   expect(await ask()).toBe('x')
 })
 
-test("a restart of the node or a user's word ends the pause", async () => {
+test("a restart of the node or a user's confirmation ends the pause", async () => {
   const { state, guard, ask, hang } = setUp()
   await hang()
-  guard.observe('alder', { figuresMovedAt: null, startedAt: state.now / 1000 + 60, returnedAt: null })
+  guard.observe('alder', { metricsChangedAt: null, startedAt: state.now / 1000 + 60, returnedAt: null })
   expect(await ask()).toBe('x')
   await hang()
   guard.forget('alder')
@@ -63,7 +63,7 @@ test("a restart of the node or a user's word ends the pause", async () => {
 test('calls that hung while the node was lost are sent again when the cluster sees it again', async () => {
   const { state, guard, ask, hang } = setUp()
   await hang()
-  const seen = { figuresMovedAt: null, startedAt: 1 }
+  const seen = { metricsChangedAt: null, startedAt: 1 }
   guard.observe('alder', { ...seen, returnedAt: state.now / 1000 - 60 })
   await expect(ask()).rejects.toMatchObject(resting)
   guard.observe('alder', { ...seen, returnedAt: state.now / 1000 + 60 })

@@ -17,7 +17,7 @@ export type HangGuard = {
   forget(node: string): void
 }
 
-export type Seen = { figuresMovedAt: number | null; startedAt: number | null; returnedAt: number | null }
+export type Seen = { metricsChangedAt: number | null; startedAt: number | null; returnedAt: number | null }
 
 export type GuardedCall<T> = {
   node: string
@@ -196,12 +196,12 @@ export function createHangGuard(deps: Deps): HangGuard {
       // A call that waited behind one that hung is judged again in its turn.
       return queue.add(() => attempt(call), { priority: call.own ? 1 : 0 })
     },
-    observe(node, { figuresMovedAt, startedAt, returnedAt }) {
-      moved.set(node, figuresMovedAt)
+    observe(node, { metricsChangedAt, startedAt, returnedAt }) {
+      moved.set(node, metricsChangedAt)
       for (const hang of ofNode(node)) {
         const stoodStill =
-          figuresMovedAt !== null && hang.movedAt !== null && figuresMovedAt - hang.movedAt >= standstillSec
-        const movedSince = figuresMovedAt !== null && figuresMovedAt * 1000 > hang.at
+          metricsChangedAt !== null && hang.movedAt !== null && metricsChangedAt - hang.movedAt >= standstillSec
+        const movedSince = metricsChangedAt !== null && metricsChangedAt * 1000 > hang.at
         const bootedSince = startedAt !== null && startedAt * 1000 > hang.at
         // A call that did not return during a network outage was stuck in transit, not on the node.
         const cutSince = returnedAt !== null && returnedAt * 1000 > hang.at
@@ -209,12 +209,12 @@ export function createHangGuard(deps: Deps): HangGuard {
         // hang.
         const askedMs = storagesAskedMs * longerEachTime ** (hang.tries - 1)
         const answersAgain =
-          isAskedByStatistics(hang.about) && figuresMovedAt !== null && figuresMovedAt * 1000 > hang.at + askedMs
+          isAskedByStatistics(hang.about) && metricsChangedAt !== null && metricsChangedAt * 1000 > hang.at + askedMs
         if (bootedSince || cutSince || (isOfNode(hang.about) && stoodStill && movedSince)) drop(hang)
         else if (answersAgain) {
           hang.isOver = true
           keep()
-        } else hang.movedAt = figuresMovedAt
+        } else hang.movedAt = metricsChangedAt
       }
     },
     forget(node) {

@@ -13,17 +13,17 @@ export type Intervals = { watched: number; watchedCalm?: number; idle: number; c
 const calm = new WeakMap<ClusterState, boolean>()
 
 /** Returns a function that picks the polling interval that applies now. */
-export function createPace(watched: () => boolean, picture: () => ClusterState): (intervals: Intervals) => number {
+export function createPace(watched: () => boolean, clusterState: () => ClusterState): (intervals: Intervals) => number {
   return (intervals) => {
     const [usual, whenCalm] = watched() ? [intervals.watched, intervals.watchedCalm] : [intervals.idle, intervals.calm]
-    return (whenCalm !== undefined && isCalm(picture()) ? whenCalm : usual) * 1000
+    return (whenCalm !== undefined && isCalm(clusterState()) ? whenCalm : usual) * 1000
   }
 }
 
 /** Whether every node is online and has quorum. */
-export function isCalm(picture: ClusterState): boolean {
-  if (!calm.has(picture)) calm.set(picture, isWell(picture))
-  return calm.get(picture) === true
+export function isCalm(clusterState: ClusterState): boolean {
+  if (!calm.has(clusterState)) calm.set(clusterState, isWell(clusterState))
+  return calm.get(clusterState) === true
 }
 
 const isWell = ({ quorum, nodes }: ClusterState) =>

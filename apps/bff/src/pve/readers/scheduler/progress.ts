@@ -9,14 +9,14 @@ export function createProgress(clock: Pick<Clock, 'monotonic'>) {
   let doneBefore = 0
   return {
     /** Records the remaining readings, each by the name of its subject. */
-    note(parts: readonly string[]) {
-      left = parts
+    note(subjects: readonly string[]) {
+      left = subjects
       doneBefore = done
     },
     done: () => void (done += 1),
     now(): Pick<ClusterStatus, 'firstLook'> {
       const count = left.length - (done - doneBefore)
-      const [most] = [...Map.groupBy(left, (part) => part)].toSorted(([, a], [, b]) => b.length - a.length)
+      const [most] = [...Map.groupBy(left, (subject) => subject)].toSorted(([, a], [, b]) => b.length - a.length)
       if (!most || count <= 0 || done === 0) return {}
       return { firstLook: { part: most[0], seconds: roundUp(((clock.monotonic() - fromMs) / 1000 / done) * count) } }
     },

@@ -17,7 +17,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
   }
   const context = roundContext(call, {
     nowSec: () => world.now / 1000,
-    picture: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyClusterState),
+    clusterState: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyClusterState),
     readAt: 1,
     gathered,
     endpoints: new Set(['alder']),
@@ -30,7 +30,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
     isConnected: () => true,
     hasLists: () => true,
     context: () => context,
-    picture: () => context.picture,
+    clusterState: () => context.clusterState,
     onRead() {},
     onMostFailed() {},
   })
@@ -67,7 +67,7 @@ test('the first check reads everything that users wait for at once, without usin
       budget.note(1_000_000_000, true)
       return { data: [] }
     },
-    { picture: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState) },
+    { clusterState: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState) },
   )
   const schedule = createRoundSchedule({
     clock: {
@@ -80,7 +80,7 @@ test('the first check reads everything that users wait for at once, without usin
     isConnected: () => true,
     hasLists: () => true,
     context: () => context,
-    picture: () => context.picture,
+    clusterState: () => context.clusterState,
     onRead() {},
     onMostFailed() {},
   })
@@ -108,10 +108,10 @@ test('when thousands of guests cannot be read, that is reported without listing 
     ...guests.map((vmid) => ({ id: `lxc/${vmid}`, type: 'lxc' as const, node: 'alder', vmid, status: 'stopped' })),
   ]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  const picture = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState)
+  const clusterState = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState)
   const counts = { failed: 0, listed: 0, reported: 0 }
-  const values = picture.guests.values.bind(picture.guests)
-  picture.guests.values = () => {
+  const values = clusterState.guests.values.bind(clusterState.guests)
+  clusterState.guests.values = () => {
     counts.listed += 1
     return values()
   }
@@ -120,7 +120,7 @@ test('when thousands of guests cannot be read, that is reported without listing 
       counts.failed += 1
       throw new Error('no answer')
     },
-    { picture },
+    { clusterState },
   )
   await createRoundSchedule({
     clock: { now: () => 1e9, monotonic: () => 1e9, sleep: () => new Promise(() => {}) },
@@ -129,9 +129,9 @@ test('when thousands of guests cannot be read, that is reported without listing 
     isConnected: () => true,
     hasLists: () => true,
     context: () => context,
-    picture: () => picture,
+    clusterState: () => clusterState,
     onRead() {},
-    onMostFailed: (part) => void (counts.reported += part === 'guestConfigs' ? 1 : 0),
+    onMostFailed: (section) => void (counts.reported += section === 'guestConfigs' ? 1 : 0),
   }).quick()
   expect(counts.failed).toBeGreaterThanOrEqual(guests.length)
   expect(counts.reported).toBeGreaterThan(0)

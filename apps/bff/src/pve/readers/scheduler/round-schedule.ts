@@ -22,10 +22,10 @@ type Deps = {
   /** The lists for the whole cluster were read: they name the nodes and guests. */
   hasLists: () => boolean
   context: () => RoundContext
-  picture: () => RoundContext['picture']
+  clusterState: () => RoundContext['clusterState']
   onRead(round: Round): void
   /** Called when more than half of a section's nodes or guests cannot be read. */
-  onMostFailed(part: SectionName, error: unknown): void
+  onMostFailed(section: SectionName, error: unknown): void
 }
 
 /** `target` defaults to all targets of the round. A reading newer than `withinMs` is reused. */
@@ -44,7 +44,7 @@ export type RoundSchedule = {
    */
   hurry: () => void
   /** Reads these targets out of turn. A user waits for it, so it resolves within seconds, while the rest goes on. */
-  readNow: (wanted: readonly OutOfTurn[]) => Promise<void>
+  readNow: (requests: readonly OutOfTurn[]) => Promise<void>
   isHurried: () => boolean
   firstLook: () => Pick<ClusterStatus, 'firstLook'>
   /** Makes everything due again, except what the guests have already answered. */
@@ -82,9 +82,9 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     const { due } = turn.target
     return entry && (due === undefined || due === entry.due) ? entry : null
   }
-  const everyMs = createPace(deps.watched, deps.picture)
+  const everyMs = createPace(deps.watched, deps.clusterState)
   const intervalsOf = ({ everySec, everySecOfFew }: Round) =>
-    everySecOfFew && deps.picture().guests.size <= fewGuests ? everySecOfFew : everySec
+    everySecOfFew && deps.clusterState().guests.size <= fewGuests ? everySecOfFew : everySec
   function dueAt(turn: Turn): number {
     const entry = entryOf(turn)
     if (entry === null) return 0
@@ -148,7 +148,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   /** Otherwise a new user would see empty columns in the list of guests for a minute. */
   async function readEarly() {
     hasReadEarly = true
-    if (deps.picture().guests.size > fewGuests) return
+    if (deps.clusterState().guests.size > fewGuests) return
     const closeBudget = deps.budget.open()
     await readAtOnce({
       clock,
@@ -171,8 +171,8 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     createDueQueue<Turn>({
       clock,
       watched: deps.watched,
-      picture: deps.picture,
-      look() {
+      clusterState: deps.clusterState,
+      listDue() {
         const now = context()
         return ofKind(kind)
           .filter(({ last }) => !last || hurried.size === 0)
@@ -184,11 +184,11 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   const nextDue = { quick: queueOf('quick'), slow: queueOf('slow') }
 
   /** The readings in flight, by round and target. */
-  const atWork = new Map<string, Promise<void>>()
+  const inFlight = new Map<string, Promise<void>>()
   function read(turn: Turn): Promise<void> {
     const key = keyOf(turn)
-    const work = readTarget(turn).finally(() => atWork.get(key) === work && atWork.delete(key))
-    atWork.set(key, work)
+    const work = readTarget(turn).finally(() => inFlight.get(key) === work && inFlight.delete(key))
+    inFlight.set(key, work)
     return work
   }
 
@@ -220,13 +220,13 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
       // A single unreadable guest or node does not fail the whole section.
-      if (round.part !== null && mostFail(round.part)) deps.onMostFailed(round.part, error)
+      if (round.section !== null && mostFail(round.section)) deps.onMostFailed(round.section, error)
     }
   }
 
-  async function readNow(wanted: readonly OutOfTurn[]) {
+  async function readNow(requests: readonly OutOfTurn[]) {
     const now = context()
-    const turns = wanted.flatMap(({ round: id, target, withinMs }) => {
+    const turns = requests.flatMap(({ round: id, target, withinMs }) => {
       const all = rounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
       // Thousands of guests are only read in their turn.
       const named =
@@ -238,11 +238,11 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       for (const { turn, withinMs } of lane) {
         const key = keyOf(turn)
         // Wait for a request in flight and read again: its response may predate the change of interest.
-        await atWork.get(key)
+        await inFlight.get(key)
         const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
         // A target that fails keeps its back-off.
-        const isWanted = failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs
-        await (atWork.get(key) ?? (isWanted && !now.signal.aborted ? read(turn) : undefined))
+        const isStale = failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs
+        await (inFlight.get(key) ?? (isStale && !now.signal.aborted ? read(turn) : undefined))
       }
     })
     const waits = new AbortController()
@@ -252,16 +252,16 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
 
   /** Counting all targets after each failure would block the server for minutes when thousands fail in a row. */
   const verdicts = new Map<SectionName, { isMost: boolean; failuresLeft: number }>()
-  function mostFail(part: SectionName): boolean {
-    const last = verdicts.get(part)
+  function mostFail(section: SectionName): boolean {
+    const last = verdicts.get(section)
     if (last && last.failuresLeft > 0) {
       last.failuresLeft -= 1
       return last.isMost
     }
     const now = context()
-    const all = rounds.filter((round) => round.part === part).flatMap((round) => turnsOf(round, now))
+    const all = rounds.filter((round) => round.section === section).flatMap((round) => turnsOf(round, now))
     const isMost = all.filter((turn) => (entryOf(turn)?.failures ?? 0) > 0).length * 2 > all.length
-    verdicts.set(part, { isMost, failuresLeft: all.length > manyTargets ? Math.floor(all.length / 20) : 0 })
+    verdicts.set(section, { isMost, failuresLeft: all.length > manyTargets ? Math.floor(all.length / 20) : 0 })
     return isMost
   }
 
@@ -302,7 +302,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       for (const { id } of rounds) entries.delete(`${id}/${target}`)
     },
     clear() {
-      const { guests } = context().picture
+      const { guests } = context().clusterState
       for (const [key, { failures }] of entries)
         if (failures > 0 || !guests.has(key.slice(key.indexOf('/') + 1))) entries.delete(key)
       hurry()
@@ -311,5 +311,5 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
 }
 
 /** The node that has to respond; calls about the whole cluster are sent to one node. */
-const nodeOf = (id: string, { picture }: RoundContext) =>
-  picture.nodes.has(id) ? id : ((picture.guests.get(id) ?? picture.storages.get(id))?.node ?? whole)
+const nodeOf = (id: string, { clusterState }: RoundContext) =>
+  clusterState.nodes.has(id) ? id : ((clusterState.guests.get(id) ?? clusterState.storages.get(id))?.node ?? whole)

@@ -21,7 +21,7 @@ export type RoundContext = {
   renumbered?: (() => Promise<readonly Renumbered[]>) | undefined
   signal: AbortSignal
   nowSec: () => number
-  picture: ClusterState
+  clusterState: ClusterState
   /** When its metrics were read (Unix seconds). */
   readAt: number
   gathered: Gathered
@@ -52,7 +52,7 @@ export type Round = {
    * The section that failures are reported under; null: they are not reported, because each value shows its own age or
    * that it is unknown.
    */
-  part: SectionName | null
+  section: SectionName | null
   everySec: Intervals
   /** The intervals to use instead in a cluster with up to a hundred guests. */
   everySecOfFew?: Intervals

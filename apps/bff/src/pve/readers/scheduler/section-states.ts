@@ -12,21 +12,21 @@ export type SectionState = SectionStatus & {
 /** Tracks when each section of the cluster state was read, when it is read next, and why it failed. */
 export function createSectionStates(names: readonly SectionName[]) {
   const states = new Map<SectionName, SectionState>(
-    names.map((part) => [
-      part,
-      { part, readAt: null, error: null, failures: 0, nextAtMs: 0, doneAtMs: null, via: null },
+    names.map((section) => [
+      section,
+      { part: section, readAt: null, error: null, failures: 0, nextAtMs: 0, doneAtMs: null, via: null },
     ]),
   )
-  function of(part: SectionName): SectionState {
-    const state = states.get(part)
-    if (!state) throw new Error(`no such part: ${part}`)
+  function of(section: SectionName): SectionState {
+    const state = states.get(section)
+    if (!state) throw new Error(`no such section: ${section}`)
     return state
   }
   return {
     of,
     all: () => [...states.values()],
-    readBy(part: SectionName, atMs: number) {
-      of(part).nextAtMs = Math.min(of(part).nextAtMs, atMs)
+    readBy(section: SectionName, atMs: number) {
+      of(section).nextAtMs = Math.min(of(section).nextAtMs, atMs)
     },
   }
 }

@@ -6,8 +6,8 @@ type Place = { node: string; vmid: number }
 
 /** Checks whether a guest's agent responds, and if so reads the data that only the agent has. */
 export async function readAgent(id: string, context: RoundContext): Promise<Agent> {
-  const { api, signal, picture, gathered, nowSec } = context
-  const guest = picture.guests.get(id)
+  const { api, signal, clusterState, gathered, nowSec } = context
+  const guest = clusterState.guests.get(id)
   if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
   const before = gathered.facts.agents.read.get(id)?.value
   const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())

@@ -6,7 +6,7 @@ test('trouble of Ceph is found although the node that answers has no Ceph, witho
   onTestFinished(() => watcher.end())
   await watcher.simulator.event('node-power-off', { node: 'node4' })
   await watcher.wait(20)
-  const { outcomes } = (await watcher.look())('home')
+  const { outcomes } = (await watcher.read())('home')
   const found = outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
   const ceph = found.find(({ rule }) => rule === 'ceph-unhealthy')
   expect(ceph?.params).toMatchObject({ up: 6, osds: 9 })

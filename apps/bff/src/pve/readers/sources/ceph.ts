@@ -32,8 +32,8 @@ export async function readCeph(_: string, context: RoundContext): Promise<CephSt
 
 /** The cluster's call runs on the node that answers, which may be one without Ceph (pve-manager: PVE/Ceph/Tools.pm). */
 async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStatus'> | null> {
-  const { api, signal, picture } = context
-  const isUsed = [...picture.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
+  const { api, signal, clusterState } = context
+  const isUsed = [...clusterState.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
   const calls = [
     () => api.call('clusterCephStatus', {}, { signal }),
     ...(isUsed ? nodesThere(context) : []).map((node) => () => api.call('cephStatus', { node }, { signal })),

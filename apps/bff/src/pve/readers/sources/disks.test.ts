@@ -36,7 +36,7 @@ test('a wearout that PVE took from attribute 230 is not believed', () => {
 function askedAfter(hours: number, off: readonly string[] = []): string[] {
   const nodes = new Map(['hdd', 'ssd'].map((name) => [name, nodeRow(name)]))
   const context = roundContext(async () => ({}), {
-    picture: { ...emptyClusterState, nodes },
+    clusterState: { ...emptyClusterState, nodes },
     nowSec: () => hours * 3600,
     isRuleOff: (rule) => off.includes(rule),
   })

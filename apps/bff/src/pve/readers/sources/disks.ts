@@ -57,7 +57,9 @@ const hasSmart = ({ health }: NodeDisk) => health !== undefined && health !== 'U
 
 /** ATA disks have attributes 194 or 190, "34 (Min/Max 19/52)"; NVMe and SAS disks a line of text. */
 export function celsiusOf({ attributes = [], text = '' }: Smart): number | null {
-  const raw = ['194', '190'].flatMap((wanted) => attributes.find(({ id }) => id?.trim() === wanted)?.raw ?? [])[0]
+  const raw = ['194', '190'].flatMap(
+    (attributeId) => attributes.find(({ id }) => id?.trim() === attributeId)?.raw ?? [],
+  )[0]
   const found =
     raw === undefined ? /^(?:Current Drive )?Temperature:\s+(\d+) C/m.exec(text)?.[1] : /^\d+/.exec(raw)?.[0]
   const celsius = Number(found ?? 0)

@@ -34,24 +34,29 @@ export function lastBackupOf({ archivedAt, listedAt, runs, stored, since }: Back
 
 type Deps = {
   gathered: Gathered
-  picture: () => ClusterState
+  clusterState: () => ClusterState
   restored: ClusterState | undefined
   since: (vmid: string) => number
 }
 
 /** The last backup of each guest. A result stays the same object until new tasks or archives have been read. */
-export function createLastBackups({ gathered, picture, restored, since }: Deps): (vmid: string) => LastBackup | null {
-  const { backupRuns, facts } = gathered
+export function createLastBackups({
+  gathered,
+  clusterState,
+  restored,
+  since,
+}: Deps): (vmid: string) => LastBackup | null {
+  const { backupRuns, facts: store } = gathered
   const stored = new Map([...(restored?.guests.values() ?? [])].map(({ id, lastBackup }) => [id, lastBackup]))
   const results = new Map<string, { since: number; backup: LastBackup | null }>()
   let index = { version: -1, ...indexOf(gathered) }
   let listing: { storages: unknown; at: number | null } = { storages: null, at: null }
 
   function update() {
-    const version = backupRuns.version + facts.newestBackups.version
-    const { storages } = picture()
+    const version = backupRuns.version + store.newestBackups.version
+    const { storages } = clusterState()
     if (version === index.version && storages === listing.storages) return
-    const times = [...backupStorages({ storages }).keys()].map((id) => facts.newestBackups.read.get(id)?.readAt ?? 0)
+    const times = [...backupStorages({ storages }).keys()].map((id) => store.newestBackups.read.get(id)?.readAt ?? 0)
     // An account that sees no backup storage may only lack the permission.
     const at = times.length === 0 || times.includes(0) ? null : Math.min(...times)
     if (version !== index.version || at !== listing.at) results.clear()
@@ -76,9 +81,9 @@ export function createLastBackups({ gathered, picture, restored, since }: Deps):
   }
 }
 
-function indexOf({ backupRuns, facts }: Gathered) {
+function indexOf({ backupRuns, facts: store }: Gathered) {
   const archives = new Map<string, number>()
-  for (const { value } of facts.newestBackups.read.values())
+  for (const { value } of store.newestBackups.read.values())
     for (const { vmid, takenAt } of value)
       archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
   const all = [...backupRuns.read.values()].flatMap(({ value }) =>

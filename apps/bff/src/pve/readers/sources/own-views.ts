@@ -11,14 +11,14 @@ import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
 export function ownViews(
   main: NodeAnswer,
   others: {
-    picture: ClusterState
+    clusterState: ClusterState
     answers: ReadonlyMap<string, NodeAnswer>
     /** Nodes that can be asked directly. */
     known: ReadonlySet<string>
   },
 ): NodeAnswer[] {
-  const { picture, answers, known } = others
-  const members = [...picture.nodes.values()].filter((node) => node.name !== main.node && !node.ghost)
+  const { clusterState, answers, known } = others
+  const members = [...clusterState.nodes.values()].filter((node) => node.name !== main.node && !node.ghost)
   return [
     main,
     ...members.map(

@@ -25,7 +25,7 @@ type Deps = {
   api: PveApi
   clock: Clock
   signal: AbortSignal
-  picture: () => ClusterState
+  clusterState: () => ClusterState
   onState: (vmid: number, status: string) => void
 }
 
@@ -33,7 +33,7 @@ type Deps = {
  * Asks a guest for its state when a task has started or stopped it. PVE's list shows that only with the next round of
  * pvestatd, up to ten seconds later (docs/pve-behaviour.md §7.1).
  */
-export function createPowerTasks({ api, clock, signal, picture, onState }: Deps) {
+export function createPowerTasks({ api, clock, signal, clusterState, onState }: Deps) {
   /** The tasks seen so far; null until the first list, whose tasks ended before Steward started polling. */
   let known: ReadonlySet<string> | null = null
   let askedAtMs: number[] = []
@@ -58,7 +58,7 @@ export function createPowerTasks({ api, clock, signal, picture, onState }: Deps)
       known = new Set(ended.map(({ upid }) => upid))
       if (before === null) return
       const fresh = ended.filter(({ upid }) => !before.has(upid)).toSorted((a, b) => a.starttime - b.starttime)
-      const { guests, nodes } = picture()
+      const { guests, nodes } = clusterState()
       askedAtMs = askedAtMs.filter((atMs) => clock.monotonic() - atMs < 60_000)
       // Of several tasks of a guest, the last one counts.
       for (const [id = '', type] of new Map(fresh.map((task) => [task.id, task.type]))) {

@@ -35,14 +35,14 @@ function contextAfter(first: Reading, last: Reading, took: Record<string, number
   ]
   const read = ({ at, uptimes }: Reading, before: ClusterState) =>
     assemble({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
-  const picture = read(last, read(first, emptyClusterState))
+  const clusterState = read(last, read(first, emptyClusterState))
   async function call(name: string, args: { storage?: string }, { answerMs = 8000 }) {
     const ms = took[args.storage ?? ''] ?? 10
     if (ms > answerMs)
       throw new PveError({ kind: 'timeout', reason: 'no answer', call: name, path: '/x', retryable: true })
     return { data: name === 'nodeServiceState' ? { state: 'running' } : [], ms }
   }
-  return roundContext(call, { nowSec: () => last.at + 4, picture, readAt: last.at, gathered })
+  return roundContext(call, { nowSec: () => last.at + 4, clusterState, readAt: last.at, gathered })
 }
 
 /** Alder has been silent for 15 seconds. */

@@ -6,7 +6,7 @@ import type { RoundContext, Target } from '../scheduler/round.ts'
 import { isThere } from './own-views.ts'
 
 export const nodesThere = (context: RoundContext) =>
-  [...context.picture.nodes.values()]
+  [...context.clusterState.nodes.values()]
     .filter((node) => isThere(node) && node.unknown !== 'no-right')
     .map((node) => node.name)
 
@@ -14,8 +14,8 @@ export const nodesThere = (context: RoundContext) =>
  * When pvestatd last wrote, taken from the uptime in its metrics: exact to the second however rarely they are read. 0
  * while the node is unknown.
  */
-export function wroteAt(node: string, { picture }: RoundContext): number {
-  const motion = picture.memory.nodes.get(node)
+export function wroteAt(node: string, { clusterState }: RoundContext): number {
+  const motion = clusterState.memory.nodes.get(node)
   return motion ? motion.startedAt + motion.uptime : 0
 }
 
@@ -34,14 +34,14 @@ const certainAfterSec = 25
  */
 const nodesThatMayWait = (context: RoundContext) => [
   ...nodesThere(context),
-  ...[...context.picture.nodes.values()]
+  ...[...context.clusterState.nodes.values()]
     .filter(({ state, unknown }) => state === 'unknown' && unknown === 'statistics-stalled')
     .map(({ name }) => name),
 ]
 
 /** pvestatd writes every 10 s. If all nodes are silent, something else may be wrong, so it takes longer to be certain. */
 function silentNodes(context: RoundContext): string[] {
-  const newest = Math.max(...[...context.picture.memory.nodes.keys()].map((node) => wroteAt(node, context)))
+  const newest = Math.max(...[...context.clusterState.memory.nodes.keys()].map((node) => wroteAt(node, context)))
   // A node that is only late may write at any moment, so it comes after one that has fallen silent.
   const certainly = (node: string) => Math.min(context.nowSec() - wroteAt(node, context), certainAfterSec)
   const isLate = (node: string) => newest > wroteAt(node, context) && silentFor(node, context) >= 12
@@ -101,7 +101,7 @@ const storageMs = 2000
  * the shared ones get as much more time as that one took.
  */
 async function hangingStorage(node: string, context: RoundContext): Promise<string | null> {
-  const rows = [...context.picture.storages.values()].filter((row) => row.node === node)
+  const rows = [...context.clusterState.storages.values()].filter((row) => row.node === node)
   const own = rows.find((row) => !row.shared && row.state === 'available')
   const ownMs = own ? await tookMs({ node, storage: own.storage, answerMs: storageMs }, context) : 0
   if (typeof ownMs !== 'number') return null

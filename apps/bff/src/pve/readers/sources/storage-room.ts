@@ -10,8 +10,8 @@ const answeredWithinSec = 5
 const wroteJustNow = (context: RoundContext) => (node: string) =>
   context.nowSec() - wroteAt(node, context) <= answeredWithinSec
 
-const storagesOn = (node: string, { picture }: RoundContext): string =>
-  [...picture.storages.values()]
+const storagesOn = (node: string, { clusterState }: RoundContext): string =>
+  [...clusterState.storages.values()]
     .flatMap((row) => (row.node === node && row.state === 'available' ? [row.storage] : []))
     .toSorted()
     .join()
@@ -22,7 +22,7 @@ const storagesOn = (node: string, { picture }: RoundContext): string =>
  */
 export const storageRoom: Round = {
   id: 'storageRoom',
-  part: 'nodeDetails',
+  section: 'nodeDetails',
   everySec: { watched: 600, idle: 1800 },
   slow: true,
   refusedRetryMs: noRightRetryMs * 5,

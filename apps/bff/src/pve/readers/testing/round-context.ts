@@ -15,7 +15,7 @@ export const roundContext = <Args>(
   backupViewerOf: () => null,
   signal: new AbortController().signal,
   nowSec: () => 10_000,
-  picture: emptyClusterState,
+  clusterState: emptyClusterState,
   readAt: 10_000,
   gathered: nothingGathered(),
   endpoints: new Set(),

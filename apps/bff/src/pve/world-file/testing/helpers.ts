@@ -43,7 +43,7 @@ export function renamed(lines: readonly string[], names: ReadonlyMap<string, str
   return lines
     .map((line) =>
       line
-        .replaceAll(/(?<=[ /:])[^\s:/]+/g, (part) => byOld.get(part) ?? part)
+        .replaceAll(/(?<=[ /:])[^\s:/]+/g, (token) => byOld.get(token) ?? token)
         .replace(/(?<=\/zfs-)(.+?)(?=(-frag)? )/, pool),
     )
     .toSorted()
