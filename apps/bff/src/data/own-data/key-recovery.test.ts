@@ -12,6 +12,7 @@ import { keyPath } from '../store/files.ts'
 import { lostSecrets } from '../store/lost-secrets.ts'
 import { keyText, newKey, openSeal, type Seal } from '../store/seal.ts'
 import { sealedValues, unreadableValues } from '../store/sealed-values.ts'
+import { actorTokenStore } from '../store/tables/actor-tokens.ts'
 import { boardStore } from '../store/tables/boards.ts'
 import { channelStore } from '../store/tables/channels.ts'
 import { connectionStore } from '../store/tables/connections.ts'
@@ -44,6 +45,7 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
   await pveMessageStore(database, seal).saveKey('home', 'secret')
   await pushKeyStore(database, seal).save({ publicKey: 'public', privateKey: 'secret' })
   await secretStore(database, seal).keep(owner, 'secret', 0)
+  await actorTokenStore(database, seal).save({ ...owner, token: 'secret' })
   const ticket = { kind: 'ticket' as const, ticket: 'secret', csrf: 'secret' }
   await keptSignInStore(database, seal).save({ run: 1, until: 0, holders: [{ ...owner, ticket, ticketAt: 0 }] })
   await (await createNightlyBackups({ clock: systemClock, log, database, seal, config })).setPassword('correct horse')
