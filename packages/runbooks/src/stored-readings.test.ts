@@ -97,6 +97,12 @@ test('a restore keeps the stored contents of its backup', () => {
   })
 })
 
+test('a restore from version 2 keeps the number of snapshots whose names were not read', () => {
+  const book = findRunbook('guest-restore') ?? expect.fail('no runbook')
+  const readings = upgradeReadings(book, { guest, contents: null, snapshots: 2 }, { version: 2, input: {} })
+  expect(readings).toMatchObject({ contents: null, snapshots: 2, snapshotNames: [] })
+})
+
 test('the guests of every joining node are recognized by name if their identity was not read', () => {
   const joining = { name: 'pve2', luggage: { passengers: [{ guest }] } }
   const upgraded = { former: null, luggage: { room: null, passengers: [{ identity: { name: 'web' }, places: {} }] } }

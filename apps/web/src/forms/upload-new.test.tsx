@@ -43,7 +43,7 @@ test('what PVE said of one file is gone once another one was chosen', async () =
   choose('first.iso')
   fireEvent.click(await screen.findByRole('button', { name: 'Upload' }))
   expect((await screen.findByRole('alert')).textContent).toBe(
-    'first.iso is on this storage already. Choose it in the list.',
+    'first.iso is already on this storage. Choose it in the list.',
   )
   choose('second.iso')
   await screen.findByText('second.iso')

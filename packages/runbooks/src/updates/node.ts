@@ -132,7 +132,7 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
     ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: listOf(pinned) }))] : []),
     ...cephChecks(readings.ceph),
     ...tasks.map(({ upid, type, user }) => ({
-      ...warn(`task-${upid}`, say('update.task', { type, user })),
+      ...warn(`task-${upid}`, say('update.task', { context: 'node', node, type, user })),
       passes: true as const,
     })),
   ]

@@ -195,7 +195,7 @@ function rebootStep(node: string, { own, uptime }: UpdateReadings, boots: (pve: 
       )
       if (running.length > 0) return say('node-power.came', { names: listOf(running) })
       const [task] = (await pve.node.activeTasks(node)).filter(({ type }) => !/proxy|shell/.test(type))
-      return task ? say('update.task', { type: task.type, user: task.user }) : null
+      return task ? say('update.task', { context: 'node', node, type: task.type, user: task.user }) : null
     },
   }
 }

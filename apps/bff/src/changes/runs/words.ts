@@ -6,6 +6,7 @@ const texts: Readonly<Record<string, string>> = en.runs
 /** A run's message in English, for data that leaves Steward: scripts, their comments, the log. */
 export function inEnglish({ key, params = {} }: Said): string {
   const form = Number(params['count']) === 1 ? 'one' : 'other'
-  const text = texts[key] ?? texts[`${key}_${form}`] ?? key
+  const keys = params['context'] === undefined ? [key] : [`${key}_${params['context']}`, key]
+  const text = keys.flatMap((one) => texts[one] ?? texts[`${one}_${form}`] ?? [])[0] ?? key
   return text.replaceAll(/\{\{(\w+)[^}]*\}\}/g, (_, name: string) => String(params[name] ?? ''))
 }

@@ -4,9 +4,9 @@ export const runActions = {
   hanging: 'Shutdown running for {{time}}',
   noTemplates: 'The node has no list of templates yet. In its shell, run: pveam update',
   mapping: 'mapping',
-  backupFirst: 'Backup first',
+  backupFirst: 'Back up first',
   backupFirstKeeps:
-    'Backing up first may prune old backups. Its plan lists them: make sure that this one is not among them.',
+    '(A new backup can make PVE delete older ones. Check in its plan that the backup to be restored is not one of them.)',
   moreActions: 'More actions',
   fullPlan: 'Full plan',
   snapshotName: 'Name',

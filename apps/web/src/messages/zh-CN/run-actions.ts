@@ -7,7 +7,7 @@ export const runActions = translationOf<typeof english>()({
   noTemplates: '该节点还没有模板列表。请在其 shell 中运行：pveam update',
   mapping: '映射',
   backupFirst: '先备份',
-  backupFirstKeeps: '先备份可能会清理旧备份。其执行计划会列出这些备份，请确认不包括这个备份。',
+  backupFirstKeeps: '（新备份可能导致 PVE 删除旧备份。请在备份的执行计划中确认要还原的备份不在其中。）',
   moreActions: '更多操作',
   fullPlan: '完整执行计划',
   snapshotName: '名称',

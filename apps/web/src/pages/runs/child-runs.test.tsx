@@ -59,7 +59,7 @@ afterEach(() => {
 })
 
 test.each([
-  ['en', 'Cancelled. 2 clones exist without their settings, 6 were not made'],
+  ['en', 'Cancelled. 2 clones exist without their settings, 6 not created'],
   ['zh-CN', '已取消。2 台克隆已创建但缺少设置，6 台未创建'],
 ] as const)('the page says what cancelling has left (%s)', async (locale, sentence) => {
   await loadRunTexts(locale)

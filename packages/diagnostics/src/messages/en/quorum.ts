@@ -10,7 +10,7 @@ export const quorum = {
   'quorum-lost.detail_one': '{{needed, plural}} vote is needed. Until it is present, the configuration is read-only.',
   'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
   'quorum-lost.cost':
-    'Guests keep running, but nothing can be started, changed or backed up. Nodes with HA guests are fenced.',
+    'Guests keep running, but nothing can be started, changed or backed up. Nodes with HA guests reset themselves after a minute (fencing).',
   'corosync-address-foreign.title': 'Wrong address in corosync.conf',
   'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
   'corosync-address-foreign.detail': 'The address {{address}} in corosync.conf is on no interface of {{node}}',
@@ -71,7 +71,8 @@ export const quorum = {
   'cluster-link-single.says': 'Single corosync link on {{nodes}}',
   'cluster-link-single.detail': '{{count}} nodes with a single corosync link: {{nodes}}',
   'cluster-link-single.detail_one': '{{count}} node with a single corosync link: {{nodes}}',
-  'cluster-link-single.cost': 'A network failure breaks quorum. Nodes with HA guests are fenced.',
+  'cluster-link-single.cost':
+    'A network failure breaks quorum. Nodes with HA guests reset themselves after a minute (fencing).',
   'cluster-views-unasked.title': 'Node address unknown',
   'cluster-views-unasked.says': 'Address of {{nodes}} unknown',
   'cluster-views-unasked.detail':

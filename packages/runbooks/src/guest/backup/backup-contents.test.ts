@@ -82,7 +82,7 @@ test('the backup of another guest never replaces this one', async () => {
 test('disks that backups leave out are not deleted with the guest, and are not reported as saved', async () => {
   const here = [storage('tank', ['rootdir', 'images'])]
   const films = { ...one, mp1: 'tank:vm-107-disk-2,mp=/films,size=1T', unused0: 'tank:vm-107-disk-3' }
-  const inPlace = { name: 'media', kind: 'lxc' as const, snapshots: 2 }
+  const inPlace = { name: 'media', kind: 'lxc' as const, snapshots: 2, snapshotNames: ['before-update', 'clean'] }
   const contents = await look(films, films, here)
   expect(contents.unsaved).toEqual(['/films', 'unused0'])
   expect(replaceChecks(contents, inPlace).map(({ id, level }) => `${level} ${id}`)).toEqual([

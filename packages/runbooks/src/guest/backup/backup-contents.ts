@@ -235,12 +235,15 @@ export function ownChecks(contents: Contents | null, name: string, { isOver }: {
 export const folderChecks = (contents: Contents | null): RunCheck[] =>
   contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
 
+type Replaced = { name: string; kind: GuestKind; snapshots: number; snapshotNames: readonly string[] }
+
 /** Checks what else is lost when a backup replaces the guest, besides the changes since the backup. */
 export function replaceChecks(
   contents: Contents | null,
-  { name, kind, snapshots }: { name: string; kind: GuestKind; snapshots: number },
+  { name, kind, snapshots, snapshotNames }: Replaced,
 ): RunCheck[] {
   const disks = (contents?.unsaved ?? []).join(', ')
+  const named = snapshotNames.length > 0 && { context: 'named', names: snapshotNames.join(', ') }
   return [
     ...(disks === ''
       ? []
@@ -249,7 +252,7 @@ export function replaceChecks(
             ? block('unsaved', say('restore.deletes', { name, disks }))
             : warn('unsaved', say('restore.detaches', { disks })),
         ]),
-    ...(snapshots > 0 ? [warn('snapshots', say('restore.snapshots', { count: snapshots }))] : []),
+    ...(snapshots > 0 ? [warn('snapshots', say('restore.snapshots', { count: snapshots, ...named }))] : []),
   ]
 }
 

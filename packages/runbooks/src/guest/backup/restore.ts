@@ -56,6 +56,8 @@ type Readings = GuestReadings & {
   isInReach: boolean
   contents: Contents | null
   snapshots: number
+  /** The names of the guest's snapshots, except those of save points. */
+  snapshotNames: readonly string[]
   /** The labels of the save points among the guest's snapshots. */
   savePoints: readonly string[]
   /** A copy next to its original gets its own identity. */
@@ -97,16 +99,22 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       isInReach,
       unique: !over,
       contents: asked && (await readContents(pve, asked)),
-      ...(over && readings.guest ? await readLostSnapshots(readings.guest, pve) : { snapshots: 0, savePoints: [] }),
+      ...(over && readings.guest
+        ? await readLostSnapshots(readings.guest, pve)
+        : { snapshots: 0, snapshotNames: [], savePoints: [] }),
       doomed: over && now ? beforeRemoval(now) : null,
     }
   },
   stored: {
-    version: 2,
+    version: 3,
     upgrade: (
-      old: Before<Readings, 'contents' | 'snapshots' | 'savePoints' | 'unique' | 'doomed' | 'maySetOptions'>,
+      old: Before<
+        Readings,
+        'contents' | 'snapshots' | 'snapshotNames' | 'savePoints' | 'unique' | 'doomed' | 'maySetOptions'
+      >,
     ) => ({
       snapshots: 0,
+      snapshotNames: [],
       savePoints: [],
       unique: null,
       doomed: null,
@@ -192,13 +200,13 @@ export function twinChecks(readings: Twin): RunCheck[] {
 }
 
 const contentChecks = (
-  { contents, snapshots }: Readings,
+  { contents, snapshots, snapshotNames }: Readings,
   { name, kind, node }: GuestNow,
   { over, from }: Pick<Wanted, 'over' | 'from'>,
 ): RunCheck[] => [
   ...ownChecks(contents, name, { isOver: over }),
   ...storageChecks({ contents, kind, node: over ? node : from }),
-  ...(over ? replaceChecks(contents, { name, kind, snapshots }) : []),
+  ...(over ? replaceChecks(contents, { name, kind, snapshots, snapshotNames }) : []),
   ...(over || from === node ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], from)),
 ]
 
@@ -209,10 +217,14 @@ function backupChecks({ backup, ageSec, isInReach, guest }: Readings): RunCheck[
   return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
 }
 
-async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<Readings, 'snapshots' | 'savePoints'>> {
+async function readLostSnapshots(
+  guest: GuestNow,
+  pve: PveReader,
+): Promise<Pick<Readings, 'snapshots' | 'snapshotNames' | 'savePoints'>> {
   const all = await pve.guest.snapshots(guest)
   const savePoints = all.flatMap((one) => savePointOf(one)?.label ?? [])
-  return { snapshots: all.length - savePoints.length, savePoints }
+  const snapshotNames = all.flatMap((one) => (savePointOf(one) ? [] : [one.name]))
+  return { snapshots: snapshotNames.length, snapshotNames, savePoints }
 }
 
 const overChecks = (readings: Readings): RunCheck[] => [

@@ -52,13 +52,13 @@ export const cluster = {
   'join.qdevice':
     'The cluster has a QDevice ({{host}}). Remove it before the number of nodes changes, and set it up again afterwards if the number is even.',
   'join.former': '{{node}} still has its old cluster configuration. Reinstall PVE first.',
-  'join.name-taken': 'The cluster already has a node {{member}}. Install {{node}} again under another name.',
+  'join.name-taken': 'The cluster already has a node {{member}}. Reinstall {{node}} under another name.',
   'join.name-left':
     'A removed node {{node}} left guest configurations that would appear on the new node: {{names}}. Clean them up first.',
   'join.name-alike': '{{node}} and {{member}} are easily confused in commands',
   'join.name-free': 'The name {{node}} is free in the cluster',
   'join.corosync':
-    'Corosync is running on {{node}}: it has files of a former cluster. Remove them or install the node again.',
+    'Corosync is running on {{node}}: it has files of a former cluster. Remove them or reinstall the node.',
   'join.no-guests': '{{node}} has no guests',
   'join.filed':
     '{{node}} still has guest configurations of its former cluster, and PVE refuses to join it: {{vmids}}. Reinstall PVE first.',
@@ -69,7 +69,7 @@ export const cluster = {
   'join.clock': 'The clock of {{node}} differs by {{seconds}} s. Set up time synchronisation (chrony) first.',
   'join.clock-fits': 'The clock of {{node}} is in sync',
   'join.storages':
-    'The storage configuration of the cluster replaces that of {{node}}. Data stays, add these storages again afterwards: {{names}}',
+    'The storage configuration of the cluster replaces that of {{node}}. The data is kept. Add these storages again afterwards: {{names}}',
   'join.restricted': 'The cluster allows these storages on other nodes only. Allow {{node}} afterwards: {{names}}',
   'join.lost-users': 'Users of {{node}} are lost, add them to the cluster if needed: {{names}}',
   'join.lost-groups': 'Groups of {{node}} are lost, add them to the cluster if needed: {{names}}',
@@ -94,7 +94,7 @@ export const cluster = {
   'join.seen-step_other': 'Check that the {{count}} other members see the node and have quorum',
   'join.seen-step-both': 'Check that both other members see the node and have quorum',
   'join.refused': 'PVE did not accept {{node}}. Its reasons are in the task log.',
-  'join.undo': 'To take {{node}} out again, remove it from the cluster and install it again',
+  'join.undo': 'To take {{node}} out again, remove it from the cluster and reinstall it',
   'join.not-member': '{{node}} is not a member yet',
   'join.no-certificate': '{{node}} has no certificate of the cluster yet',
   'join.not-online': '{{node}} is a member but not online yet',
@@ -126,17 +126,17 @@ export const cluster = {
   'bring.room': '{{storage}} has {{free}} GiB free. Without compression the backups would need up to {{needed}} GiB.',
   'bring.unreadable': 'The backup on {{storage}} cannot be read or is not of {{name}}. {{name}} was not removed.',
   'bring.newer': '{{name}} was started or changed after its backup and was not removed. Start a new change.',
-  'bring.not-back': '{{name}} is not back. Restore it from its backup on {{storage}}.',
+  'bring.not-back': '{{name}} was not restored. Restore it from its backup on {{storage}}.',
   'bring.not-back-refused':
-    '{{name}} is not back: the cluster does not allow its disks on {{storages}}. Enable the content type for this storage, then retry.',
-  'bring.snapshots_one': '{{name}}: {{count}} snapshot is lost, backups contain none',
-  'bring.snapshots_other': '{{name}}: {{count}} snapshots are lost, backups contain none',
+    '{{name}} was not restored: the cluster does not allow its disks on {{storages}}. Enable the content type for this storage, then retry.',
+  'bring.snapshots_one': '{{name}}: {{count}} snapshot is lost, because backups do not include snapshots',
+  'bring.snapshots_other': '{{name}}: {{count}} snapshots are lost, because backups do not include snapshots',
   'bring.folders': '{{name}}: {{paths}} is not in the backup and stays on {{node}}',
   'bring.no-pool':
     '{{name}} will be in no pool: the cluster has no pool {{pool}}. Add it there first to keep the permissions.',
   'bring.same-pool':
     '{{name}} will be in pool {{pool}} of the cluster. Users with access to this pool can also use {{name}}.',
-  'bring.pool-gone': 'The cluster has no pool {{pool}} any more. {{name}} was not removed.',
+  'bring.pool-gone': 'The cluster no longer has pool {{pool}}. {{name}} was not removed.',
   'bring.vmid':
     '{{name}} gets VMID {{vmid}}: the cluster already uses its number. Its backups keep the old one, so back it up again afterwards.',
   'bring.no-backup':

@@ -4,7 +4,8 @@ export const config = {
   'config.title-many': 'Change settings of {{name}}',
   'config.step': 'Update configuration',
   'config.same': 'Already set',
-  'config.too-many-cores': 'Will not start any more: {{cores}} CPU cores, and {{node}} has {{cpus}}',
+  'config.too-many-cores':
+    'The VM will no longer start: it would have {{cores}} CPU cores, but {{node}} has only {{cpus}}',
   'config.memory-tight': 'Configured memory exceeds the free memory of {{node}}',
   'config.cpu-host': 'With CPU type host, live migration only works between nodes with the same CPU',
   'config.may-wait': 'Some settings take effect only after the next shutdown and start',
@@ -37,10 +38,10 @@ export const config = {
   'disk.look-inside': 'Check the file system in the guest',
   'disk.agent-silent': 'File system not checked: the guest agent does not answer',
   'disk.nothing-inside': 'The guest has no mounted file system on {{disk}}',
-  'disk.followed': 'File system {{mount}} now has {{size}}',
-  'disk.not-followed': 'File system {{mount}} still has {{size}}. Extend it in the guest.',
+  'disk.followed': 'File system {{mount}} is now {{size}}',
+  'disk.not-followed': 'File system {{mount}} is still {{size}}. Extend it in the guest.',
   'disk.run-inside':
-    'File system {{mount}} still has {{size}}. Cloud images extend it at the next boot. To do it now, run in the guest as root: {{commands}}',
+    'File system {{mount}} is still {{size}}. Cloud images extend it at the next boot. To do it now, run in the guest as root: {{commands}}',
   'disk.inside': 'Extend the partition and file system in the guest afterwards. Cloud images do this at the next boot.',
   'cpu-limit.title': 'Set CPU limit of {{name}}',
   'cpu-limit.limit': 'CPU limit',

@@ -2,7 +2,7 @@
 export const exported = {
   'export.proofs-left-out': 'Checks between the steps are not included. Verify the result of each step.',
   'export.person': 'Manual steps in the guest are included as comments',
-  'export.inside': 'Commands in the guest are started, not waited for. Run the steps one by one.',
+  'export.inside': 'Commands in the guest are started without waiting for them to finish. Run the steps one by one.',
   'export.secrets': 'Set {{names}} before use. Secrets are not exported.',
   'export.asks': 'The script asks for values that earlier steps return',
   'export.root-ticket': 'Some of these calls need a login session of root@pam. API tokens are refused.',

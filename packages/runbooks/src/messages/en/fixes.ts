@@ -13,7 +13,7 @@ export const fixes = {
   'end.migration': 'The guest stays on its node. Disk copies may be left on the target node and must be removed there.',
   'end.migration-last':
     'The migration may be in its last phase. If stopped now, the guest can be left locked or stopped, with disk copies on both nodes. Waiting is safer.',
-  'end.making': 'PVE removes what was created so far. If the task has to be killed, parts are left.',
+  'end.making': 'PVE removes what was created so far. If the task has to be killed, leftovers may remain.',
   'end.snapshot': 'An incomplete snapshot and its lock may be left',
   'end.disk': 'An incomplete disk copy may be left on the storage',
   'end.shutdown': 'The shutdown request cannot be withdrawn: the guest may still shut down later',

@@ -51,7 +51,7 @@ export const hardware = {
   'hardware.network-remove-title': 'Remove {{nic}} from {{name}}',
   'hardware.network-gone': 'The guest loses its connection and address on this card',
   'hardware.new-nic': 'New network card',
-  'hardware.no-card': 'The guest has as many network cards as PVE allows',
+  'hardware.no-card': 'The guest already has the maximum number of network cards',
   'hardware.nic-missing': 'The guest has no {{nic}}',
   'hardware.vlan': 'VLAN tag',
   'hardware.vlan-why': 'Empty: no VLAN',
@@ -63,7 +63,7 @@ export const hardware = {
   'hardware.firewall': 'Firewall',
   'hardware.firewall-why': 'PVE’s firewall filters this card, if it is enabled for the guest',
   'hardware.connected': 'Connected',
-  'hardware.delete-undo': 'A deleted disk cannot be brought back',
+  'hardware.delete-undo': 'A deleted disk cannot be recovered',
 
   'device.form': 'Add a USB or PCI device to {{name}}',
   'device.title': 'Add {{device}} to {{name}}',
@@ -76,7 +76,7 @@ export const hardware = {
   'device.not-here': 'Mapping {{device}} has no device on {{node}}',
   'device.no-iommu':
     'IOMMU is off on {{node}}. Enable VT-d or AMD-Vi in its firmware; older Intel systems also need intel_iommu=on.',
-  'device.group': 'In the same IOMMU group, unavailable to the node, too: {{names}}',
+  'device.group': 'The node also loses these devices in the same IOMMU group: {{names}}',
   'device.storage': '{{node}} loses all disks of this controller',
   'device.network': '{{node}} loses this network card and every bridge that uses it',
   'device.screen': '{{node}} may lose its own screen',

@@ -35,7 +35,7 @@ export const imported = {
   'import.system-windows-why': 'SATA disk and Intel network card: Windows starts without VirtIO drivers',
   'import.system-other': 'Other',
   'import.system-other-why': 'SATA disk and Intel network card',
-  'import.firmware-why': 'Automatic: as the OVA or the source VM says, else SeaBIOS',
+  'import.firmware-why': 'Automatic: as in the OVA or the source VM, otherwise SeaBIOS',
   'import.firmware-against': 'The disk was made for other firmware and will probably not boot',
   'import.boots-bios': 'The disk has no EFI system partition: it boots with SeaBIOS',
   'import.boots-uefi': 'The disk has an EFI system partition and nothing for BIOS: it boots with UEFI',

@@ -19,7 +19,7 @@ export const migrate = {
   'migrate.mount': '{{mount}} exists only on this node',
   'migrate.mapped-device': '{{device}} cannot be migrated while the VM is running. Shut it down first.',
   'migrate.ha-storage': 'HA moves disks to storages of the same name. Leave the storage empty.',
-  'migrate.ha-along': 'HA moves to {{target}} as well: {{names}}',
+  'migrate.ha-along': 'HA also moves these guests to {{target}}: {{names}}',
   'migrate.base': 'Linked clones use {{volid}}, so PVE does not move it',
   'migrate.ha-blocks': 'An HA rule for {{sid}} does not allow {{target}}',
   'migrate.no-mapping': '{{device}} is not mapped on {{target}}',

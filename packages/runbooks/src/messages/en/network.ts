@@ -73,8 +73,8 @@ export const network = {
   'network.automatic6':
     '{{name}} gets its IPv6 address automatically, which PVE’s API cannot save. The address is lost unless you enter a fixed one.',
   'network.in-use': '{{users}} uses {{name}}. Change or remove it first.',
-  'network.guests_one': '{{count}} guest uses {{name}}, loses its network, and does not start any more: {{names}}',
-  'network.guests_other': '{{count}} guests use {{name}}, lose their network, and do not start any more: {{names}}',
+  'network.guests_one': '{{count}} guest uses {{name}}, loses its network, and can no longer start: {{names}}',
+  'network.guests_other': '{{count}} guests use {{name}}, lose their network, and can no longer start: {{names}}',
   'network.no-guests': 'No guest uses {{name}}',
   'network.way':
     '{{node}} is reached through {{names}} (address {{address}}). Check the new settings carefully before you apply them.',
@@ -84,7 +84,7 @@ export const network = {
   'network.apply-step': 'Apply the changes, then check that the node responds',
   'network.apply-costs': 'Connections through changed interfaces can be interrupted for a few seconds',
   'network.apply-way':
-    '{{node}} is reached through {{names}} (address {{address}}). If the new settings are wrong, {{node}} is unreachable until they are corrected on its own screen. The commands are in the plan below: keep this page open.',
+    '{{node}} is reached through {{names}} (address {{address}}). If the new settings are wrong, {{node}} is unreachable until they are corrected at its console. The commands are in the plan below: keep this page open.',
   'network.apply-way-held':
     '{{node}} is reached through {{names}} (address {{address}}). If the new settings are wrong, {{node}} is unreachable until it restores the previous ones by itself.',
   'network.apply-self-held':
@@ -93,27 +93,27 @@ export const network = {
   'network.apply-guests_one': 'Network of {{count}} guest can be interrupted: {{names}}',
   'network.apply-guests_other': 'Network of {{count}} guests can be interrupted: {{names}}',
   'network.apply-undo': 'Edit the interfaces again and apply',
-  'network.changed-since': 'The pending changes on {{node}} are not the same any more. Review them first.',
+  'network.changed-since': 'The pending changes on {{node}} have changed. Review them first.',
   'network.still-waits': 'Changes are still pending on {{node}}',
-  'network.cut-off': '{{node}} does not respond since the network change',
+  'network.cut-off': '{{node}} has not responded since the network change',
   'network.not-active': 'Saved, but not active on {{node}}: {{names}}. See ifreload -a on the node.',
   'network.no-autostart': '{{name}} has an address but no autostart, so the address is not used',
   'network.not-applied': 'The changes are not in effect on {{node}}',
   'network.way-back':
-    'If {{node}} does not respond afterwards: sign in as root on its own screen and restore the previous settings',
+    'If {{node}} does not respond afterwards: sign in as root at its console and restore the previous settings',
 
   'network.way-back-held':
-    'Only if {{node}} does not come back by itself: sign in as root on its own screen and restore the previous settings',
+    'Only if {{node}} does not come back by itself: sign in as root at its console and restore the previous settings',
   'network.apply-ha':
     'HA is in use. If the change cuts {{node}} off from the cluster, HA can reset it after a minute, with all its guests, before the network is restored.',
   'network.timer':
-    'Unless the change is confirmed within {{seconds}} s, {{node}} restores its present network settings by itself, even without a connection',
+    'Unless the change is confirmed within {{seconds}} s, {{node}} restores its current network settings by itself, even without a connection',
   'network.timer-old':
     '{{node}} cannot restore its network settings by itself: its SSH script is from an earlier release. Install the new one in Settings → Clusters → SSH access to nodes.',
   'network.timer-waits': 'An earlier network change on {{node}} has not been confirmed yet. Wait a minute.',
   'network.hold-step': 'Save the network settings of {{node}}, and restore them in {{seconds}} s unless confirmed',
-  'network.not-held': 'The timer on {{node}} does not run',
-  'network.still-held': 'The timer on {{node}} still runs',
+  'network.not-held': 'The timer on {{node}} is not running',
+  'network.still-held': 'The timer on {{node}} is still running',
   'network.hold-over': 'Too little time was left to apply the change on {{node}} safely. Start again.',
   'network.file-changed': '/etc/network/interfaces on {{node}} has changed since the plan. Make a new plan.',
   'network.keep-step': 'Keep the new network settings of {{node}}',

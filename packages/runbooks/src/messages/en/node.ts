@@ -15,7 +15,7 @@ export const node = {
   'sources.refresh': 'Refresh package lists',
   'sources.refresh-failed': 'A repository did not answer. The task log names it.',
   'sources.unreachable':
-    'No repository answered, so the package lists are as old as before. Check the node’s internet connection and DNS.',
+    'No repository answered, so the package lists were not updated. Check the node’s internet connection and DNS.',
   'sources.partly': 'Not every repository answered, so updates may be missing: {{repository}}',
   'node-power.title-reboot': 'Reboot {{node}}',
   'node-power.title-shutdown': 'Shut down {{node}}',
@@ -37,7 +37,7 @@ export const node = {
     'HA stops or migrates {{count}} guest. No permission to read which (Sys.Audit on /): {{names}}',
   'node-power.ha-unknown_other':
     'HA stops or migrates {{count}} guests. No permission to read which (Sys.Audit on /): {{names}}',
-  'node-power.task': 'Task {{type}} of {{user}} is running there and would be interrupted',
+  'node-power.task': 'Task {{type}} of {{user}} is running on this node and would be interrupted',
   'node-power.quorum-stays_one': 'Quorum is kept: {{count}} vote remains, {{needed}} needed',
   'node-power.quorum-stays_other': 'Quorum is kept: {{count}} votes remain, {{needed}} needed',
   'node-power.quorum-goes_one':

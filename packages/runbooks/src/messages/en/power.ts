@@ -50,7 +50,7 @@ export const power = {
   'power.no-storage':
     'Storage {{storage}} no longer exists. Empty the CD drive or remove the disk that is on it, then retry.',
   'power.media-unseen':
-    'You may not check whether {{volid}} in its CD drive still exists. Without it, the VM does not start.',
+    'No permission to check whether {{volid}} in its CD drive still exists. Without it, the VM does not start.',
   'power.no-media': 'The ISO image {{volid}} is not on {{node}}. Remove it from the CD drive, then retry.',
   'power.no-volume':
     'Disk {{volid}} not found on {{node}}. Restore it, or remove it from the configuration, then retry.',
@@ -78,8 +78,8 @@ export const power = {
     '{{card}}: PVE cannot use VLAN tag {{tag}}, because the interface name {{port}}.{{tag}} is too long. Make bridge {{bridge}} on {{node}} VLAN aware.',
   'power.passthrough': 'Cannot be hibernated: the state of passed-through devices cannot be saved ({{devices}})',
   'power.is-off': 'Guest is stopped',
-  'power.on-already': 'Guest is running already, nothing will be changed',
-  'power.off-already': 'Guest is stopped already, nothing will be changed',
+  'power.on-already': 'Guest is already running, nothing will be changed',
+  'power.off-already': 'Guest is already stopped, nothing will be changed',
   'power.reset-paused': 'The VM is paused and would stay so after a reset. Resume it first.',
   'power.is-paused': 'The VM is paused and cannot react. Resume it first, or stop it.',
   'power.hears-nothing': 'QEMU state is {{state}}: the guest cannot react. Fix the cause and resume it, or stop it.',
@@ -87,7 +87,7 @@ export const power = {
   'power.storage-full': '{{storage}} is full: the VM would pause again at once. Free up space first.',
   'power.stands-still': 'The VM is on but not executing ({{state}}). Resume it instead.',
   'power.never-ran':
-    'The VM has not booted yet and does so now. If its process is left over from a backup, stop and start it instead.',
+    'The VM has not booted yet and will boot now. If its process is left over from a backup, stop and start it instead.',
   'power.left-process':
     'The VM has not booted: its QEMU process is waiting, for example after an interrupted backup. Stop it, then start it.',
   'power.frozen': 'The QEMU process does not respond. Use Stop.',
@@ -112,7 +112,7 @@ export const power = {
     'The lock file of the guest is held, usually by PVE’s cleanup after a stop. The request is sent again after 20 seconds.',
   'power.storage-disabled':
     'Storage {{storage}} ({{key}}) is disabled on {{node}}. Enable it, or remove {{key}}, then retry.',
-  'power.incoming': 'The VM waits for its memory from a migration. If that has ended, stop the VM, then start it.',
+  'power.incoming': 'The VM is waiting for its memory from a migration. If that has ended, stop the VM, then start it.',
 
   'offer.any': 'Fix',
   'offer.rescue-start': 'Force stop and start {{name}}',

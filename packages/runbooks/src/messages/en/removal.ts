@@ -1,6 +1,6 @@
 export const removal = {
   'delete.title': 'Remove {{name}}',
-  'delete.left-over': 'Remove what is left of {{name}}, then retry',
+  'delete.left-over': 'Remove the remains of {{name}}, then retry',
   'delete.whole': '{{name}} is a complete guest and is not removed here',
   'delete.step': 'Remove guest and its disks',
   'delete.no-quorum':

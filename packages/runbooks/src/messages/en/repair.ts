@@ -5,7 +5,8 @@ export const repair = {
   'off.answers':
     '{{node}} is not off: the cluster has lost it, but it still answers. If it was reinstalled, shut it down for this change.',
   'off.reinstalled': 'A new installation of PVE answers at the address of {{node}}',
-  'off.declare-reinstalled': 'I confirm that {{nodes}} was reinstalled, and that its old installation runs nowhere',
+  'off.declare-reinstalled':
+    'I confirm that {{nodes}} was reinstalled, and that its old installation is not running anywhere',
   'off.back': '{{node}} is online again, so nothing more was done',
   'off.back-alone': '{{node}} is on: it answers again, so nothing more was done',
   'off.declare_one': 'I confirm that {{nodes}} is powered off and stays off',
@@ -16,7 +17,7 @@ export const repair = {
   'elsewhere.title-move': 'Move {{name}} to {{target}}',
   'elsewhere.title-all_one': 'Start {{count}} guest of {{node}} on another node',
   'elsewhere.title-all_other': 'Start {{count}} guests of {{node}} on other nodes',
-  'elsewhere.none-ran': 'None of these guests ran when {{node}} was lost',
+  'elsewhere.none-ran': 'None of these guests was running when {{node}} was lost',
   'elsewhere.were-off': 'Not started because they were stopped before, they stay on {{node}}: {{names}}',
   'elsewhere.not-known': 'Not started because their last state is unknown, they stay on {{node}}: {{names}}',
   'elsewhere.move': 'Move the configuration of {{name}} to {{target}}',
@@ -47,7 +48,7 @@ export const repair = {
   'restore.backup-form': 'Restore backup',
   'restore.name-why': 'Empty: as in the backup',
   'restore.unique': 'New MAC addresses and UUID',
-  'restore.unique-why': 'Two guests with the same ones disturb each other in the network',
+  'restore.unique-why': 'Two guests with the same addresses conflict on the network',
   'restore.new-identity': 'The guest gets new MAC addresses, and a VM a new UUID',
   'restore.old-identity': 'The guest gets the same MAC addresses as {{name}}. Only one of them may run.',
   'restore.same-mac': 'The guest still has the MAC address of the original: {{mac}}',
@@ -62,11 +63,11 @@ export const repair = {
   'restore.gone': 'Backup not found. It was deleted, or you have no permission for it.',
   'restore.step-over': 'Replace {{name}} with the backup',
   'restore.runs': 'The guest is running',
-  'restore.no-undo': 'The state before is lost',
+  'restore.no-undo': 'The previous state is lost',
   'restore.costs-over': 'All changes since the backup are lost',
   'restore.replaced': 'Another guest has this VMID now. Nothing was replaced.',
   'restore.starts-too':
-    'The copy starts at boot like the original. Turning that off needs the right VM.Config.Options.',
+    'The copy starts at boot like the original. Turning that off needs the permission VM.Config.Options.',
   'restore.stays-off': 'Start at boot is turned off for the copy',
   'restore.same-folders':
     'The copy mounts the same directories of the node as the original, and writes to the same files',
@@ -87,10 +88,12 @@ export const repair = {
   'restore.storage-lxc':
     '{{target}} has no storage {{storage}} for containers that you can see. Choose another one, or enable “Container” for it.',
   'restore.deletes':
-    'Not in the backup: {{disks}}. PVE would delete this data of {{name}} for good. Restore as a new guest instead, and copy it there.',
+    'Not in the backup: {{disks}}. PVE would delete this data of {{name}} permanently. Restore as a new guest instead, and copy it there.',
   'restore.detaches': 'Not in the backup: {{disks}}. The disk is kept, but detached. Attach it again afterwards.',
-  'restore.snapshots_one': '{{count}} snapshot of the guest is deleted',
-  'restore.snapshots_other': '{{count}} snapshots of the guest are deleted',
+  'restore.snapshots_one': '{{count}} snapshot of the guest will be deleted',
+  'restore.snapshots_other': '{{count}} snapshots of the guest will be deleted',
+  'restore.snapshots_named_one': '{{count}} snapshot of the guest will be deleted: {{names}}',
+  'restore.snapshots_named_other': '{{count}} snapshots of the guest will be deleted: {{names}}',
   'restore.moved': 'A storage of the backup is not available. The disks go to {{storage}}, where the guest is now.',
   'restore.storage-unknown': 'PVE does not show where the disks were. Choose a storage.',
   'restore.own': 'The backup is of {{name}}',
@@ -120,7 +123,8 @@ export const repair = {
     'HA starts nothing on a node in maintenance mode. End that mode afterwards, or these stay off: {{names}}',
   'expected.ha_one': 'HA resource of an offline node is started here after about 3 minutes: {{names}}',
   'expected.ha_other': 'HA resources of offline nodes are started here after about 3 minutes: {{names}}',
-  'expected.watchdog': 'HA resources here: {{names}}. Their node is fenced one minute after it loses quorum.',
+  'expected.watchdog':
+    'HA resources here: {{names}}. Their node resets itself (fencing) one minute after it loses quorum.',
   'expected.costs': 'The cluster can be changed again, without the votes of the offline nodes',
   'expected.step_one': 'Set expected votes to {{count}}',
   'expected.step_other': 'Set expected votes to {{count}}',
@@ -139,7 +143,7 @@ export const repair = {
   'remove.guests_other':
     'The configurations of {{count}} guests remain: {{names}}. They can be moved or removed afterwards.',
   'remove.orphans':
-    'Backup jobs write to a storage that goes with {{node}}: {{jobs}}. Choose another storage for them.',
+    'Backup jobs write to a storage that is removed with {{node}}: {{jobs}}. Choose another storage for them.',
   'remove.qdevice':
     'The number of votes changes: remove the QDevice afterwards, and add it again if the number of nodes is even',
   'remove.again': '{{node}} must not start in this network again before PVE is reinstalled on it',
@@ -160,7 +164,7 @@ export const repair = {
   'remove.mentioned_other': '{{count}} entries still name {{node}}',
   'folder.title': 'Remove the directory of {{node}}',
   'folder.member': '{{node}} is a member of the cluster',
-  'folder.none': 'The directory of {{node}} does not exist any more',
+  'folder.none': 'The directory of {{node}} no longer exists',
   'folder.unseen': 'No guests of {{node}} remain. Remove its empty directory in a root shell of any node:',
   'folder.guest': 'The configuration of {{name}} ({{vmid}}) is deleted, its disks are kept',
   'folder.file': '{{file}}',
@@ -238,7 +242,7 @@ export const repair = {
   'corosync.undo': 'The former settings need a higher config_version. Steward offers that change afterwards.',
   'corosync.changed': 'corosync.conf was changed since the plan was made, so nothing was done',
   'corosync.restarts':
-    'Corosync only takes another address at its start. It is restarted on {{nodes}}, and the cluster has no quorum for up to a few minutes. Guests keep running.',
+    'Corosync only applies a new address when it starts. It is restarted on {{nodes}}, and the cluster has no quorum for up to a few minutes. Guests keep running.',
   'corosync.ha-resets':
     'HA would reset {{nodes}} if quorum did not return within a minute. First stop pve-ha-lrm on all nodes, then pve-ha-crm, and start them again afterwards.',
   'corosync.ha-unknown': 'The state of HA could not be read. It resets its nodes after a minute without quorum.',
@@ -271,7 +275,7 @@ export const repair = {
   'corosync-repair.title': 'Repair corosync.conf on {{node}}',
   'corosync-repair.foreign':
     'The cluster’s own corosync.conf has {{address}} for {{node}}, which that node does not have. Edit links and votes instead.',
-  'corosync-repair.nobody': 'No member of the cluster with quorum answers, so the valid file cannot be read',
+  'corosync-repair.nobody': 'No quorate member of the cluster responds, so the valid file cannot be read',
   'corosync-repair.from': 'The file is taken from the cluster ({{nodes}})',
   'corosync-repair.version': 'Write /etc/pve/corosync.conf under a new version',
   'corosync-repair.copy': 'Write the same file to /etc/corosync on {{node}}',

@@ -1,7 +1,8 @@
 /** Safety checks of effects, and open problems in plans. */
 export const safety = {
   'safety.problem': 'Open problem: {{rule}}',
-  'safety.problem-hidden': 'An open problem that you may not see concerns this change. Ask an administrator.',
+  'safety.problem-hidden':
+    'An open problem that you have no permission to see affects this change. Ask an administrator.',
   'safety.unchecked': 'Could not be checked: {{rule}}',
   'safety.nearly-full': 'Storage {{storage}} has only {{free}} % free',
   'safety.pool-full':
@@ -23,7 +24,7 @@ export const safety = {
     'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
   'safety.damaged': 'This backup failed verification. The restore may fail, or restore damaged data.',
   'safety.damaged-replaces':
-    'This backup failed verification. PVE deletes the present disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
+    'This backup failed verification. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
   'safety.ha-unknown':
     'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',
   'safety.ha-resets_one':

@@ -28,7 +28,7 @@ export const setting = {
   'setting.serial-why': 'For the text console',
   'setting.machine': 'Machine',
   'setting.machine-why': 'PCI Express devices need q35',
-  'setting.machine-changes': 'The guest sees other hardware: its network interfaces may get other names',
+  'setting.machine-changes': 'The guest sees different hardware: its network interfaces may be renamed',
   'setting.needs-q35': 'The VM cannot start: {{keys}} needs the machine q35',
   'setting.bios': 'BIOS',
   'setting.seabios': 'SeaBIOS',

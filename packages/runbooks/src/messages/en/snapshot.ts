@@ -11,12 +11,12 @@ export const snapshot = {
   'snapshot.no-memory-lxc': 'Container snapshots cannot include memory',
   'snapshot.memory-off': 'The VM is stopped, there is no memory to include',
   'snapshot.memory-devices': 'This snapshot cannot include memory: PVE cannot save the state of {{devices}}',
-  'snapshot.memory-costs': 'The VM runs on while its memory is saved, and pauses briefly at the end',
+  'snapshot.memory-costs': 'The VM keeps running while its memory is saved, and pauses briefly at the end',
   'snapshot.step-take': 'Take snapshot',
   'snapshot.step-delete': 'Remove snapshot',
   'snapshot.step-rollback': 'Roll back to the snapshot',
   'snapshot.template': 'PVE cannot take snapshots of templates',
-  'snapshot.too-late': 'Not taken: the moment that it belongs to has passed',
+  'snapshot.too-late': 'Not taken: too late to match the other snapshots of the save point',
   'snapshot.not-there': 'Snapshot not found in PVE',
   'snapshot.other': 'Another snapshot {{snapshot}} was taken in the meantime and is kept',
   'snapshot.still-there': 'The snapshot still exists',
@@ -26,7 +26,7 @@ export const snapshot = {
   'snapshot.there': 'Snapshot {{snapshot}} exists',
   'snapshot.missing': 'Snapshot {{snapshot}} not found',
   'snapshot.force': 'Force: removed from the configuration even if the disk snapshot cannot be deleted',
-  'snapshot.delete-costs': 'Merging the disks can take long and slow down the guest',
+  'snapshot.delete-costs': 'Merging the disks can take a long time and slow down the guest',
   'snapshot.not-newest':
     'Snapshot {{snapshot}} is newer. Storage {{storages}} can only roll back to the newest one: remove newer snapshots first.',
   'snapshot.rollback-costs': 'All data written since the snapshot is lost',
@@ -54,7 +54,7 @@ export const snapshot = {
   'savepoint.guests': 'Guests',
   'savepoint.hours': 'Additional hours',
   'savepoint.hours-why': 'Moves the removal to another time of day, such as the night. The plan shows when.',
-  'savepoint.days': 'Keep for days',
+  'savepoint.days': 'Days to keep',
   'savepoint.days-why': 'Then Steward removes its snapshots',
   'savepoint.title': 'Save point: {{label}}',
   'savepoint.title-return': 'Bring back “{{label}}”',
@@ -71,7 +71,7 @@ export const snapshot = {
   'savepoint.fits': 'Storage {{storage}}: the snapshots take {{most}} at most, {{free}} is free',
   'savepoint.may-fill':
     'Storage {{storage}} has {{free}} free. The snapshots take up to {{most}} if the guests rewrite their disks.',
-  'savepoint.networks': 'The network settings of {{nodes}} are noted too',
+  'savepoint.networks': 'The network settings of {{nodes}} are recorded too',
   'savepoint.network-changed':
     'The network of {{node}} has changed since then: {{names}}. Put it back first if the guests need it.',
   'savepoint.expires': 'Removed automatically on {{moment}}. You stay signed in for that change only.',
@@ -93,7 +93,7 @@ export const snapshot = {
   'savepoint.starts': 'Was running at the save point, and will be started',
   'savepoint.newer-removed':
     'Later save points are removed, because the storage can only roll back to the newest: {{snapshots}}',
-  'savepoint.settings-return': 'Changed since then, and will be set back: {{settings}}',
+  'savepoint.settings-return': 'Changed since then, and will be reverted: {{settings}}',
   'savepoint.return-costs':
     'Everything that these guests have written since {{moment}} is lost. Their notes stay as they are.',
   'savepoint.removal-pauses':

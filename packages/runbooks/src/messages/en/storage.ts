@@ -12,13 +12,13 @@ export const storage = {
   'storage.download': 'Download {{file}}',
   'storage.use': 'Use {{file}}, already on {{storage}}',
   'storage.mismatch':
-    'Wrong checksum: a typing error, a new build published meanwhile, or a damaged download. Check the checksum and the file.',
+    'Wrong checksum: a typo, a new build published meanwhile, or a damaged download. Check the checksum and the file.',
   'storage.mismatch-sums':
     'Wrong checksum: expected {{wanted}}…, got {{got}}… instead. Check the checksum and the file.',
   'storage.correct': 'Change the download',
   'storage.other-sum': 'The file on {{storage}} has another checksum. It is downloaded again under a new name.',
   'storage.compared':
-    '{{file}} is on {{storage}} already. PVE compares its checksum. If it differs, the right file is downloaded under a new name.',
+    '{{file}} is already on {{storage}}. PVE compares its checksum. If it differs, the right file is downloaded under a new name.',
   'storage.not-downloaded': '{{file}} not found on the storage',
   'storage.remove': 'Delete {{file}}',
   'storage.other-file': 'Another file {{file}} was stored in the meantime and is kept',
@@ -41,14 +41,14 @@ export const storage = {
   'storage.holds': 'Storage {{storage}} holds {{kinds}}',
   'storage.no-files': 'Storage {{storage}} cannot hold files. Choose a directory, NFS or CIFS.',
   'storage.will-allow': 'The missing content type will be enabled on storage {{storage}}',
-  'storage.upload-instead': 'You may not let the node download files. Upload the file instead.',
+  'storage.upload-instead': 'You have no permission to let the node download files. Upload the file instead.',
   'storage.remove-from': 'Delete {{file}} from {{storage}}',
   'storage.file': 'File {{volid}}',
   'storage.gone': 'A deleted file cannot be restored',
   'storage.download-form': 'Download from URL',
   'storage.download-to': 'Download {{file}} to {{storage}}',
   'storage.file-name': 'File name',
-  'storage.file-name-why': 'Under which PVE keeps it',
+  'storage.file-name-why': 'The name under which PVE stores the file',
   'storage.in-use_one': '{{count}} guest uses this file: {{vmids}}',
   'storage.in-use_other': '{{count}} guests use this file: {{vmids}}',
 } as const

@@ -133,7 +133,7 @@ export const template = {
   'template.create': 'Create VM {{name}} from the image',
   'template.vmid-taken': 'VMID {{vmid}} has been taken meanwhile',
   'template.not-created': 'VM not found or still locked',
-  'template.changed': 'PVE saved another value for {{option}}',
+  'template.changed': 'PVE saved a different value for {{option}}',
   'template.create-undo': 'Remove {{name}}',
   'template.still-there': '{{name}} ({{vmid}}) still exists',
   'template.grow': 'Resize the disk to {{gib}} GiB',
@@ -186,13 +186,13 @@ export const template = {
   'convert.packages-rule': 'Enter package names, separated by spaces',
   'convert.inside': 'Commands in the guest',
   'convert.by-agent': 'Through the guest agent',
-  'convert.by-agent-why': 'Shown to you where there is none',
+  'convert.by-agent-why': 'Without a guest agent, the commands are shown for you to run',
   'convert.by-hand': 'I run them myself',
   'convert.keeps': '{{name}} stays as it is, a full clone becomes the template',
   'convert.no-network':
     '{{name}} is running, so its copy starts without network and cannot install packages. Shut {{name}} down first, or leave the packages out.',
   'convert.one-way-or-copy':
-    '{{name}} becomes a template for good and cannot be started any more. Choose a full clone to keep it.',
+    '{{name}} becomes a template permanently and can no longer be started. Choose a full clone to keep it.',
   'convert.snapshots_one':
     '{{count}} snapshot exists. PVE converts only VMs without snapshots: remove it, or choose a full clone.',
   'convert.snapshots_other':
@@ -200,9 +200,9 @@ export const template = {
   'convert.ha': '{{name}} is managed by HA. Remove it from HA first, or choose a full clone.',
   'convert.unprotect': 'Remove protection from copy {{name}}',
   'convert.agent-unseen':
-    '{{name}} is off: whether it has a guest agent shows when the copy runs. Without one nothing is changed',
+    '{{name}} is stopped, so its guest agent is checked when the copy starts. Without one, nothing is changed.',
   'convert.agent-unseen-itself':
-    '{{name}} is off. Whether it has a guest agent shows once it is started. Without one nothing is changed',
+    '{{name}} is stopped, so its guest agent is checked once it is started. Without one, nothing is changed.',
   'convert.agent-cleans': 'The guest agent removes machine-id, SSH host keys and Cloud-Init state',
   'convert.hand-none': 'No guest agent configured: run the commands that are shown in the guest',
   'convert.hand-silent': 'Guest agent not running: run the commands that are shown in the guest',
@@ -226,7 +226,7 @@ export const template = {
   'convert.install-failed': 'Installation failed: {{words}}',
   'convert.clean': 'Remove machine-id, SSH host keys and Cloud-Init state',
   'convert.not-clean': '{{file}} still has its content',
-  'convert.clean-undo-windows': 'Windows begins with its first setup at the next start',
+  'convert.clean-undo-windows': 'Windows runs its initial setup at the next start',
   'convert.clean-undo-linux': 'New SSH host keys and a new machine-id are created at the next start',
   'convert.step-inside': 'Run commands in {{name}}',
   'convert.inside-windows': 'Run it as administrator in {{name}}. It shuts the VM down.',

@@ -16,7 +16,8 @@ export const update = {
   'update.packages_one': '{{count}} package to update on {{node}}',
   'update.packages_other': '{{count}} packages to update on {{node}}',
   'update.only-reboot': '{{node}} only has to reboot for its new kernel',
-  'update.by-hand': 'No SSH access to {{node}}: a person has to run the update in its shell',
+  'update.by-hand':
+    'No SSH access to {{node}}: you will have to run the update yourself in its shell. Steward shows the command and waits.',
   'update.moves_one': '{{count}} guest is migrated: {{names}}',
   'update.moves_other': '{{count}} guests are migrated: {{names}}',
   'update.stays_one': '{{count}} guest cannot be migrated and is shut down for a reboot: {{names}}',
@@ -24,6 +25,7 @@ export const update = {
   'update.stops_one': '{{count}} guest is shut down for a reboot: {{names}}',
   'update.stops_other': '{{count}} guests are shut down for a reboot: {{names}}',
   'update.task': 'Task {{type}} of {{user}} is running on the node',
+  'update.task_node': 'Task {{type}} of {{user}} is running on {{node}}',
   'update.offline': 'Offline: {{names}}. Start all nodes before an update.',
   'update.order': 'Order: {{names}}. It stops at the first error.',
   'update.versions-differ':

@@ -17,7 +17,7 @@ export const wanted = {
   'wanted.volume': 'The volume of {{disk}} cannot be changed here',
   'wanted.storage': '{{disk}} is on another storage. Use Move disk.',
   'wanted.path': 'The path of {{disk}} cannot be changed here',
-  'wanted.shrink': '{{disk}} has {{size}}. PVE cannot shrink disks.',
+  'wanted.shrink': '{{disk}} is {{size}}. PVE cannot shrink disks.',
   'wanted.whole-gib': 'New sizes must be whole GiB, such as 32G',
   'wanted.slot': '{{disk}} is in use or does not fit this guest',
   'wanted.other-slot': 'An existing volume cannot be moved to {{disk}}. A new disk has storage and size only.',
@@ -34,7 +34,7 @@ export const wanted = {
   'wanted.long': 'The document is too long for {{max}} guests',
   'wanted.syntax': 'Invalid YAML',
   'wanted.alias': 'Anchors and aliases are not supported',
-  'wanted.twice': 'This key is there twice',
+  'wanted.twice': 'Duplicate key',
   'wanted.tab': 'Use spaces instead of tabs',
   'wanted.indent': 'Wrong indentation',
 } as const

@@ -77,7 +77,8 @@ export const repair = translationOf<typeof english>()({
   'restore.deletes':
     '备份中不包含：{{disks}}。PVE 会永久删除 {{name}} 的这些数据。请改为还原成新的客户机，再把数据复制过去。',
   'restore.detaches': '备份中不包含：{{disks}}。磁盘会保留，但会被分离，请在还原后重新连接。',
-  'restore.snapshots_other': '该客户机的 {{count}} 个快照会被删除',
+  'restore.snapshots_other': '该客户机的 {{count}} 个快照将被删除',
+  'restore.snapshots_named_other': '该客户机的 {{count}} 个快照将被删除：{{names}}',
   'restore.moved': '备份中的存储不可用。磁盘将存放到客户机当前所在的 {{storage}}。',
   'restore.storage-unknown': 'PVE 没有显示磁盘原来的位置，请选择存储。',
   'restore.own': '该备份属于 {{name}}',

@@ -13,7 +13,11 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
   if (states.length === total && states.every(({ state }) => state === 'undone'))
     return { state: 'undone', problem: null }
   if (!record.cancelling) {
-    const params = { failed: total - done, count: total }
+    // A child run that was refused, or skipped after one that it depends on, has no record.
+    const left = total - states.filter(({ state }) => state !== 'cancelled').length
+    const failed = total - done - left
+    const notStarted = left > 0 && { context: failed > 0 ? 'notStarted' : 'onlyNotStarted', done, left }
+    const params = { failed, count: total, ...notStarted }
     return { state: 'partly', problem: say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
   }
   const half = states.filter(({ state, problem }) => state === 'needs-attention' && isHalfMade(problem))

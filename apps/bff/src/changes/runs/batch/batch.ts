@@ -65,7 +65,9 @@ export function planBatch({ book, own, input, readings, atOnce }: Whole, childre
   const canBeChanged =
     isLoose && same > 0
       ? say('many.can-some', { ...counts, can: changed.length, same, ...sameContext(able, same) })
-      : say(isLoose ? (atOnce === 1 ? 'many.can-singly' : 'many.can') : 'many.can-wizard', counts)
+      : isLoose
+        ? say(atOnce === 1 ? 'many.can-singly' : 'many.can', counts)
+        : say('many.can-wizard', { ...counts, ...(atOnce === 1 && { context: 'singly' }) })
   const isHeld = children.length > 0 && children.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
   const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
   const checks: RunCheck[] = [

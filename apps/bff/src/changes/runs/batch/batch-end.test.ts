@@ -1,0 +1,27 @@
+import type { RunRecord } from '@steward/runbooks'
+import { expect, test } from 'vitest'
+import type { StoredRun } from '../../../data/store/tables/runs.ts'
+import { inEnglish } from '../words.ts'
+import type { BatchDeps } from './batch-deps.ts'
+import { finishBatch } from './batch-end.ts'
+
+const deps = {
+  clock: { now: () => 0 },
+  store: { save: async () => {}, note: async () => {} },
+  findCluster: () => null,
+} as unknown as BatchDeps
+
+test.each([
+  [['failed', 'failed', 'failed'], 'All 3 failed'],
+  [['failed'], '1 failed, 2 not started'],
+  [[], '3 not started'],
+  [['succeeded', 'failed', 'succeeded'], '1 of 3 failed, the others are done'],
+  [['succeeded', 'needs-attention'], '1 done, 1 failed, 1 not started'],
+  [['succeeded', 'cancelled'], '1 done, 2 not started'],
+])('a batch of three whose child runs are %j says "%s"', async (states, expected) => {
+  const record = { id: 1, state: 'running', steps: [] } as unknown as RunRecord
+  const children = states.map((state) => ({ record: { state } }) as StoredRun)
+  await finishBatch({ record, children, total: 3 }, deps)
+  expect(record.state).toBe('partly')
+  expect(record.problem && inEnglish(record.problem)).toBe(expected)
+})
