@@ -14,7 +14,7 @@ export const newGuest = {
   'kvm.slow': 'Without hardware virtualization the VM is many times slower',
   'new.vm': 'Create VM',
   'new.vm-title': 'Create VM {{name}}',
-  'new.too-many-cores_one': '{{node}} has {{cpus, plural}} CPU. PVE starts no VM with {{cores}}',
+  'new.too-many-cores_one': '{{node}} has {{cpus, plural}} CPU, so PVE cannot start a VM with {{cores}}',
   'new.too-many-cores': '{{node}} has {{cpus}} CPUs, so PVE cannot start a VM with {{cores}}',
   'new.vm-step': 'Create VM {{name}}',
   'new.step-system': 'System',
