@@ -8,7 +8,7 @@ import { firstLocale, loadTexts, LocaleProvider } from './messages/index.ts'
 import { router } from './router.tsx'
 
 async function start(): Promise<void> {
-  // The session is asked for while the texts load.
+  // Prefetch the session while the strings load.
   void queryClient.prefetchQuery(q('readSession'))
   const locale = firstLocale()
   document.documentElement.lang = locale
@@ -25,7 +25,7 @@ async function start(): Promise<void> {
     </StrictMode>,
   )
   if (import.meta.env.PROD && 'serviceWorker' in navigator)
-    // Browsers refuse it with a certificate that they do not trust. The app then only lacks its offline copy.
+    // Browsers refuse a service worker if they do not trust the certificate. The app then only lacks its offline copy.
     navigator.serviceWorker.register(`${ownPath}/sw.js`).catch(() => {})
 }
 

@@ -1,4 +1,4 @@
-/** Only the parts of noVNC in use; the published types are for a release with other paths. */
+/** Declares only the noVNC API in use; the published types are for a release with other paths. */
 declare module '@novnc/novnc' {
   type Credentials = { username: string; password: string; target: string }
 
@@ -9,7 +9,7 @@ declare module '@novnc/novnc' {
     disconnect(): void
     focus(): void
     sendCtrlAltDel(): void
-    /** `code`: of the key on the keyboard; null where there is none. */
+    /** `code`: the physical key's code; null if there is none. */
     sendKey(keysym: number, code: string | null): void
   }
 }

@@ -24,7 +24,7 @@ import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
 
 const root = createRootRoute({ component: RootLayout, errorComponent: PageBroken, notFoundComponent: Missing })
 
-/** All pages that need a sign-in. After it, users return to the address that they wanted. */
+/** All pages that need a sign-in. After it, users return to the URL that they requested. */
 const inside = createRoute({
   getParentRoute: () => root,
   id: 'inside',
@@ -67,7 +67,7 @@ const cluster = createRoute({
   beforeLoad: async ({ params, location }) => {
     const { session, clusters } = await readSession()
     if (!clusters.some(({ id }) => id === params.cluster)) return
-    // One session, a ticket per cluster: this one may still want its own sign-in.
+    // A session has one ticket per cluster, so this cluster may still need its own sign-in.
     const wantsTicket = session?.mode === 'signed-in' && !session.clusters.includes(params.cluster)
     if (wantsTicket) throw redirect(paths.signIn({ cluster: params.cluster, from: location.href }))
     rememberCluster(params.cluster)
@@ -84,7 +84,7 @@ const cluster = createRoute({
 
 type Validate = (search: Record<string, unknown>) => object
 
-/** Makes pages below a route: their code and their texts come when they are first opened. */
+/** Defines pages below a route. Their code and strings are loaded when they are first opened. */
 const pagesOf =
   <Parent extends AnyRoute>(parent: Parent) =>
   <const Path extends string, Name extends string, Search extends Validate | undefined = undefined>(

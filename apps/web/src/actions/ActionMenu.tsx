@@ -11,7 +11,7 @@ type Props = Omit<ComponentProps<typeof Menu>, 'parts' | 'onNear'> & {
 
 const columns = ['power', 'backup', 'change'] as const
 
-/** The menu of an object, which is the same wherever it is opened. */
+/** The action menu of a guest, node or storage. It is the same wherever it is opened. */
 export function ActionMenu({ actions, perform, ...menu }: Props) {
   const { t, locale } = useSpeech()
   const toItem = ({ label, target, off = null, hint }: Partial<Action> & { label: string; target: Target }): MenuItem =>

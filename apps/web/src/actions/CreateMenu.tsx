@@ -4,7 +4,7 @@ import { createActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
 import { usePerform } from './use-perform.ts'
 
-/** All ways to a new guest. `short`: only the plus sign, for phones. */
+/** The menu of all ways to create a guest. `short`: show only the plus sign, for phones. */
 export function CreateMenu({
   look = 'plain',
   short = false,

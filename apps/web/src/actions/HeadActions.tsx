@@ -52,7 +52,7 @@ function HeadActions({ name, list }: { name: string; list: (context: ActionConte
 }
 
 export function GuestActions({ guest }: { guest: GuestRow }) {
-  // Draws the head again at the moment when Force stop is due.
+  // Re-render the header when Force stop becomes available.
   useOverdueShutdown(guest.id)
   return <HeadActions name={guest.name ?? guest.id} list={(context) => guestActions(guest, context)} />
 }

@@ -47,13 +47,13 @@ function RowActions({ name, list, menuOnly = false }: Props) {
 type GuestProps = {
   guest: GuestRow
   menuOnly?: boolean
-  /** Why it cannot be removed, where the list knows more than the guest's row. */
+  /** Why the guest cannot be removed, if the list knows a reason that the guest's row does not show. */
   whyKept?: string | null
 }
 
 /** In a list: the one action that the guest's state calls for, and its menu. */
 export function GuestRowActions({ guest, menuOnly = false, whyKept = null }: GuestProps) {
-  // Draws the row again at the moment when Force stop is due.
+  // Re-render the row when Force stop becomes available.
   useOverdueShutdown(guest.id)
   const list = (context: ActionContext) =>
     guestActions(guest, context).map((action) =>

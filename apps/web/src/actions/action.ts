@@ -14,21 +14,21 @@ export type Target =
 
 export type ActionGroup = 'power' | 'backup' | 'change' | 'rare'
 
-/** One thing that can be done with an object. Heads, menus, rows and search all show these. */
+/** An action on a guest, node or storage. Page headers, menus, list rows and search all show the same actions. */
 export type Action = {
   id: string
   label: string
   icon: IconName
   group: ActionGroup
-  /** A button in the object's head. `fix` ends a problem of the object. */
+  /** Show the action as a button in the object's header. `fix` marks one that resolves a problem of the object. */
   head?: 'usual' | 'fix'
   hint?: string
-  /** Why it is not possible now. */
+  /** Why the action is disabled; null if it is available. */
   off: string | null
   target: Target
 }
 
-/** All that the lists of actions depend on. */
+/** Everything that the available actions depend on. */
 export type ActionContext = {
   t: T
   cluster: string
@@ -43,7 +43,7 @@ export type ActionContext = {
   storages: readonly StorageRow[]
   findingsOf: (guest: { id: string }) => readonly FindingRow[]
   isShutdownOverdue: (vmid: string) => boolean
-  /** PVE's own page of an object, or why there is none. */
+  /** The URL of an object's page in PVE's own web interface, or why there is none. */
   pvePage: (node: string, id: string) => { url: string } | { off: string }
 }
 
@@ -61,7 +61,7 @@ export function openInPve({ t, pvePage }: ActionContext, node: string, id: strin
 
 const inHeadAtMost = 3
 
-/** The fix comes first, and is never the one that has no room. */
+/** The actions shown as header buttons. A fix comes first, so that it is never the one dropped for lack of room. */
 export const inHead = (actions: readonly Action[]): Action[] =>
   [...actions.filter(({ head }) => head === 'fix'), ...actions.filter(({ head }) => head === 'usual')].slice(
     0,

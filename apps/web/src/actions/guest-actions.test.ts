@@ -13,7 +13,7 @@ const ids = (...given: Parameters<typeof list>) => list(...given).map(({ id }) =
 const head = (...given: Parameters<typeof list>) => inHead(list(...given)).map(({ id }) => id)
 const offOf = (id: string, ...given: Parameters<typeof list>) => list(...given).find((action) => action.id === id)?.off
 
-test('the head follows the state', () => {
+test('the header follows the state', () => {
   expect(head({})).toEqual(['console', 'reboot', 'shutdown'])
   expect(head({ state: 'stopped' })).toEqual(['start'])
   expect(head({ state: 'paused' })).toEqual(['resume'])
@@ -35,7 +35,7 @@ test('a forced stop is due after ten seconds of a shutdown, not while most guest
   expect([5, 11].map((now) => isOverdue({ startedAt: 0 } as never, now))).toEqual([false, true])
 })
 
-test('only a lock that was left over has Unlock in the head', () => {
+test('only a lock that was left over has Unlock in the header', () => {
   expect(ids({ lock: 'backup' })).toContain('clear-lock')
   expect(head({ lock: 'backup' })).not.toContain('clear-lock')
   expect(head({ lock: 'backup' }, { findingsOf: () => [{ rule: 'lock-left-over' } as FindingRow] })[0]).toBe(

@@ -15,7 +15,7 @@ export function guestActions(guest: GuestRow, context: ActionContext): Action[] 
     (verb.fits?.(guest, context) ?? true)
   const actions = guestVerbs.filter(applies).map((verb) => toAction(verb, guest, context))
   if (hasOwnGuests) return actions
-  // Remove stays last.
+  // Insert before Remove, which stays last.
   return actions.toSpliced(-1, 0, openInPve(context, guest.node, `${guest.kind}/${guest.id}`))
 }
 

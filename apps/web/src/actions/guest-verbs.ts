@@ -13,20 +13,20 @@ export type GuestVerb = {
   id: ActionName
   icon: IconName
   group: ActionGroup
-  /** Absent if it only opens a page. */
+  /** Absent if the action only opens a page. */
   runbook?: RunbookId
   target: Of<Target>
-  /** The same for several guests. */
+  /** The bulk version of the action, for several guests. */
   bulk?: OfMany
-  /** Whether it makes sense in the guest's state. */
+  /** Whether the action makes sense in the guest's state. */
   fits?: Of<boolean>
   off?: Of<string | null>
   head?: Of<Action['head']>
-  /** Templates never run, so most verbs are not for them. */
+  /** Whether the action also, or only, applies to templates. Most do not, because templates never run. */
   templates?: 'too' | 'only'
-  /** Also for users who only see their own guests. */
+  /** Also offered to users who only see their own guests. */
   forOwners?: true
-  /** It cuts the power. */
+  /** The action cuts the guest's power. */
   isAbrupt?: true
 }
 
@@ -75,7 +75,7 @@ const onlineNodes = ({ nodes }: ActionContext) =>
   nodes.filter(({ state }) => state === 'online').map(({ name }) => name)
 const toNode = ({ t }: ActionContext, node: string) => t('actions:migrateToNode', { node: cleanText(node, 63).plain })
 
-/** All that can be done with guests, in the order of the menu. A verb for one disk or value belongs to its row instead. */
+/** All guest actions, in menu order. An action on a single disk or setting belongs to that row instead. */
 export const guestVerbs: readonly GuestVerb[] = [
   {
     id: 'console',
@@ -108,7 +108,7 @@ export const guestVerbs: readonly GuestVerb[] = [
     ...power('start', 'start'),
     bulk: many('start'),
     fits: mayBeOff,
-    // A second start is no way to find out whether it runs.
+    // Do not offer Start for a guest that may still be running: it could end up running twice.
     off: (guest, { t }) => (wasRunning(guest) ? t('actions:off-was-running') : null),
     head: (guest) => (wasRunning(guest) ? undefined : 'usual'),
     forOwners: true,

@@ -16,7 +16,7 @@ import type { ActionContext } from './action.ts'
 
 const pvePort = 8006
 
-/** null until it is known what the user may do. */
+/** The context for building actions; null until the user's permissions are known. */
 export function useActionContext(): ActionContext | null {
   const t = useT()
   const cluster = useClusterId()

@@ -6,7 +6,7 @@ import type { Target } from './action.ts'
 
 export type Perform = (action: { label: string; target: Target }) => void
 
-/** Does what an action says. `busy` is the label of the one whose plan is being made. */
+/** Performs an action. `busy` is the label of the action whose plan is being loaded. */
 export function usePerform(): { perform: Perform; busy: string | null } {
   const cluster = useClusterId()
   const router = useRouter()

@@ -4,7 +4,7 @@ import { formatAge } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { CopyButton, cx } from '../ui/index.ts'
 
-/** A running guest is asked at least once a day. */
+/** An address older than this is stale: a running guest is queried at least once a day. */
 const oldAfterSec = 25 * 3600
 
 type Props = {

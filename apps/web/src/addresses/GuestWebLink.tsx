@@ -8,7 +8,7 @@ export const hostOf = (link: string): string => link.split('/')[2] ?? link
 const looks = {
   plain: 'gap-1.5 text-ink-2 hover:text-accent hover:underline',
   accent: 'link-action gap-1.5',
-  /** Only the arrow. */
+  /** Shows only the arrow icon. */
   icon: 'size-control justify-center rounded-md hover:bg-hover',
 }
 

@@ -8,7 +8,9 @@ import { GuestWebLink, hostOf } from './GuestWebLink.tsx'
 
 const WebPageDialog = lazy(async () => ({ default: (await import('./WebPageDialog.tsx')).WebPageDialog }))
 
-/** A guest's web page in its head. A proposal is not a link: its dialog shows the whole address before it is confirmed. */
+/**
+ * A guest's web page in its header. A suggested URL is not a link: a dialog shows it in full before it is confirmed.
+ */
 export function GuestWebPage({ guest }: { guest: GuestRow }) {
   const t = useT()
   const [isOpen, setOpen] = useState(false)

@@ -109,12 +109,12 @@ test('a slow response does not replace newer data from the stream', async () => 
   expect(client.getQueryData(queryKey)).toEqual(facts(2000, 'told'))
   await read(facts(3000, 'read after'))
   expect(client.getQueryData(queryKey)).toEqual(facts(3000, 'read after'))
-  // The server's clock was set back by an hour: what it says now counts.
+  // The server's clock was set back by an hour, and its new status must be accepted.
   await read(facts(3000 - 3_600_000, 'clock set back'))
   expect(client.getQueryData(queryKey)).toEqual(facts(3000 - 3_600_000, 'clock set back'))
 })
 
-test('a first answer that was under way when a run ended is asked for again', async () => {
+test('a first response that was under way when a run ended is asked for again', async () => {
   const client = new QueryClient()
   const queryKey = ['readRun', { params: { cluster: 'home', run: '12' } }]
   const states = ['running', 'succeeded']

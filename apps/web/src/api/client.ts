@@ -24,7 +24,10 @@ export class ApiError extends Error {
   }
 }
 
-/** Only Steward's own errors have both. The table of all codes would cost each first page more than it weighs here. */
+/**
+ * Recognises Steward's own error body by its shape. Checking against the table of all codes would enlarge the initial
+ * bundle.
+ */
 const isFromSteward = (body: Partial<ErrorBody> | null): body is ErrorBody =>
   typeof body?.code === 'string' && typeof body.requestId === 'string'
 
@@ -32,9 +35,9 @@ export function toApiError(error: unknown): ApiError {
   return error instanceof ApiError ? error : new ApiError('internal', error instanceof Error ? error.message : '')
 }
 
-/** Reads that were refused for lack of a sign-in, by path. They are not sent again before there may be one. */
+/** Reads that were refused for lack of a sign-in, by path. They are not retried until a sign-in may have happened. */
 const refusedReads = new Map<string, ApiError>()
-/** A refusal that was on its way during a sign-in says nothing about the new session. */
+/** Counts sign-ins, so that a refusal that was in flight during one is not applied to the new session. */
 let signIns = 0
 export function forgetRefusedReads(): void {
   signIns += 1
@@ -58,7 +61,7 @@ async function readError(response: Response, call: string): Promise<ApiError> {
   try {
     body = await response.json()
   } catch {
-    // Not from Steward: a proxy's page, or a connection cut in the middle.
+    // The body is not Steward's: a proxy's error page, or a truncated response.
   }
   if (!isFromSteward(body)) return new ApiError(response.status >= 500 ? 'steward-away' : 'internal', call)
   // If the strings cannot be loaded, the error is shown by its code.
@@ -150,7 +153,7 @@ type Caller<N extends RouteName> =
     : (args: CallArgs<N>, signal?: AbortSignal) => Promise<Reply<N>>
 type Api = { readonly [N in RouteName]: Caller<N> }
 
-// The array overload of fromEntries is untyped, and so the table needs no assertion: its keys are those of `routes`.
+// The array overload of fromEntries is untyped, so the table needs no assertion: its keys are those of `routes`.
 const callers = Object.keys(routes)
   .filter(isRouteName)
   .map((name): readonly unknown[] => [name, (args: Loose = {}, signal?: AbortSignal) => request(name, args, signal)])

@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react'
 
-// The server's clock counts: a wrong clock in a tablet must not make fresh facts look old.
+// The offset to the server's clock, which is authoritative: a wrong clock in a tablet must not make fresh data look
+// old.
 let offsetSeconds = 0
 let now = Math.floor(Date.now() / 1000)
 let timer: ReturnType<typeof setInterval> | undefined
@@ -20,7 +21,7 @@ function tick(): void {
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener)
-  // Without listeners the time has stood still.
+  // Without listeners the timer is stopped, so `now` is stale.
   if (timer === undefined) now = serverNow()
   timer ??= setInterval(tick, 1000)
   return () => {
@@ -31,7 +32,7 @@ function subscribe(listener: () => void): () => void {
   }
 }
 
-/** The server's time in Unix seconds; renders again each second. For small parts only. */
+/** The server's time in Unix seconds. Re-renders every second, so use it only in small components. */
 export const useNow = (): number => useSyncExternalStore(subscribe, () => now)
 
 /** Watches a condition that depends on the time. Renders again only when its result changes. */

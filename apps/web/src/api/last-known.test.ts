@@ -8,7 +8,7 @@ const guests = ['listGuests', { params: { cluster: 'home' } }]
 const address = '/last-known'
 let kept: Map<string, Response>
 
-/** As in a browser that was closed without signing out. */
+/** Stores a cache as a browser leaves it when it is closed without signing out. */
 function left(endsAt: number, rows: object[] = []) {
   const state = { session: { user: 'lena@pve', expiresAt: endsAt } }
   const lists = [

@@ -7,7 +7,7 @@ const store = 'last-known'
 const address = '/last-known'
 const everyMs = 60_000
 
-/** The data of the first pages. Each list has the time when it was read. */
+/** The queries that are cached for offline use: the data of the main pages, each with its read time. */
 const kept = new Set<unknown>([
   'readSession',
   'readCluster',
@@ -39,7 +39,7 @@ async function save(): Promise<void> {
   await (await open())?.put(address, Response.json(known))
 }
 
-/** Without a connection, a phone shows the last known data and its age. */
+/** Whether the offline cache is being maintained. Without a connection, a phone shows this data and its age. */
 let isKept = false
 export function keep(): void {
   if (isKept) return

@@ -1,5 +1,5 @@
-// When the lists of a cluster were read last, also when nothing in them had changed. Not in the query cache: a quiet
-// minute would otherwise draw every list again twelve times.
+// When each cluster's lists were last read, even if nothing changed. Kept outside the query cache, where a quiet minute
+// would re-render every list twelve times.
 const lastRead = new Map<string, number>()
 
 export const noteRead = (cluster: string, readAt: number): void => {

@@ -6,11 +6,11 @@ import { invalidate, queryClient } from './query.ts'
 import { reloadAfterUpdate } from './reload-after-update.ts'
 import { joinStream, type StreamNews } from './shared-stream.ts'
 
-/** `lost` since when; `paused` while the tab is hidden. */
+/** The state of the live stream. `lost` has the time of the loss; `paused` applies while the tab is hidden. */
 export type StreamState = { state: 'idle' | 'connecting' | 'open' | 'paused' } | { state: 'lost'; since: number }
 
 const closeAfterHiddenMs = 30_000
-/** A sign-in ends the session before it, and brings the cookie of the new one a moment later. Streams reopen after 3 s. */
+/** A sign-in ends the previous session, and the new cookie arrives a moment later. Streams reopen after 3 s. */
 const cookieAfterMs = 1000
 
 let state: StreamState = { state: 'idle' }
@@ -81,7 +81,7 @@ function wakeUp(): void {
 /**
  * Keeps the stream of this cluster open while the tab is visible; null without a sign-in. Used once, by the shell.
  *
- * @param user Whose rights decide what is in the stream.
+ * @param user Whose permissions decide what is in the stream.
  */
 export function useLiveStream(of: string | null, user: string | null): void {
   useEffect(() => {

@@ -1,19 +1,19 @@
 import type { ClusterStatus } from '@steward/contracts'
 import { type QueryClient, replaceEqualDeep } from '@tanstack/react-query'
 
-/** Otherwise, after its clock was set back, all news of a server would be ignored for as long. */
+/** A status that is older by more than this means that the server's clock was set back, and is accepted anyway. */
 const clockTrustMs = 60_000
 
-/** Keeps the newest facts: a slow reply may be older than news that the stream has brought in the meantime. */
+/** Picks the newer cluster status: a slow reply may be older than an update that the stream has delivered meanwhile. */
 export function newestStatus(held: ClusterStatus | undefined, next: ClusterStatus): ClusterStatus {
   const isOlder = held !== undefined && next.at < held.at && held.at - next.at < clockTrustMs
   return isOlder ? held : replaceEqualDeep(held, next)
 }
 
-/** Applies to replies and to news of the stream. */
+/** Makes the query cache keep the newest cluster status, whether it comes from a reply or from the stream. */
 export function keepNewestStatus(client: QueryClient): void {
   client.setQueryDefaults(['readCluster'], {
-    // This key only holds facts.
+    // Safe cast: this query key only holds a cluster status.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     structuralSharing: (held, next) => newestStatus(held as ClusterStatus | undefined, next as ClusterStatus),
   })

@@ -1,4 +1,4 @@
-/** Steward's path on its host: '', or for example '/steward' behind a proxy. Its code is in `assets/` below it. */
+/** Steward's base path: '', or for example '/steward' behind a proxy. The app's code is in `assets/` below it. */
 export const ownPath = import.meta.env.PROD
   ? new URL(/* @vite-ignore */ '..', import.meta.url).pathname.replace(/\/$/, '')
   : ''

@@ -1,7 +1,7 @@
 type Life = {
-  /** Called when the page is left. It may stay in memory, with all its open connections. */
+  /** Called when the user leaves the page, which may stay in memory with its open connections. */
   left: () => void
-  /** Called when it is shown again from memory. */
+  /** Called when the page is restored from the back/forward cache. */
   back: () => void
 }
 

@@ -19,7 +19,7 @@ const answers = (...replies: readonly { status: number; body: unknown }[]) => {
 }
 const refusal = (code: string) => ({ code, message: '', requestId: 'r1' })
 
-test('a part of a page that found no place among slow calls is read again', async () => {
+test('a query that the full queue of slow calls refused is retried', async () => {
   vi.useFakeTimers()
   const full = { status: 429, body: refusal('too-many-requests') }
   const sent = answers(full, full, { status: 200, body: [{ service: 'pveproxy' }] })

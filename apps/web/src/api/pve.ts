@@ -26,11 +26,11 @@ export const pve = <N extends PassThroughName>(cluster: string, name: N, params:
       })
     },
     staleTime: 10_000,
-    // Slow calls to a node wait for each other in the server. A page that reads all its parts again may find no place.
+    // Slow calls to a node are queued in the server, and a page that refetches all its queries may overflow that queue.
     retry: (count, error) => (isHeldBack(error) ? count < 4 : retriesOnce(count, error)),
   })
 
 const isHeldBack = (error: Error) => toApiError(error).code === 'too-many-requests'
 
-/** For plans: the slow calls of the page before may still occupy a node. */
+/** The retry policy for plans: the previous page's slow calls may still occupy a node. */
 export const retriesIfPaused = (count: number, error: Error): boolean => isHeldBack(error) && count < 4

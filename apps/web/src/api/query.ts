@@ -37,7 +37,7 @@ export function q<N extends ReadName>(name: N, ...[args]: Args<N>) {
 /** The last known data, for a bad connection. Loaded on demand, so that the first page does not wait for it. */
 export const lastKnown = () => import('./last-known.ts')
 
-/** Reads these routes again wherever their data is shown. */
+/** Refetches these routes wherever their data is shown. */
 export async function invalidate(...names: readonly ReadName[]): Promise<void> {
   await Promise.all(names.map((name) => queryClient.invalidateQueries({ queryKey: [name] })))
 }

@@ -1,7 +1,10 @@
 let hasInput = false
 let isOutdated = false
 
-/** Not tied to a field: a form with several steps also holds input whose fields are no longer shown. */
+/**
+ * Records that the user has typed something. Not tied to a field: a multi-step form also holds input whose fields are
+ * no longer shown.
+ */
 export function noteInput(): void {
   hasInput = true
 }

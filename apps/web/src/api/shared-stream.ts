@@ -8,20 +8,23 @@ export type StreamNews =
   | { message: LiveMessage }
 
 type Hello = Extract<LiveMessage, { type: 'hello' }>
-/** Tabs that listen ask: a new one by its id for all that it has missed, the others whether anybody is there. */
+/**
+ * A message between tabs. A new tab asks, by its id, for what it has missed; the others ask whether the tab with the
+ * stream is alive.
+ */
 type Note = { ask: string | null } | { news: readonly StreamNews[]; to: string | null }
 
 const reopenAfterMs = 3000
 const askEveryMs = 2000
-/** A busy page answers late, and a frozen one never. */
+/** Unanswered pings before another tab takes over the stream. A busy tab answers late, and a frozen one never. */
 const toleratedSilences = 2
 
 /**
- * Browsers allow six connections to a server over HTTP/1.1, and a stream in each tab would block the seventh tab. So one
- * tab holds the stream and passes on what it receives. A lock decides which one: when a tab is closed, the browser gives it
- * to the next. Returns a function that leaves.
+ * Subscribes to a live stream that all tabs share, and returns the unsubscribe function. Browsers allow six connections
+ * to a server over HTTP/1.1, so a stream per tab would block the seventh tab. One tab holds the stream and relays its
+ * messages. A lock decides which one, and passes to the next tab when that one is closed.
  *
- * @param name The same for all tabs that may receive the same.
+ * @param name Identical for all tabs that may receive the same data.
  */
 export function joinStream(address: string, name: string, hear: (news: StreamNews) => void): () => void {
   // Only pages over TLS, or from this machine, have locks. Elsewhere each tab has a stream of its own.
@@ -48,7 +51,7 @@ export function joinStream(address: string, name: string, hear: (news: StreamNew
     if (!mine.stream) return
     mine.stream.close()
     held = null
-    // Another tab has taken over, because this one did not answer.
+    // Another tab has taken over, because this one did not respond.
     if (!signal.aborted) void queue(false)
   }
 
@@ -62,7 +65,7 @@ export function joinStream(address: string, name: string, hear: (news: StreamNew
   })
   const timer = setInterval(() => {
     if (held) return
-    // Counted in questions, not in seconds: after a sleep of the computer, no tab is late.
+    // Count unanswered pings rather than seconds, so that no tab seems late after the computer has slept.
     if (silences > toleratedSilences) {
       silences = 0
       turn.abort()
@@ -83,7 +86,7 @@ export function joinStream(address: string, name: string, hear: (news: StreamNew
 }
 
 type Stream = {
-  /** For a tab that joins now: the state, and the newest version of each list. */
+  /** The messages that bring a new tab up to date: the state, and the newest version of each list. */
   soFar: () => StreamNews[]
   close: () => void
 }

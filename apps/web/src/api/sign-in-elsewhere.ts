@@ -2,8 +2,8 @@ import { useEffect, useEffectEvent, useRef } from 'react'
 import { ownPath } from './own-path.ts'
 
 /**
- * All tabs share the session's cookie: when one signs in, those that wait for it can go on, too. Calls back when another
- * tab has signed in, or may have done so while this one was hidden. Returns a function that notifies the other tabs.
+ * Calls back when another tab has signed in, or may have done so while this one was hidden: all tabs share the session
+ * cookie, so a tab that waits for a sign-in can continue. Returns a function that notifies the other tabs.
  */
 export function useSignInElsewhere(look: () => void): () => void {
   const onNews = useEffectEvent(look)
@@ -23,6 +23,6 @@ export function useSignInElsewhere(look: () => void): () => void {
       document.removeEventListener('visibilitychange', onVisibility)
     }
   }, [])
-  // A channel does not receive its own messages, and so this tab goes its own way.
+  // A channel does not receive its own messages, so this tab is not notified.
   return () => own.current?.postMessage(null)
 }

@@ -9,7 +9,7 @@ export function signInHere(event: MouseEvent): void {
   ask()
 }
 
-/** Whether the user has asked to sign in, and a function that withdraws that. Used once, by the shell. */
+/** Whether the user has asked to sign in, and a function that dismisses the request. Used once, by the shell. */
 export function useSignInRequest(): [isAsked: boolean, close: () => void] {
   const [isAsked, setAsked] = useState(false)
   useEffect(() => {

@@ -23,7 +23,10 @@ export function useMayOpen(what: 'consoles' | 'shells', cluster: string): boolea
   return session?.mode === 'signed-in' && session[what].includes(cluster)
 }
 
-/** Opened with the code from the terminal: read-only, except that it can confirm nodes' certificates. */
+/**
+ * Whether the session was opened with the code from the terminal. It is read-only, except that it can confirm node
+ * certificates.
+ */
 export const useIsTerminal = (): boolean => useSession()?.session?.mode === 'terminal'
 
 /** Reads the session again, also for the router's guards, which take it from the cache. */

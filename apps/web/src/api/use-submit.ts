@@ -2,7 +2,7 @@ import { useMutation } from '@tanstack/react-query'
 import { type ApiError, toApiError } from './client.ts'
 import { queryClient } from './query.ts'
 
-/** One action of a form, with its progress and its last error. */
+/** Wraps a form's submit action, and tracks whether it is pending and its last error. */
 export function useSubmit<Args extends readonly unknown[]>(action: (...args: Args) => Promise<void>) {
   const { isPending, error, mutate, reset } = useMutation<void, ApiError, Args>(
     {

@@ -9,17 +9,17 @@ import { type BoardWords, dayOf, moment, wordsOf } from './words.ts'
 
 type Props = {
   board: BoardView
-  /** When its state was last read (Unix seconds); null: just now. */
+  /** When the board's state was last read (Unix seconds); null: just now. */
   staleSince: number | null
-  /** Absent: it is only looked at. */
+  /** Absent for a read-only board. */
   press?: Press
-  /** A screen on the wall is the clock of the room too (Unix milliseconds). */
+  /** The time to display, because a wall screen doubles as a clock (Unix milliseconds). */
   clock?: number
-  /** Within another page its sentence is not the heading of the page. */
+  /** In a preview, the board's headline is not the page's heading. */
   isPreview?: boolean
 }
 
-/** The tiles of a board with one sentence over them, as large as the place allows. */
+/** A board's headline and tiles, scaled to fill the available space. */
 export function BoardFace({
   board: { locale, notices, isMaintained, photos, tiles },
   staleSince,
@@ -83,7 +83,7 @@ const forgotten = (tile: TileView): TileView => ({
   pressed: null,
 })
 
-/** Colour never says it alone: the words do, and the mark before them has a shape of its own. */
+/** Tile styles by state. Colour is never the only signal: each state also has a label and a distinct icon. */
 const looks: Readonly<Record<TileState, string>> = {
   works: 'border-line',
   'cared-for': 'border-warn bg-warn-wash',
@@ -150,7 +150,7 @@ function Tile({ tile, photo, words, locale, onOpen }: TileProps) {
   )
 }
 
-/** Follows the size of the place: a tablet may be turned, and a preview is small. */
+/** The number of columns, which follows the container's size: a tablet may be rotated, and a preview is small. */
 function useColumns(tiles: number) {
   const place = useRef<HTMLUListElement>(null)
   const [columns, setColumns] = useState(3)

@@ -3,7 +3,7 @@ import { moment, type BoardWords } from './words.ts'
 
 type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { words: BoardWords }
 
-/** News for the household: announcements, and a change that is running. */
+/** Notices for the household: announcements, and a running change. */
 export function Notices({ notices, isMaintained, locale, words }: Props) {
   if (notices.length === 0 && !isMaintained) return null
   return (
@@ -19,7 +19,7 @@ export function Notices({ notices, isMaintained, locale, words }: Props) {
   )
 }
 
-/** "today" needs no day, and what has begun only its end. */
+/** Formats a notice's period. The date is omitted for today, and the start once it has passed. */
 function whenOf({ from, until }: BoardNotice, { locale, words }: Pick<Props, 'locale' | 'words'>): string {
   const hasBegun = from === null || from <= Date.now() / 1000
   if (hasBegun) return until === null ? '' : words.until(moment(until, locale))

@@ -2,7 +2,7 @@ import { fullAddress, isThisMachine } from '../api/index.ts'
 import { QrCode } from './QrCode.tsx'
 import { type BoardWords } from './words.ts'
 
-/** The code to type, and the same for a phone that can read it; the code opens nothing by itself. */
+/** Shows the pairing code as text and as a QR code. The code alone grants no access. */
 export function Pairing({ code, words, wasPaired }: { code: string; words: BoardWords; wasPaired: boolean }) {
   return (
     <div className="grid h-full place-content-center justify-items-center gap-6 text-center">

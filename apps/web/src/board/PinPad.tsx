@@ -4,7 +4,7 @@ import type { BoardWords } from './words.ts'
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9']
 const key = 'grid min-h-16 place-content-center rounded-lg border border-line-control text-2xl active:bg-selected'
 
-/** Large keys for a wall, and a field for who has a keyboard. */
+/** A PIN pad with large keys for a wall tablet, and a field for a physical keyboard. */
 export function PinPad({ words, isBusy, onPin }: { words: BoardWords; isBusy: boolean; onPin: (pin: string) => void }) {
   const [pin, setPin] = useState('')
   const onSubmit = (event: FormEvent) => {

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { PinPad } from './PinPad.tsx'
 import { moment, type BoardWords } from './words.ts'
 
-/** Asks Steward; without a PIN the one that is still remembered is meant. null: none is. */
+/** Sends a tile action. If `pin` is null, the remembered PIN is used; resolves to null if there is none. */
 export type Press = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
 type Props = {
   tile: TileView

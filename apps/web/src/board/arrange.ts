@@ -1,4 +1,4 @@
-/** A tile is read from three metres when it is about this much wider than high. */
+/** The aspect ratio at which a tile is most legible from three metres. */
 const wanted = 1.6
 
 /** The number of columns that gives the largest tiles of a good shape while all of them fit on the screen. */

@@ -1,7 +1,7 @@
 import type { TileView } from '@steward/contracts'
 import type { BoardWords } from './words.ts'
 
-/** One sentence for all tiles. It names what is worst, and says of the rest only what they show. */
+/** A one-sentence summary of all tiles. It names the worst state, and claims no more about the rest than they show. */
 export function headline(tiles: readonly TileView[], words: BoardWords): string {
   const broken = tiles.filter(({ state, pressed }) => state === 'broken' && pressed?.state !== 'running')
   const [first, second] = broken

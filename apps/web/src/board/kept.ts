@@ -1,8 +1,11 @@
 import type { BoardReply } from '@steward/contracts'
 
-/** A tablet that starts while Steward is unreachable shows its tiles with an unknown state. */
+/**
+ * The storage key of the cached board. A tablet that starts while Steward is unreachable shows its tiles with an
+ * unknown state.
+ */
 const place = 'board'
-/** Pictures are large, and a tablet's memory wears out. */
+/** The minimum interval between saves: photos are large, and a tablet's flash memory wears out. */
 const everySec = 300
 
 export type Kept = { reply: Extract<BoardReply, { state: 'shown' }>; heardAt: number }
@@ -17,7 +20,7 @@ export function keep(reply: BoardReply, heardAt: number): void {
   try {
     localStorage.setItem(place, JSON.stringify({ reply, heardAt } satisfies Kept))
   } catch {
-    // Full, or not allowed: it will start without.
+    // Storage is full or blocked, so the board will start without a cached copy.
   }
 }
 
@@ -34,6 +37,6 @@ export function forget(): void {
   try {
     localStorage.removeItem(place)
   } catch {
-    // Not allowed: nothing was kept either.
+    // Storage is blocked, so there is nothing to remove.
   }
 }

@@ -10,10 +10,10 @@ import { usePress } from './use-press.ts'
 import { wordsOf } from './words.ts'
 
 const everyMs = 5_000
-/** On some screens, a picture that does not move for months burns in. */
+/** How often the content is shifted, because a static image burns in on some screens. */
 const shiftEveryMs = 60_000
 const staleAfterSec = 30
-/** A connection that broke without a word would be waited for until it is given up, a quarter of an hour later. */
+/** The request timeout. A silently dropped connection would otherwise hang for a quarter of an hour. */
 const patienceMs = 10_000
 
 /** Inside another page: `/embed/<id>#<key>`. The part after `#` only leaves the browser as a header to Steward. */
@@ -32,7 +32,7 @@ function BoardPage({ begin }: { begin: Heard }) {
   useNight(now)
   const step = Math.floor(now / shiftEveryMs) % 4
   const shift = ['translate-0', 'translate-x-0.5', 'translate-0.5', 'translate-y-0.5'][step]
-  // A clock that was put back must not make old news fresh.
+  // A clock that was set back must not make old data look fresh.
   const isStale = isFromMemory || (heardAt !== null && Math.abs(now / 1000 - heardAt) > staleAfterSec)
   return (
     <div className="h-dvh overflow-hidden">
@@ -78,7 +78,7 @@ const Stopped = ({ isLocked, wasPaired }: { isLocked: boolean; wasPaired: boolea
 type Heard = { reply: BoardReply | null; heardAt: number | null; isFromMemory: boolean; isGone: boolean }
 type Hearing = Heard & { look: () => void }
 
-/** Opens the board once, which changes the screen's key, and then asks again and again. */
+/** Opens the board once, which rotates the device's key, and then polls it. */
 function useBoard(begin: Heard): Hearing {
   const [heard, setHeard] = useState(begin)
   const build = useRef<string | null>(null)
@@ -100,7 +100,7 @@ function useBoard(begin: Heard): Hearing {
       if (isFromWorker || (build.current !== null && reply.build !== build.current)) return location.reload()
       build.current = reply.build
       if (reply.state === 'shown') {
-        // Pictures are sent once for each version of the board.
+        // Photos are sent once for each version of the board.
         photos.current = reply.board.photos ? { version: reply.board.version, all: reply.board.photos } : known
         reply.board.photos = photos.current?.all ?? null
       }
@@ -144,7 +144,10 @@ async function readEmbed(id: string, query: { photos?: number }, signal?: AbortS
   return { build, state: 'shown', board }
 }
 
-/** Once for each load of the page, however often it is drawn: two at a time would each change the key. */
+/**
+ * The open request is sent once per page load, however often the board renders: two at a time would each rotate the
+ * key.
+ */
 let opening: Promise<BoardReply> | null = null
 function opened(): Promise<BoardReply> {
   opening ??= api.openBoard({}, AbortSignal.timeout(patienceMs)).catch((error: unknown) => {
@@ -154,7 +157,7 @@ function opened(): Promise<BoardReply> {
   return opening
 }
 
-/** An old tablet is slow to draw: it waits a little for the answer rather than draw twice. */
+/** An old tablet renders slowly, so wait this long for the response rather than render twice. */
 const soonMs = 400
 async function beginning(): Promise<Heard> {
   const begin = { reply: null, heardAt: null, isFromMemory: false, isGone: false }
@@ -175,7 +178,7 @@ function useTicks(ms: number): number {
   return now
 }
 
-/** Between ten at night and seven a bright wall wakes people. */
+/** Dims the board between 22:00 and 07:00, when a bright screen would wake the household. */
 function useNight(now: number) {
   const hour = new Date(now).getHours()
   const isNight = hour >= 22 || hour < 7
@@ -185,7 +188,7 @@ function useNight(now: number) {
   }, [isNight])
 }
 
-/** Browsers allow it over TLS only; elsewhere the tablet's own settings have to keep it on. */
+/** Keeps the screen on. Browsers only allow that over TLS; elsewhere the tablet's own settings must do it. */
 function useAwake() {
   useEffect(() => {
     const hold = () => {
@@ -209,5 +212,5 @@ void beginning().then((begin) =>
 )
 // After a power cut, a screen on a wall has to reload the page by itself.
 if (import.meta.env.PROD && embed === undefined && 'serviceWorker' in navigator)
-  // Browsers refuse it with a certificate that they do not trust. The board then only lacks its offline copy.
+  // Browsers refuse a service worker if they do not trust the certificate. The board then only lacks its offline copy.
   navigator.serviceWorker.register(`${ownPath}/sw-board.js`, { scope: `${ownPath}/board` }).catch(() => {})

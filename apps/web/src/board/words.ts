@@ -1,6 +1,6 @@
 import type { Board, TileAction } from '@steward/contracts'
 
-/** For people who know nothing of PVE; the only sentences of that kind. */
+/** The board's strings, written for household members who know nothing about PVE. */
 const en = {
   works: 'Works',
   'cared-for': 'Being worked on',
@@ -110,7 +110,7 @@ const dayMs = 86_400_000
 const daysAgo = (date: Date) =>
   Math.round((new Date().setHours(0, 0, 0, 0) - new Date(date).setHours(0, 0, 0, 0)) / dayMs)
 
-/** The time of today, else the day too; a day of the week means one near by. */
+/** Formats a time: only the clock for today, with the weekday for nearby days, and otherwise with the date. */
 export function moment(at: number, locale: Board['locale']): string {
   const date = new Date(at * 1000)
   const days = daysAgo(date)

@@ -22,17 +22,17 @@ type Props = {
   help: string
   /** An empty table draws the frame alone, so that nothing moves when the readings arrive. */
   table: Table
-  /** One word for each line, when there is more than one. */
+  /** A label for each line, when there is more than one. */
   lines?: readonly string[]
   format: (value: number) => string
   formatTime: (time: number) => string
-  /** The word for a moment without a reading. */
+  /** The label for a moment without a reading. */
   notRead: string
-  /** The limit, which is the top of the scale. Without it, a round value above the largest reading is. */
+  /** The top of the scale. Defaults to a round value above the largest reading. */
   max?: number | null
   /** The values are bytes. */
   isBinary?: boolean
-  /** Follows the value: "of 6 GiB". */
+  /** Text shown after the value: "of 6 GiB". */
   limit?: string
   events?: readonly ChartEvent[]
   /** Only one chart of a grid needs to name its events. */
@@ -40,13 +40,13 @@ type Props = {
   low?: boolean
 }
 
-/** Five minutes each in a day. */
+/** The most points to plot: about one per five minutes of a day. */
 const pointsAtMost = 300
 
 type Cursor = readonly [time: number | null, move: (time: number | null) => void]
 const CursorContext = createContext<Cursor | null>(null)
 
-/** Several measures of one thing in two columns (three if `wide`), with one cursor for all. */
+/** Lays out several charts of one object in two columns (three if `wide`), with a shared cursor. */
 export function ChartGrid({ wide = false, children }: { wide?: boolean; children: ReactNode }) {
   const [time, move] = useState<number | null>(null)
   const cursor = useMemo(() => [time, move] as const, [time])
@@ -59,7 +59,7 @@ export function ChartGrid({ wide = false, children }: { wide?: boolean; children
   )
 }
 
-/** One measure over time. The drawing library is loaded when a chart is shown. */
+/** A chart of one metric over time. The plotting library is loaded on first use. */
 export function Chart(props: Props) {
   const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
   const table = useMemo(() => thinned(props.table, pointsAtMost), [props.table])

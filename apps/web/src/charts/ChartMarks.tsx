@@ -43,7 +43,7 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
     const next = shown[index + 1]
     return namesEvents && (!next || share(next.time) - share(event.time) > 2 * labelRoom)
   }
-  // Both ends of a day show the same clock.
+  // In a 24-hour span, both ends would have the same time label.
   const isDay = Math.round((to - from) / 86_400) === 1 && /^\d\d:\d\d$/.test(formatTime(from))
   const endsNow = serverNow() - to < (to - from) / 12
   return (

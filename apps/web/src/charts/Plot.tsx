@@ -31,7 +31,7 @@ export function Plot({ table, top }: { table: Table; top: number }) {
   )
 }
 
-/** Counts up when the colours change: a canvas does not follow by itself. */
+/** A counter that increases when the theme changes, because a canvas does not repaint by itself. */
 function useThemeChange(): number {
   const [count, setCount] = useState(0)
   useEffect(() => {

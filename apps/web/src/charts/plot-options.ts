@@ -1,7 +1,10 @@
 import type uPlot from 'uplot'
 import { gapsOf, type Table } from './series.ts'
 
-/** A canvas knows no custom properties and no light-dark(): hidden elements say what the colours are now. */
+/**
+ * A canvas supports neither CSS variables nor light-dark(), so the current colours are read from hidden elements with
+ * these classes.
+ */
 export const colours = { line: 'text-ink-2', fill: 'text-chart-fill', gap: 'text-line-2' }
 
 /** One line with a faint area, further lines dashed, hatching where nothing was read. */

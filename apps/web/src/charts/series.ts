@@ -2,15 +2,15 @@ export const spans = ['hour', 'day', 'week', 'month', 'year'] as const
 export type Span = (typeof spans)[number]
 export const toSpan = (text: string | undefined): Span => spans.find((span) => span === text) ?? 'day'
 
-/** One reading as PVE keeps it: an absent key is a gap. */
+/** One data point from PVE's RRD. A missing key is a gap. */
 export type Reading = Readonly<Partial<Record<string, number>>> & { readonly time: number }
 
 /** Times and one list of values for each key, equally long; null where nothing was read. */
 export type Table = { times: number[]; values: (number | null)[][] }
 
 /**
- * Brings readings into columns. Missing keys become null; where whole readings are missing a row of nulls is put in, so
- * that no line is drawn across the hole.
+ * Converts readings to columns. Missing keys become null, and a row of nulls is inserted where whole readings are
+ * missing, so that no line is drawn across the gap.
  */
 export function toTable(readings: readonly Reading[], keys: readonly string[]): Table {
   const sorted = withoutOpenEnd(
@@ -32,7 +32,7 @@ export function toTable(readings: readonly Reading[], keys: readonly string[]): 
   return table
 }
 
-// PVE opens the newest row before it has its values. One or two empty rows at the end are that, and not a gap.
+// PVE creates the newest row before it has values, so up to this many empty rows at the end are not a gap.
 const openRows = 2
 
 function withoutOpenEnd(sorted: readonly Reading[], keys: readonly string[]): readonly Reading[] {

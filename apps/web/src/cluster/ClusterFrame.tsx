@@ -7,7 +7,7 @@ import { errorWords } from './error-words.ts'
 import { Resting } from './Resting.tsx'
 import { SignInLink } from './SignInLink.tsx'
 
-/** An error of the API in the reader's words, with PVE's own message and the call. */
+/** Shows an API error in the user's language, with PVE's own message and the call. */
 export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {
   const t = useT()
   const mode = useSession()?.session?.mode
@@ -50,7 +50,7 @@ type Shown = {
   again: () => void
 }
 
-/** Loading, failed or stale, said once for every list; the children are drawn when there is something to draw. */
+/** Renders the loading, error and stale states of a cluster list, and the children once there is data. */
 export function ClusterFrame({ facts, children }: { facts: Shown; children: ReactNode }) {
   if (facts.error) return <ErrorNotice error={facts.error} onAgain={facts.again} />
   if (facts.isLoading) return <Loading />

@@ -4,7 +4,7 @@ import { Mark, Quote } from '../ui/index.ts'
 import { errorWords } from './error-words.ts'
 import { SignInLink } from './SignInLink.tsx'
 
-/** Why a form was not taken, inline, with PVE's own words where it has some. */
+/** Shows inline why a form was rejected, with PVE's own message if there is one. */
 export function FormError({ error }: { error: ApiError | null }) {
   const t = useT()
   const isBack = useHasReconnected(error?.code === 'steward-away')

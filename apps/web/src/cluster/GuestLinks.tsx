@@ -8,7 +8,7 @@ import { useClusterId } from './cluster-context.ts'
 
 const shownAtMost = 24
 
-/** The names of guests as links. Of many, the rest follows on request. */
+/** Guest names as links. A long list is collapsed. */
 export function GuestLinks({ guests }: { guests: readonly Pick<GuestRow, 'id' | 'name'>[] }) {
   const t = useT()
   const cluster = useClusterId()

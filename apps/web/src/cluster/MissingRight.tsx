@@ -7,7 +7,10 @@ import { useClusterId } from './cluster-context.ts'
 /** The permission that PVE requires for a call, named where it is missing. */
 export type Right = { privilege: string; path: string }
 
-/** The lines come from the server, which knows what is held there already: a line without it would take that away. */
+/**
+ * Explains a missing permission, with commands that grant it. They come from the server, which knows the existing
+ * permissions: a command that omitted those would remove them.
+ */
 export function MissingRight({ right: { privilege, path }, children }: { right: Right; children: ReactNode }) {
   const grant = useQuery(q('readGrant', { params: { cluster: useClusterId() }, query: { path, privilege } }))
   return <Forbidden commands={grant.data?.commands ?? []}>{children}</Forbidden>

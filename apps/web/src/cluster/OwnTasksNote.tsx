@@ -2,7 +2,7 @@ import { useT } from '../messages/index.ts'
 import { seesOwnTasksOnly } from './cluster-data.ts'
 import { useCluster } from './use-rows.ts'
 
-/** Stands wherever tasks are listed or counted: who may see only their own must not take them for all. */
+/** A note that the user only sees their own tasks. Shown wherever tasks are listed or counted. */
 export function OwnTasksNote() {
   const t = useT()
   const { facts } = useCluster()

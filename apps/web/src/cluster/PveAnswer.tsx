@@ -11,13 +11,13 @@ import { Resting } from './Resting.tsx'
 type Props<Data> = {
   query: UseQueryResult<PassThroughReply<Data>>
   right: Right
-  /** The node that is asked, cleaned for a sentence. */
+  /** The name of the queried node, sanitised for use in a sentence. */
   node: string
   what?: string
   children: (data: Data, reply: PassThroughReply<Data>) => ReactNode
 }
 
-/** One of a node's own answers: it waits, loads, fails, rests and is forbidden by itself. */
+/** Renders a query to a node, including its waiting, loading, error, paused and forbidden states. */
 export function PveAnswer<Data>({ query, right, node, what, children }: Props<Data>) {
   const t = useT()
   const error = query.error ? toApiError(query.error) : null

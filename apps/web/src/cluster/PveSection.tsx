@@ -13,7 +13,7 @@ type Props<Data> = {
   children: (data: Data) => ReactNode
 }
 
-/** One of PVE's own answers: it loads, fails and is forbidden by itself. */
+/** Renders a query to PVE, including its loading, error and forbidden states. */
 export function PveSection<Data>({ query, right, children }: Props<Data>) {
   const t = useT()
   if (query.data) return children(query.data.data)

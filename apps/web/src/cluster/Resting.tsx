@@ -4,7 +4,7 @@ import { Button, Card, inSentence, Unknown } from '../ui/index.ts'
 import { useClusterId } from './cluster-context.ts'
 import { FormError } from './FormError.tsx'
 
-/** Steward asks this node nothing slow for now; who has seen to the cause may have it asked again. */
+/** A notice that slow calls to this node are paused, with a button to resume them once the cause is fixed. */
 export function Resting({ node, onAgain }: { node: string; onAgain: () => void }) {
   const t = useT()
   const cluster = useClusterId()

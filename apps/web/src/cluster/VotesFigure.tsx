@@ -13,7 +13,10 @@ const looks = {
 }
 const lookOf = (present: boolean | null) => looks[present === null ? 'unknown' : present ? 'here' : 'gone']
 
-/** One block per vote, a bracket over as many as are needed. Many votes have no names: then the count leads. */
+/**
+ * Draws one block per vote, with a bracket over the number needed for quorum. With many votes, names are omitted and
+ * the count is emphasised.
+ */
 export function VotesFigure({ quorum, large = false, note }: Props) {
   const t = useT()
   const { votes, needed, present, expected, qdevice } = quorum
@@ -67,7 +70,7 @@ export function VotesFigure({ quorum, large = false, note }: Props) {
   )
 }
 
-/** The bracket over the votes that are needed, and their number beside it; over it where it covers all. */
+/** The bracket over the needed votes, with their number beside it, or above it if it spans all blocks. */
 function Needed({ needed, blocks }: { needed: number; blocks: number }) {
   const t = useT()
   const covers = Math.min(needed, blocks)

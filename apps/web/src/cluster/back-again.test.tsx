@@ -7,7 +7,7 @@ import { loadTexts, LocaleProvider } from '../messages/index.ts'
 import { FormError } from './FormError.tsx'
 
 afterEach(() => {
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   cleanup()
   vi.unstubAllGlobals()
@@ -32,7 +32,7 @@ test('the warning that Steward may be off disappears when it is back', async () 
     </LocaleProvider>,
   )
   const tell = (event: string) => act(() => void stream.dispatchEvent(new Event(event)))
-  // The request may fail before the stream does: that it is still open says nothing.
+  // The request may fail before the stream does, so an open stream proves nothing.
   tell('open')
   expect(screen.queryByText(/Check that Steward is running/)).not.toBeNull()
   tell('error')

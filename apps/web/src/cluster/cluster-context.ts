@@ -1,11 +1,11 @@
 import { createContext, use } from 'react'
 
-/** The cluster that the page is about: the one in the address, else the one looked at last. */
+/** The cluster that the page is about: the one in the URL, or else the one last viewed. */
 export const ClusterContext = createContext<string | null>(null)
 
 export function useClusterId(): string {
   const cluster = use(ClusterContext)
-  if (cluster === null) throw new Error('no cluster here')
+  if (cluster === null) throw new Error('useClusterId was called outside a cluster page')
   return cluster
 }
 
@@ -15,17 +15,17 @@ export function rememberCluster(cluster: string): void {
   try {
     localStorage.setItem(key, cluster)
   } catch {
-    // Then the first cluster is taken the next time.
+    // Storage is blocked, so the first cluster is used next time.
   }
 }
 
-/** The cluster looked at last, if it still exists, else the first. */
+/** The cluster last viewed if it still exists, or else the first. */
 export function currentCluster(known: readonly { id: string }[]): string | null {
   let remembered: string | null = null
   try {
     remembered = localStorage.getItem(key)
   } catch {
-    // As above.
+    // Storage is blocked: fall back to the first cluster.
   }
   return known.find(({ id }) => id === remembered)?.id ?? known[0]?.id ?? null
 }

@@ -5,7 +5,7 @@ import { inSentence } from '../ui/index.ts'
 /** The keys come from the server, so the type of `t` cannot check their parameters. */
 type Saying = (keys: readonly string[], params: Record<string, string | number>) => string
 
-/** An error in the reader's words, for one line beside a form. A newer server may send a code that this page does not know. */
+/** A one-line error message in the user's language. A newer server may send a code that this page does not know. */
 export function errorWords({ code, body }: ApiError, t: T): string {
   if (code === 'steward-away') return t('serverAwayTail')
   const { key, params = {} } = body?.reason ?? {}

@@ -48,7 +48,7 @@ test('only confirmed problems that are neither ignored nor consequences are list
   expect(notices.map(({ rule }) => rule)).toEqual(['a'])
 })
 
-test('one fact on seven guests is one entry', () => {
+test('one finding on seven guests is one entry', () => {
   const rows = Array.from({ length: 7 }, (_, index) =>
     row({ id: `r:guest/${index}`, subject: { kind: 'guest', id: `${index}` } }),
   )

@@ -5,10 +5,12 @@ import { localeOf, type T } from '../messages/index.ts'
 import { shortened } from '../ui/index.ts'
 
 type Part = 'title' | 'says' | 'detail' | 'cost'
-/** A text whose key is made from data. The set tests of the rules hold that each one exists. */
+/** Translates a key that is built from data. The rules' tests check that every such key exists. */
 type Saying = (key: string, params: Record<string, string | number>) => string
 
-/** One of a rule's texts with the finding's values. Names and PVE's words in them are cleaned: they are hostile input. */
+/**
+ * One of a rule's strings with the finding's values. Names and PVE messages in them are untrusted, and are sanitised.
+ */
 export function sayRule(t: T, rule: string, part: Part, params: FindingRow['params'] = {}): string {
   return sayer(t)(`rules:${rule}.${part}`, clean(params, localeOf(t)))
 }
@@ -20,11 +22,14 @@ export function guideLines(t: T, finding: Pick<FindingRow, 'fix' | 'params'>): s
 export const guideTitle = (t: T, finding: Pick<FindingRow, 'fix' | 'params'>) =>
   sayer(t)(`guides:${finding.fix}.title`, clean(finding.params))
 
-// The keys are made of rules' ids, which the type of `t` cannot list; a test holds that each has its texts.
+// The keys are built from rule ids, which the type of `t` cannot list. A test checks that each rule has its strings.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const sayer = (t: T): Saying => t as unknown as Saying
 
-/** PVE's messages often end with what to do, and lists of names with how many more there are. */
+/**
+ * The length limit for errors is generous: PVE's messages often end with what to do, and lists of names with how many
+ * more there are.
+ */
 const longestError = 300
 
 /** Amounts that can reach thousands. Other numbers may be ids. */
@@ -52,7 +57,7 @@ const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
     ]),
   )
 
-/** A part of the data that rules need. */
+/** The display name of a rule input. */
 export const sayRuleInput = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
 export const sayThreshold = (t: T, name: string): string => sayer(t)(`rules:threshold.${name}`, {})
 
@@ -73,11 +78,11 @@ export const worstFirst = (a: FindingRow, b: FindingRow) =>
   weight[a.severity] - weight[b.severity] || a.firstSeenAt - b.firstSeenAt || (a.id < b.id ? -1 : 1)
 export const flagOf = { critical: 'critical', warning: 'warn', notice: 'notice' } as const
 
-/** Words of "why is it stuck?". */
+/** Translates a string of the "Why is it stuck?" diagnosis. */
 export const sayStuck = (t: T, key: string, params: FindingRow['params'] = {}): string =>
   sayer(t)(`stuck:${key}`, clean(params, localeOf(t)))
 
-/** The server sends a duration in seconds, texts show it in words. */
+/** Replaces the server's duration in seconds with a formatted one. */
 export const withAge = ({ seconds, ...params }: FindingRow['params'], locale: Locale): FindingRow['params'] =>
   seconds === undefined ? params : { ...params, age: formatDuration(Number(seconds), locale) }
 export const stuckGuideTitle = (t: T, fix: string) => sayer(t)(`guides:${fix}.title`, {})

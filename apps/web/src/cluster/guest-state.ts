@@ -3,10 +3,10 @@ import { formatPercent } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import type { MarkName, Tone } from '../ui/index.ts'
 
-/** How a state is drawn and said: mark, word, and the reason where one is known. */
+/** How a state is displayed: icon, colour, label, and the reason if one is known. */
 export type StateWords = { mark: MarkName; tone: Tone; word: string; reason: string | null }
 
-/** Whatever is asked of its node would only be waited for. */
+/** Whether the guest's node is unreachable, so that any request to it would only hang. */
 export const isAway = ({ unknown }: Pick<GuestRow, 'unknown'>): boolean =>
   unknown === 'node-offline' || unknown === 'node-silent'
 
@@ -39,7 +39,7 @@ export function sayMemory(share: number | null, t: T): string {
   return share > 1 ? t('facts:memoryOfProcess', { percent: formatPercent(share) }) : formatPercent(share)
 }
 
-/** The last state that was known of one whose state is not; null: none was. */
+/** The last known state of a guest whose current state is unknown; null if there is none. */
 function lastOf({ rawState }: Pick<GuestRow, 'rawState'>): 'running' | 'stopped' | 'paused' | null {
   return rawState === 'running' || rawState === 'stopped' || rawState === 'paused' ? rawState : null
 }
@@ -50,7 +50,7 @@ export function guestState(guest: Judged, t: T): StateWords {
   const { mark, tone } = drawn[guest.state]
   const word = guest.state === 'other' && guest.rawState !== '' ? guest.rawState : t(`facts:guest-${guest.state}`)
   if (guest.unknown !== null) {
-    // The last known state is not shown as if it still held.
+    // The last known state must not be shown as if it were current.
     const last = guest.state === 'unknown' ? lastOf(guest) : guest.state
     const said = last === null ? word : t('facts:guestWas', { state: t(`facts:guest-${last}`) })
     return { mark: 'unknown', tone: 'unknown', word: said, reason: whyUnknown(guest.unknown, t) }

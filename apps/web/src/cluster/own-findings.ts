@@ -8,7 +8,7 @@ import { useFindings } from './use-rows.ts'
 
 type Tone = 'critical' | 'warn' | undefined
 
-/** The open findings of each guest, node and storage: the only judgement that lists, meters and pages draw. */
+/** The open findings of each guest, node and storage. Lists, meters and pages all derive their warnings from these. */
 export type OwnFindings = {
   guest: (guest: Pick<GuestRow, 'id'>) => readonly FindingRow[]
   node(node: Pick<NodeRow, 'name'>): readonly FindingRow[]
@@ -37,7 +37,7 @@ export function ownFindings(rows: readonly FindingRow[], now: number, limits: Me
   }
 }
 
-/** Every row of a list asks, so all share one result. */
+/** Cached, because every row of a list needs the same result. */
 const sorted = new WeakMap<readonly FindingRow[], { minute: number; limits: MeterLimits; findings: OwnFindings }>()
 
 function ownFindingsAt(rows: readonly FindingRow[], minute: number, limits: MeterLimits): OwnFindings {

@@ -15,7 +15,10 @@ export type Problem = {
 
 /** Each of these guests needs its own Force stop. */
 const neverGrouped = new Set(['shutdown-stuck', 'guest-frozen'])
-/** From how many objects on they share a row. A shared row has no fix of its own, so graver problems stay apart longer. */
+/**
+ * How many objects with the same finding it takes to group them into one row. A grouped row has no fix button, so more
+ * severe problems stay separate longer.
+ */
 const groupedFrom = { critical: 4, warning: 4, notice: 2 } as const
 
 /** Findings that are not a consequence of others, grouped by rule, severity and shown state. Worst first. */
@@ -37,7 +40,7 @@ export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] 
   })
 }
 
-/** Causes of much else, and what a user is waiting for right now. They must not be lost among old problems. */
+/** Rules whose problems cause many others, or that a user is waiting on. They must not be lost among old problems. */
 const urgent = ['quorum-lost', 'quorum-split', 'node-offline', 'node-hangs', 'shutdown-stuck', 'guest-frozen']
 const weight = { critical: 0, warning: 1, notice: 2 } as const
 
@@ -56,7 +59,7 @@ export function openProblems(rows: readonly FindingRow[], now: number) {
   const problems = worstCauseFirst(problemsOf(rows, now), rows)
   const open = problems.filter(({ state }) => state === 'open')
   return {
-    /** Seen only now: they may be over in a moment. */
+    /** Problems that are not confirmed yet and may be over in a moment. */
     pending: problems.filter(({ state, severity }) => state === 'pending' && severity !== 'notice'),
     grave: open.filter(({ severity }) => severity !== 'notice'),
     notices: open.filter(({ severity }) => severity === 'notice'),
@@ -72,7 +75,7 @@ export function sayNames(t: T, names: readonly string[], count: number = names.l
   return params.count > 0 ? t('findings:namesMore', params) : params.names
 }
 
-/** The title: the finding's own sentence, or for several the name of the fact and whom it is about. */
+/** A problem's title: the finding's own sentence, or for a group the rule's name and the affected objects. */
 export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>): string {
   const [first] = rows
   if (!first || rows.length > 1)
@@ -89,7 +92,10 @@ export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>)
 }
 
 type Named = Pick<FindingRow, 'subject' | 'params'>
-/** Two dead services of one node are one name, but two guests with the same name are two. */
+/**
+ * The distinct subject names of some findings. Two dead services on one node give one name, but two guests with the
+ * same name give two.
+ */
 export const namesOf = (rows: readonly Named[]): string[] => [
   ...new Map(rows.map((row) => [`${row.subject.id.split('/')[0]} ${nameOf(row)}`, nameOf(row)])).values(),
 ]
@@ -111,7 +117,7 @@ export function nameOf({ subject: { kind, id }, params }: Named): string {
 /** The parameters in which rules give a guest by its VMID. */
 const vmidParams = ['guest', 'other', 'about', 'first', 'source']
 
-/** People know their guests by name. `names`: by VMID. */
+/** Users know their guests by name. `names`: by VMID. */
 export function withGuestNames(row: FindingRow, names: ReadonlyMap<string, string | null>): FindingRow {
   const named = vmidParams.flatMap((key) => {
     const name = names.get(String(row.params[key]))

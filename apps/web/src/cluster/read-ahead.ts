@@ -1,6 +1,6 @@
 import { q, queryClient } from '../api/index.ts'
 
-/** Asks for all lists at once, while the code of the page that shows them is still loading. */
+/** Prefetches all lists of a cluster while the code of the page that shows them is still loading. */
 export function readAhead(cluster: string): void {
   const about = { params: { cluster } }
   void queryClient.prefetchQuery(q('readCluster', about))

@@ -11,7 +11,7 @@ const waits = /^(qm|vz)(shutdown|reboot)$/
 export const shutdownOf = (tasks: readonly TaskRow[], id: string): TaskRow | undefined =>
   tasks.find(({ subject, state, type }) => subject === id && state === 'running' && waits.test(type))
 
-/** Most guests have stopped by then. */
+/** Whether a shutdown has taken longer than most guests need. */
 export const isOverdue = (task: TaskRow | undefined, now: number): boolean =>
   task !== undefined && now - task.startedAt >= forceStopOfferSec
 

@@ -11,7 +11,7 @@ import { FormError } from './FormError.tsx'
 
 afterEach(() => {
   cleanup()
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   vi.unstubAllGlobals()
 })
@@ -39,7 +39,7 @@ async function targetOf(name: string) {
   return [pathname, searchParams.get('from')]
 }
 
-test('after a restart of Steward, a part that needs a sign-in links to it instead of showing an error', async () => {
+test('after a restart of Steward, a section that needs a sign-in links to it instead of showing an error', async () => {
   await show('known', () => <ErrorNotice error={signedOut} />)
   expect(await targetOf('Sign in to see this')).toEqual(['/sign-in', page])
   expect(screen.queryByText(/Sign in again/)).toBeNull()

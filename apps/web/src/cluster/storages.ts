@@ -2,7 +2,7 @@ import type { StorageRow, UnknownReason } from '@steward/contracts'
 import { capacityOf, usageRatio } from '@steward/pve-format'
 import { sortRows } from '../ui/index.ts'
 
-/** A storage as people count them: a shared one is one storage, however many nodes see it. */
+/** A storage as users count them: a shared one is one storage, however many nodes see it. */
 export type FoldedStorage = {
   id: string
   storage: string
@@ -23,7 +23,7 @@ export type FoldedStorage = {
 export function foldStorages(rows: readonly StorageRow[]): FoldedStorage[] {
   const groups = Map.groupBy(rows, (row) => (row.shared ? row.storage : row.id))
   const folded = [...groups].map(([id, views]) => {
-    // Any node that sees it is good enough: the others look at the same disks.
+    // Any node's values will do, because all nodes see the same disks.
     const filled = views.filter((view) => view.used !== null && view.max !== null && view.max > 0)
     const current = filled.filter((view) => view.unknown === null)
     const seen = current.find((view) => view.free !== null) ?? current[0] ?? filled[0] ?? views[0]
@@ -54,7 +54,7 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
   }
 }
 
-/** A local storage that every node has under the same name: one line, as full as the fullest of them. */
+/** Local storages that have the same name on every node, merged into one line with the usage of the fullest. */
 export type StorageLine = FoldedStorage & { parts: readonly FoldedStorage[] }
 
 export function foldByName(storages: readonly FoldedStorage[]): StorageLine[] {

@@ -13,11 +13,11 @@ function removalsIn(tasks: readonly TaskRow[]): Removals {
   return removals
 }
 
-/** PVE gives VMIDs again: a task from before a removal was not about the guest that has the VMID now. */
+/** PVE reuses VMIDs: a task from before a removal is not about the guest that has the VMID now. */
 const isOfFormerGuest = ({ subject, startedAt }: Pick<TaskRow, 'subject' | 'startedAt'>, removals: Removals) =>
   startedAt <= (removals.get(subject) ?? -1)
 
-/** Names of the present guests, and which tasks they do not belong to. */
+/** Names of the current guests, and which tasks they do not belong to. */
 export type GuestNames = { now: ReadonlyMap<string, string | null>; removals: Removals }
 
 export const guestNames = (guests: readonly GuestRow[], tasks: readonly TaskRow[]): GuestNames => ({
@@ -25,6 +25,6 @@ export const guestNames = (guests: readonly GuestRow[], tasks: readonly TaskRow[
   removals: removalsIn(tasks),
 })
 
-/** null: the guest has no name. undefined: it is no present guest. */
+/** The name of a task's guest. null: the guest has no name. undefined: the task is not about an existing guest. */
 export const nameInTask = (task: Pick<TaskRow, 'subject' | 'startedAt'>, { now, removals }: GuestNames) =>
   isOfFormerGuest(task, removals) ? undefined : now.get(task.subject)

@@ -10,7 +10,7 @@ const drawn = {
   unknown: { mark: 'unknown', tone: 'unknown' },
 } as const
 
-/** `reason` is PVE's own end text: hostile input, show it with `<Quote>`. */
+/** How a task's state is displayed. `reason` is PVE's exit message, which is untrusted: show it with `<Quote>`. */
 export function taskState(task: Pick<TaskRow, 'state' | 'exit' | 'unconfirmed'>, t: T): StateWords {
   if (task.unconfirmed) return { mark: 'unknown', tone: 'unknown', word: t('facts:taskUnconfirmed'), reason: null }
   return { ...drawn[task.state], word: t(`facts:task-${task.state}`), reason: task.state === 'ok' ? null : task.exit }

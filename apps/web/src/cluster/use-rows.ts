@@ -11,7 +11,7 @@ import { useQuery, type UseQueryResult } from '@tanstack/react-query'
 import { type ApiError, lastReadOf, q, toApiError, useAsTimeGoes } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
-/** Readers come every 5 to 10 s; three missed ones are worth a word. */
+/** Data counts as stale after three missed polls, which come every 5 to 10 s. */
 export const staleAfterSeconds = 30
 
 export type ClusterRows<Row> = {
@@ -20,9 +20,9 @@ export type ClusterRows<Row> = {
   readAt: number | null
   /** The rows have not arrived yet: neither a number nor “none” may be shown. */
   isLoading: boolean
-  /** The last values are older than three readings: show them in third ink with `<StaleNote>`. */
+  /** The rows are older than three polls: show them dimmed, with `<StaleNote>`. */
   isStale: boolean
-  /** Only when there is nothing to show; a failed refresh leaves the last rows and their age. */
+  /** Set only when there is nothing to show. A failed refresh keeps the last rows and their age. */
   error: ApiError | null
   again: () => void
 }
@@ -30,7 +30,7 @@ export type ClusterRows<Row> = {
 const none: readonly never[] = []
 
 const params = (cluster: string) => ({ params: { cluster } })
-/** Steward itself has asked PVE and has no answer yet: its empty lists say nothing. */
+/** Whether Steward is still waiting for PVE's first response, so that empty lists mean nothing yet. */
 const isConnecting = ({ connection }: ClusterStatus): boolean => connection.state === 'connecting'
 const whenRead = ({ parts }: ClusterStatus): number => parts.find(({ part }) => part === 'resources')?.readAt ?? 0
 
@@ -65,7 +65,10 @@ export function useLastRead(): number | null {
   return Math.max(facts ? whenRead(facts) : 0, lastReadOf(useClusterId())) || null
 }
 
-/** The stream does not send mere times of reading. Pages that show them read again every `againMs`. */
+/**
+ * The cluster's status. The stream does not send changes of read times alone, so pages that show them refetch every
+ * `againMs`.
+ */
 export function useCluster({ againMs = false }: { againMs?: number | false } = {}): {
   facts: ClusterStatus | null
   error: ApiError | null

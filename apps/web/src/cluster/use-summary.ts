@@ -7,7 +7,7 @@ const changesSummary = /^(node-update|cluster-update|packages-refresh|backup-job
 const lastChangeOf = (runs: readonly RunRow[]): number =>
   Math.max(0, ...runs.map(({ runbook, endedAt }) => (changesSummary.test(runbook) ? (endedAt ?? 0) : 0)))
 
-/** The server answers at once with what it has, so it is asked again soon while it is reading. */
+/** The server responds at once with what it has, so poll again soon while it is still reading. */
 const againMs = (summary: ClusterSummary | undefined, count: number): number =>
   summary?.updates.isReading || (summary?.jobs === null && count < 8) ? Math.min(500 * 2 ** count, 10_000) : 60_000
 

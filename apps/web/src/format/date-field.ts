@@ -1,4 +1,4 @@
-/** As a field for date and time has it: in the reader's own zone, without one. */
+/** Formats a time for a `datetime-local` input: in the user's time zone, without an offset. */
 export function toDateField(at: number | null): string {
   if (at === null) return ''
   const date = new Date(at * 1000)
@@ -7,5 +7,5 @@ export function toDateField(at: number | null): string {
 export const fromDateField = (text: string): number | null =>
   text === '' ? null : Math.floor(new Date(text).getTime() / 1000)
 
-/** The zone that all times on the page are in, by its own name. */
+/** The IANA name of the time zone in which all times are shown. */
 export const ownZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone

@@ -4,7 +4,7 @@ import { formatAge, formatClock, formatDay, formatDuration, formatMoment } from 
 
 const plain = (text: string) => text.replaceAll('\u00a0', ' ')
 
-test('sizes have three significant figures in units of 1024', () => {
+test('sizes have three significant metrics in units of 1024', () => {
   expect(plain(formatSize(0))).toBe('0 B')
   expect(plain(formatSize(762 * 1024 ** 3))).toBe('762 GiB')
   expect(plain(formatSize(1.81 * 1024 ** 4))).toBe('1.81 TiB')

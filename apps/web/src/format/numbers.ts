@@ -1,9 +1,9 @@
-/** A figure and its unit, apart, because the unit is set smaller. */
+/** A formatted number and its unit, kept separate because the unit is set in smaller type. */
 export type Figure = { value: string; unit: string }
 
 const sizes = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
 
-/** Three significant figures without trailing noise: 762, 94.4, 6.9, 0. */
+/** Formats a number to three significant digits without trailing zeros: 762, 94.4, 6.9, 0. */
 export function significant(value: number): string {
   if (value === 0) return '0'
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))))
@@ -30,7 +30,7 @@ export function rateFigure(bytesPerSecond: number): Figure {
   return { value, unit: `${unit}/s` }
 }
 
-/** A fraction 0..1 as whole per cent; what is more than nothing never reads as 0, what is not full never as 100. */
+/** Formats a fraction 0..1 as a whole percentage. A non-zero value never shows as 0, and one below 1 never as 100. */
 export function percentFigure(fraction: number): Figure {
   const percent = fraction * 100
   const value = percent > 0 && percent < 1 ? '<1' : percent > 99 && percent < 100 ? '99' : String(Math.round(percent))

@@ -21,14 +21,14 @@ export function formatDuration(seconds: number, locale: Locale, precise = false)
   const count = Math.floor(whole / length)
   const main = `${count}\u00a0${words[locale][unit]}`
   const next = lengths[first + 1]
-  // "47 d" and "34 min" say enough; hours and few days want the next unit.
+  // "47 d" and "34 min" are precise enough; hours and a few days need the next unit too.
   const wantsNext = precise || (unit === 'day' && count < 10) || (unit === 'hour' && count < 10)
   if (first === -1 || !next || !wantsNext) return main
   const rest = Math.floor((whole % length) / next[1])
   return rest === 0 ? main : `${main} ${rest}\u00a0${words[locale][next[0]]}`
 }
 
-/** How long ago: whole units only, because it ticks. */
+/** Formats an age in its largest unit only, because it updates constantly. */
 export function formatAge(seconds: number, locale: Locale): string {
   const whole = Math.max(0, Math.floor(seconds))
   const [unit, length] = lengths.find(([, size]) => whole >= size) ?? ['second', 1]
@@ -75,6 +75,6 @@ export function formatMoment(unixSeconds: number, locale: Locale, now: number = 
   return sameDay ? formatClock(unixSeconds) : `${formatDay(unixSeconds, locale, now)} ${formatClock(unixSeconds)}`
 }
 
-/** Days of the calendar from one moment to another: midnight lies between yesterday evening and this morning. */
+/** The number of calendar days between two times: yesterday evening to this morning is one day. */
 export const daysBetween = (from: number, to: number): number =>
   Math.round((new Date(to * 1000).setHours(0, 0, 0, 0) - new Date(from * 1000).setHours(0, 0, 0, 0)) / 86_400_000)

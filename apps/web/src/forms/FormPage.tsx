@@ -17,14 +17,14 @@ import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts
 import { planStep, useWay } from './use-way.ts'
 
 type Props = FormStart & {
-  /** The last step: the plan of what was asked for. `onStarted` is called once it runs. */
+  /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
   Plan: ComponentType<{ wanted: RunRequest; onStarted: () => void; onBack: () => void }>
   /** Replaces this form by another draft. */
   onOpen: (draft: string) => void
   lead?: string
 }
 
-/** A form while it is filled in. */
+/** The page of a runbook's form, with its steps, fields and draft. */
 export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const t = useT()
   const { form, vmid, draft } = start
@@ -137,7 +137,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   )
 }
 
-/** A bridge is chosen once its node has listed them. So these fields of later steps are drawn outside the page. */
+/** Renders fields of later steps invisibly so that they can load their defaults, such as a node's bridges. */
 function LaterDefaults({
   steps,
   state: { control, about, fill },
@@ -155,7 +155,7 @@ function LaterDefaults({
   )
 }
 
-/** To the place that the form belongs to. Its draft is kept. */
+/** A link back to the page that the form belongs to. The draft is kept. */
 function Cancel() {
   const t = useT()
   const place = useRunNavItem()
@@ -167,7 +167,7 @@ function Cancel() {
 }
 
 const shortKinds = new Set<FormFieldOf['kind']>(['number', 'vmid', 'address', 'name', 'secret', 'tags', 'pool'])
-/** Two of these fit side by side. */
+/** Whether a field is short enough for two to fit side by side. */
 const isShort = (field: FormFieldOf): boolean =>
   shortKinds.has(field.kind) || (field.kind === 'text' && /^(user|github|gitlab|name)$/.test(field.name))
 
@@ -178,7 +178,7 @@ type FieldsProps = {
   onShowAll: (showsAll: boolean) => void
 }
 
-/** The fields of one step. Those that most people leave as they are come last, folded away. */
+/** The fields of one step. Those that most users leave as they are come last, collapsed. */
 function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   const t = useT()
   const { about, control, fill, formState } = state

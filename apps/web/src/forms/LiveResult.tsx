@@ -11,7 +11,7 @@ import { useLivePlan } from './use-live-plan.ts'
 
 const shownAtMost = 5
 
-/** The guests that a wizard would make, and the checks of its plan, while it is filled in. */
+/** Shows the guests that a wizard would create, and its plan's checks, while the form is being filled in. */
 export function LiveResult({ form, about, isPaused }: { form: RunForm; about: About; isPaused: boolean }) {
   const t = useT()
   const id = useId()

@@ -19,7 +19,7 @@ import { suggestAll } from './use-run-form.ts'
 
 export type RowFormState = {
   fields: ReactNode
-  /** null while a field is wrong. */
+  /** The validated input; null while a field is invalid. */
   input: Readonly<Record<string, unknown>> | null
   /** The user has changed a field. */
   isTouched: boolean
@@ -27,16 +27,16 @@ export type RowFormState = {
 
 type Props = {
   runbook: RunbookId
-  /** The fields to show; by default all, with the rare ones folded away. */
+  /** The fields to show; by default all, with the rare ones collapsed. */
   names: readonly string[] | undefined
   config: About['config']
-  /** Values that are not asked for. */
+  /** Fixed values that have no field. */
   given: Values
   first: Values
   children: (state: RowFormState) => ReactNode
 }
 
-/** The fields of a runbook for a row of a page: without steps and drafts, and with the input after every key. */
+/** A runbook's fields inline in a row: without steps or drafts, and reporting the input on every keystroke. */
 export function RowForm(props: Props) {
   const [form] = useState(() =>
     findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names]),
@@ -47,7 +47,8 @@ export function RowForm(props: Props) {
 
 function Filled({ form, names, given, children, ...start }: Props & { form: RunForm }) {
   const t = useT()
-  // Only fields that differ from it are sent. A newer one would send back values that others have just changed.
+  // Freeze the initial configuration. Only fields that differ from it are sent, and comparing with a newer one would
+  // revert other users' changes.
   const [config] = useState(start.config)
   const known = useKnown(t, { config, inside: null })
   const [written] = useState(() => new Set(Object.keys({ ...given, ...start.first })))

@@ -27,7 +27,7 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
   const cluster = useClusterId()
   const form = useMemo(() => findForm(runbook), [runbook])
   const { draft, from } = useSearch({ strict: false })
-  // The first save puts the draft into the address. Only a draft that was there before is read.
+  // The first save puts the draft into the URL. Only a draft that was there before is read.
   const [opened, setOpened] = useState(draft)
   const kept = useQuery({
     ...q('readDraft', { params: { cluster, draft: opened ?? '' } }),
@@ -134,7 +134,7 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
   )
 }
 
-/** The first values depend on the guest, so it is chosen first. */
+/** Asks for the guest first, because the form's initial values depend on it. */
 function ChooseGuest({ form, missing }: { form: Form; missing: string | undefined }) {
   const t = useT()
   const navigate = useNavigate()

@@ -7,10 +7,10 @@ import type { T } from '../messages/index.ts'
 import { sayRun } from '../runs/index.ts'
 
 export type Values = Record<string, Typed>
-/** The state of the cluster that fields are judged by, and the page's language. */
+/** The cluster data that fields are validated against, and the page's language. */
 export type Known = Pick<About, 'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts'> & { t: T }
 
-/** The same object until something in it changes. */
+/** The cluster data for a form. Returns the same object until something in it changes. */
 export function useKnown(t: T, { config, inside }: Pick<About, 'config' | 'inside'>): Known {
   const guests = useGuests().rows
   const nodes = useNodes().rows
@@ -41,7 +41,7 @@ export function aboutOf(form: RunForm, typed: Values, known: Known): About {
 export const judge =
   (form: RunForm): Resolver<Values, Known> =>
   (typed, known) => {
-    if (!known) throw new Error('a form without what it knows')
+    if (!known) throw new Error('the form context is missing')
     const { problems } = fillIn(form, aboutOf(form, typed, known))
     const wrong = Object.entries(problems).filter(([name]) => name !== '')
     if (wrong.length === 0) return { values: typed, errors: {} }

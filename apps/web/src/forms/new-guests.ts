@@ -2,7 +2,7 @@ import type { RunbookId } from '@steward/contracts'
 import { addressAfter } from '@steward/pve-format'
 import { type About, cloneName } from '@steward/runbooks/forms'
 
-/** The wizards that make guests, and so show a result while they are filled in. */
+/** The wizards that create guests, and so show a preview while they are filled in. */
 export const makesGuests: ReadonlySet<string> = new Set([
   'guest-clones',
   'vm-create',
@@ -15,7 +15,7 @@ export type NewGuest = { name: string; node: string | null; address: string | nu
 
 const countAtMost = 50
 
-/** The guests that the typed values would make, also while other fields are still wrong. */
+/** The guests that the entered values would create, even while other fields are still invalid. */
 export function newGuestsOf(runbook: RunbookId, { typed, guest: source }: Pick<About, 'typed' | 'guest'>): NewGuest[] {
   const text = (name: string) => {
     const value = typed[name]

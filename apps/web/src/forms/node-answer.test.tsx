@@ -14,7 +14,7 @@ import type { Values } from './known.ts'
 
 afterEach(() => {
   cleanup()
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   vi.unstubAllGlobals()
 })
@@ -32,7 +32,7 @@ function Form() {
   return field ? <FormField field={field} control={control} about={about as never} onFill={() => {}} /> : null
 }
 
-test('a node that did not answer is not said to have no address, and is asked again', async () => {
+test('a node that did not respond is not said to have no address, and is asked again', async () => {
   let answers = false
   vi.stubGlobal('fetch', async () =>
     answers

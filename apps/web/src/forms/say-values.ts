@@ -18,7 +18,7 @@ const selfEvident = new Set<FormField['kind']>([
   'listed-template',
 ])
 
-/** A field's value in a few words; null if it is empty, off or secret. */
+/** A short summary of a field's value; null if it is empty, off or secret. */
 export function sayValue(field: FormField, about: About, t: T): string | null {
   const value = about.typed[field.name] ?? ''
   const label = sayRun(t, { key: field.label })
@@ -41,7 +41,7 @@ export function sayValue(field: FormField, about: About, t: T): string | null {
   })
 }
 
-/** The line of the folded fields: those that are set first, then the others with their default. */
+/** The summary of the collapsed fields: those that are set first, then the others with their default. */
 export function sayFolded(fields: readonly FormField[], about: About, t: T): string {
   const unset = (field: FormField) =>
     t('actions:withReason', {

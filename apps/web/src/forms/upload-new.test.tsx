@@ -9,7 +9,7 @@ import { UploadNew } from './upload/UploadNew.tsx'
 
 afterEach(() => {
   cleanup()
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   vi.unstubAllGlobals()
 })

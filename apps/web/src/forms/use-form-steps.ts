@@ -32,7 +32,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
         !(field.given && fromAddress[field.name] !== undefined),
     )
   const fields = askedIn(at)
-  // A step that has nothing to ask is left out.
+  // A step without any applicable field is skipped.
   const steps = [...form.steps.keys()].filter((index) => index === at || askedIn(index).length > 0)
   const after = steps.find((index) => index > at)
   const isRight = () =>
@@ -57,19 +57,19 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   return {
     wanted,
     submit,
-    /** undefined at the plan. */
+    /** The current step; undefined on the plan step. */
     step: form.steps[at],
     fields,
     list,
     before: steps.findLast((index) => index < at),
     isLast: after === undefined,
     isBusy: submit.busy || next.waits || finish.waits,
-    /** A later step only opens once this one is right. */
+    /** Goes to a step. A later step only opens once the current one is valid. */
     go: (index: number) => {
       if (index < at) way.go(index)
       else void isRight().then((is) => is && way.go(index))
     },
-    /** To the plan, with the values that the later steps have. */
+    /** Skips to the plan, keeping the current values of the later steps. */
     finish: () => {
       if (!submit.busy) finish.press()
     },
@@ -79,7 +79,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   }
 }
 
-/** Has the plan made of what was typed, or goes back to the first step in which something is wrong. */
+/** Requests the plan for the entered values, or returns to the first step with an error. */
 function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   const cluster = useClusterId()
   const { about, known, keeper, getValues, setError, trigger, watch } = state
@@ -96,7 +96,8 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
     if (!isRight) return way.go(Math.max(0, stepOf(Object.keys(problems).find((name) => name !== '') ?? '')))
     try {
       const made = await api.planRun({ params: { cluster }, body: { runbook: form.runbook, input } })
-      // From here on the plan's own input is asked with: secrets are sealed in it, and sealed once.
+      // From here on, use the plan's own input, in which secrets are replaced by references, so that they are sent only
+      // once.
       const next = uncheckedRequest(made)
       queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, made)
       await keeper.flush()
@@ -112,7 +113,7 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
       for (const [name, said] of own) setError(name, { type: 'server', message: sayRun(known.t, said) })
     }
   })
-  // The page was opened at its plan, on another day or device: the plan must be made again.
+  // The page was opened directly at the plan step, on another day or device, so the plan must be requested again.
   const isMissing = way.at === planStep && wanted === null
   const ask = useEffectEvent(() => {
     // A draft has no passwords: without this step, the plan would silently do without one that was typed before.

@@ -1,7 +1,7 @@
 import { useIsFetching } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 
-/** Replies of a node may still fill in fields: a press in the meantime takes effect once they have arrived. */
+/** Defers a button press until pending replies from a node, which may still fill in fields, have arrived. */
 export function usePatience(go: () => Promise<void> | void): { press: () => void; waits: boolean } {
   const asks =
     useIsFetching({ queryKey: ['pve'], type: 'active', predicate: ({ state }) => state.data === undefined }) > 0

@@ -25,11 +25,11 @@ export type FormStart = {
   vmid: string | undefined
   draft: Draft | null
   config: About['config']
-  /** Settings of another guest. They count as typed: no suggestion replaces them. */
+  /** Settings copied from another guest. They count as user input, so no suggestion replaces them. */
   like?: Readonly<Record<string, Typed>>
 }
 
-/** The values of a form: the first ones, those that are suggested while others are chosen, and the draft that keeps them. */
+/** Manages a form's values: the initial ones, the suggestions that follow from other fields, and the saved draft. */
 export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, onDraftMade: (id: string) => void) {
   const t = useT()
   const [image, setImage] = useState<NamedImage | null>(null)
@@ -88,7 +88,7 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
         for (const field of follows) if (!written.current.has(field.name)) delete own[field.name]
         keep(own)
       }
-      // One field may answer the error of another, as a password does for a missing key.
+      // Changing one field may resolve another's error, as a password does for a missing key.
       const wrong = fieldsOf(form).flatMap((field) =>
         field.name !== name && getFieldState(field.name).invalid ? [field.name] : [],
       )

@@ -3,7 +3,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 
 export const planStep = 'plan'
 
-/** The current step of a form is part of the address, so that the browser's Back button goes back one step. */
+/** The current step of a form is part of the URL, so that the browser's Back button goes back one step. */
 export function useWay(form: Form) {
   const navigate = useNavigate()
   const search = useSearch({ strict: false })
@@ -13,7 +13,7 @@ export function useWay(form: Form) {
   return {
     at: search.step === planStep ? planStep : step >= 0 && step < form.steps.length ? step : 0,
     go: (to: number | typeof planStep) => change({ step: to === planStep ? planStep : String(to + 1) }, false),
-    /** Takes the place of the present step, to which Back must not return. */
+    /** Replaces the current step in the browser's history, so that Back does not return to it. */
     turnTo: (to: number) => change({ step: String(to + 1) }, true),
     named: (draft: string) => change({ draft }, true),
   } as const
@@ -22,8 +22,8 @@ export function useWay(form: Form) {
 export type Way = ReturnType<typeof useWay>
 
 /**
- * Values that a link puts into the fields. Anyone can write such a link, so only texts are accepted, and the form
- * validates them like typed input.
+ * Field values passed in the URL. Anyone can craft such a link, so only strings are accepted, and the form validates
+ * them like typed input.
  */
 export function useGiven(): Record<string, string> {
   const { given = '{}' } = useSearch({ strict: false })

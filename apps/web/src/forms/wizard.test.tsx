@@ -15,7 +15,7 @@ import { loadPageTexts } from '../messages/load-texts.ts'
 import { usePlan, type RunRequest } from '../runs/index.ts'
 import { RunForm } from './RunForm.tsx'
 
-/** A wizard of toy size: two steps, fields of many kinds, a password, and a file that is uploaded on the way. */
+/** A minimal wizard: two steps, fields of many kinds, a password, and a file upload. */
 const Toy = z.object({
   name: guestName(),
   agent: toggle({ label: 'option.agent' }).default(true),
@@ -165,7 +165,7 @@ test('a wizard of two steps keeps what was typed but no password, takes a file, 
   fireEvent.change(document.querySelector('input[type=file]') ?? document.body, {
     target: { files: [new File(['abcd'], 'a.raw')] },
   })
-  // The file is looked into first.
+  // The file is inspected first.
   fireEvent.click(await screen.findByRole('button', { name: /^Upload$/ }, slow))
   await waitFor(() => expect(screen.getByLabelText(/^File/)).toHaveProperty('value', 'local:import/a.raw'), slow)
   press(/^Next$/)
@@ -194,7 +194,7 @@ test('a wizard of two steps keeps what was typed but no password, takes a file, 
   const plan = await screen.findByRole('status', {}, slow)
   expect(planned).toHaveLength(1)
   expect(planned[0]).toMatchObject({ input: { name: 'db2', image: 'local:import/a.raw', password: 'correct horse' } })
-  // From here on the secret is a name.
+  // From here on, the secret is replaced by a reference.
   expect(plan.textContent).toContain('"id":"kept"')
   expect(plan.textContent).not.toContain('horse')
 })

@@ -99,7 +99,7 @@ test.each([
   }
 })
 
-test('a change is said in the words of its rows', () => {
+test('a change is described with the labels of its rows', () => {
   const say = (key: string, from: string | null, to: string | null) =>
     plain(sayChange([{ key, from, to }], sourceOf(windows, en)))
   expect(say('memory', '6144', '8192')).toBe('Memory 6 GiB → 8 GiB')

@@ -63,7 +63,7 @@ const insert = (t: T, id: string, drive?: string): Edit => ({
 
 type Verb = 'detach' | 'attach' | 'remove' | 'eject' | 'regenerate'
 
-/** A change of a disk that needs no field. */
+/** A disk action that needs no input fields. */
 const direct = (t: T, slot: string, verb: Verb, runbook: RunbookId, given: Edit['given'] = { disk: slot }): Edit => ({
   id: `${slot}-${verb}`,
   verb: t(`guestSettings:${verb}`),

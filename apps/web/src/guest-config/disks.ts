@@ -3,7 +3,7 @@ import { isOff, isOn, parseDisks, type Disk as ConfigDisk, type DiskRole as Conf
 
 export type DiskRole = ConfigDiskRole | 'emptyCdrom' | 'hostCdrom'
 
-/** Words for options that change what one may expect of a disk; texts are `guest:disk-<option>`. */
+/** Disk options that are worth pointing out. Their strings are `guest:disk-<option>`. */
 export type DiskOption =
   | 'discard'
   | 'ssd'
@@ -23,7 +23,7 @@ export type Disk = {
   storage: string | null
   volume: string
   size: number | null
-  /** Its mount point in a container. */
+  /** The disk's mount point in a container. */
   path: string | null
   options: readonly DiskOption[]
   raw: string

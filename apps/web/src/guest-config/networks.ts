@@ -3,7 +3,7 @@ import { isOn, parseNetworks, parseProperty } from '@steward/pve-format'
 
 export type Network = {
   slot: string
-  /** As the guest names it; only containers know. */
+  /** The interface name inside the guest; only known for containers. */
   name: string | null
   model: string | null
   mac: string | null
@@ -11,7 +11,7 @@ export type Network = {
   vlan: string | null
   firewall: boolean
   linkDown: boolean
-  /** MB/s as PVE has it. */
+  /** The rate limit in MB/s, as PVE stores it. */
   rate: string | null
   mtu: string | null
   /** A container's own settings, or cloud-init's: "10.0.0.5/24", "dhcp". */

@@ -14,26 +14,26 @@ export type RowSource = {
 export type Edit = {
   /** The value of `?edit=`. */
   id: string
-  /** A second value that opens it, if it is the first of its kind. */
+  /** A second `?edit=` value that opens this edit, if it is the first of its kind. */
   alias?: SettingId
-  /** The text of its link. */
+  /** The label of the link that opens the edit. */
   verb: string
-  /** The text of the button that starts it, if that is not "Apply". */
+  /** The label of the submit button, if it is not "Apply". */
   button?: string
   runbook: RunbookId
   /** The fields of the runbook's form to show; by default all. */
   fields?: readonly string[]
-  /** Values that are not asked for. With `fields: []` they are the whole input, and the runbook needs no form. */
+  /** Fixed values that have no field. With `fields: []` they are the whole input, and the runbook needs no form. */
   given?: Readonly<Record<string, string>>
   /** Initial values of fields. */
   first?: Readonly<Record<string, string>>
-  /** Lines that its fields read in place of the guest's own. */
+  /** Configuration lines that the fields read instead of the guest's own. */
   lines?: ConfigValues
-  /** Its initial values are already a change, so its plan is shown at once. */
+  /** The initial values already amount to a change, so the plan is shown at once. */
   adds?: true
-  /** A running guest only takes it with a reboot. */
+  /** The change only takes effect in a running guest after a reboot. */
   mayWait?: true
-  /** It destroys data or has steps for a person, so it is confirmed on the plan's page. */
+  /** The change destroys data or has manual steps, so it is confirmed on the plan's page. */
   opensPlan?: true
 }
 
@@ -45,9 +45,9 @@ export type SettingRow = {
   detail?: string
   /** The detail names a risk. */
   isRisky?: boolean
-  /** The keys of the configuration that it stands for. */
+  /** The configuration keys that this row represents. */
   keys: readonly string[]
-  /** The first is a link, and the others are in the row's menu. */
+  /** The row's edits. The first is shown as a link, and the others in the row's menu. */
   edits: readonly Edit[]
 }
 
@@ -64,7 +64,7 @@ export function settingRow(t: T, id: SettingId, plain: Plain): SettingRow {
   return { id, label: t(`guestSettings:${id}`), ...shown, edits: [edit] }
 }
 
-/** Parts of one sentence, joined as the language does. */
+/** Joins phrases with the language's list separator. */
 export const joined = (parts: readonly (string | null | undefined | false)[], t: T): string =>
   parts.filter(Boolean).join(t('comma'))
 

@@ -3,7 +3,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import { describeConfig } from './describe.ts'
 import { joined, type RowSource, type SettingRow } from './row.ts'
 
-/** A change in the words of its rows: "Memory 6 GiB → 8 GiB". Other keys are only named. */
+/** Describes a change using its rows' labels: "Memory 6 GiB → 8 GiB". Other keys are only named. */
 export function sayChange(changes: readonly SettingChange[], source: RowSource): string {
   const { t } = source
   const rowsWith = (side: 'from' | 'to'): SettingRow[] => {

@@ -7,7 +7,7 @@ import { cleanText } from '../ui/index.ts'
 
 type Props = { series: readonly HistorySeries[]; days: number }
 
-/** How full, and how warm. */
+/** Charts of disk usage and temperature over time. */
 export function HistoryCharts({ series, days }: Props) {
   const { locale } = useSpeech()
   const formatTime = useCallback(
@@ -26,7 +26,7 @@ export function HistoryCharts({ series, days }: Props) {
 
 const celsius = (value: number) => `${Math.round(value)}\u00a0°C`
 const bytes = (value: number) => formatSize(value)
-/** Steady scale: what is warm looks warm. */
+/** The fixed top of the temperature scale, so that charts are comparable. */
 const hot = 100
 
 function OneChart({ series, formatTime }: { series: HistorySeries; formatTime: (time: number) => string }) {

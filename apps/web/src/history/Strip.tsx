@@ -3,7 +3,7 @@ import type { Availability } from '@steward/contracts'
 type Props = { spans: Availability['spans']; label: string }
 
 const height = 14
-/** A stop of a minute must be seen in a year. */
+/** The minimum width of an outage, so that a one-minute stop is visible in a year. */
 const least = 0.25
 
 /** Uptime as a bar with gaps, hatched where it is unknown. Without colour, since a stop may be intended. */

@@ -3,7 +3,7 @@ import type { T } from '../messages/index.ts'
 import { inSentence } from '../ui/index.ts'
 import { stateWord } from './state-word.ts'
 
-/** The change in words, without the name of its object. */
+/** Describes a change, without the name of its object. */
 export function sayChange({ what, from, to, times }: HistoryEvent, t: T): string {
   const words = (state: string | null) => stateWord(state ?? 'unknown', t)
   switch (what) {

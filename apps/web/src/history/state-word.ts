@@ -16,7 +16,7 @@ const ofGuests = [
   'unknown',
 ] as const
 
-/** A state as it was kept. One that this version does not know is PVE's own word. */
+/** The label of a stored state. An unknown state is shown as PVE's raw value. */
 export function stateWord(state: string, t: T): string {
   const mine = own.find((one) => one === state)
   if (mine) return t(`history:state-${mine}`)

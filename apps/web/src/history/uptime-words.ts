@@ -3,15 +3,15 @@ import type { Locale } from '@steward/messages'
 import { formatDuration, formatMoment } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 
-/** A share of two minutes is true and says nothing. */
+/** The shortest period for which an uptime percentage is meaningful. */
 const tellsSec = 3600
 
-/** To the hundredth, and never rounded up to all of the time. */
+/** Formats a percentage with two decimals, never rounded up to 100 %. */
 const exactly = (fraction: number) => `${Math.floor(fraction * 10_000) / 100}\u00a0%`
 
 type Speech = { kind: HistoryKind; t: T; locale: Locale; now: number }
 
-/** How long something was up, in the parts of one sentence. */
+/** Describes an object's uptime, as the phrases of one sentence. */
 export function uptimeWords(
   { spans, upSec, downSec, unknownSec, stops, pauses }: Availability,
   { kind, t, locale, now }: Speech,

@@ -87,13 +87,13 @@ function Highlight({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
   )
 }
 
-/** Which cell is looked at: by mouse, finger or keyboard. */
+/** Tracks the highlighted cell, for mouse, touch and keyboard. */
 function useSpots(shape: MapShape) {
   const cluster = useClusterId()
   const navigate = useNavigate()
   const [held, setSpot] = useState<Spot | null>(null)
   const byFinger = useRef(false)
-  // Guests come and go between two readings: a spot that no longer exists is none.
+  // Guests come and go between readings, so drop a highlight whose cell no longer exists.
   const frame = held && shape.frames[held.frame]
   const spot = frame && (held.cell === null || held.cell < frame.cells.length) ? held : null
   const at = (event: MouseEvent<SVGSVGElement>): Spot | null => {
@@ -116,7 +116,7 @@ function useSpots(shape: MapShape) {
     },
     onClickCapture: (event: MouseEvent<SVGSVGElement>) => {
       const hit = at(event)
-      // A keyboard's Enter arrives as a click without a place.
+      // Enter on the keyboard arrives as a click without coordinates.
       if (hit === null || hit.cell === null || event.detail === 0 || event.metaKey || event.ctrlKey) return
       event.preventDefault()
       event.stopPropagation()
@@ -148,7 +148,7 @@ function useSpots(shape: MapShape) {
   return { spot, handlers, onFrameKey, onFrameFocus }
 }
 
-/** In the order in which they are drawn. */
+/** The cell styles, in drawing order. */
 const looks = [
   ['low', 'fill-ink/40'],
   ['mid', 'fill-ink/68'],
@@ -169,7 +169,7 @@ const looks = [
   ['slit', 'stroke-on-critical stroke-2'],
 ] as const
 
-/** All guests as a dozen paths. Pointers go through them to the frames. */
+/** Draws all guests as about a dozen SVG paths. Pointer events pass through to the frames. */
 const CellLayer = memo(function CellLayer({ shape }: { shape: MapShape }) {
   const drawn = useMemo(() => drawCells(shape), [shape])
   const tiny = (shape.frames[0]?.grid.size ?? 0) < 9
@@ -180,7 +180,7 @@ const CellLayer = memo(function CellLayer({ shape }: { shape: MapShape }) {
   )
 })
 
-/** The line under the drawing that names what is looked at. Its place is always there, so that nothing jumps. */
+/** The caption that names the highlighted cell. Its space is always reserved, so that the layout does not shift. */
 function MapReadout({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
   const t = useT()
   const cluster = useClusterId()

@@ -69,7 +69,7 @@ export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
   )
 }
 
-/** A side wall is a gauge, filled from the ground. */
+/** A frame's side wall, drawn as a gauge that fills from the bottom. */
 function Wall({
   x,
   frame,
@@ -184,7 +184,7 @@ function FootLabel({ frame }: { frame: Frame }) {
 
 const facts = { critical: 'fill-critical', warn: 'fill-warn', other: 'fill-ink-3' }
 
-/** Names and one fact beside each cell, where there is room for them. */
+/** Draws a name and one value beside each cell, where there is room. */
 function NamedCells({ frame }: { frame: Frame }) {
   const t = useT()
   const { grid } = frame

@@ -5,7 +5,7 @@ import { Empty, Section, Segmented } from '../ui/index.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { MapTable } from './MapTable.tsx'
 
-/** The cluster as a drawing or as a table that says the same. */
+/** The cluster as a map, or as an equivalent table. */
 export function MapSection({ picture }: { picture: ClusterData }) {
   const t = useT()
   const [view, setView] = useState<'map' | 'table'>('map')

@@ -15,7 +15,7 @@ import { type Column, cx, DataTable, FigureText, Quote } from '../ui/index.ts'
 import { memoryShare, sayCounts, sayHidden } from './say.ts'
 import type { NodeRow } from '@steward/contracts'
 
-/** `hidden`: guests may be there that this person may not see. */
+/** `hidden`: guests may be there that this user may not see. */
 type Line = { node: NodeRow; counts: GuestCounts; hidden: boolean; votes: number | null }
 
 export function MapTable({ picture }: { picture: ClusterData }) {

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { isInError } from '../cluster/index.ts'
 
-/** How a guest is drawn. Running is ink in three steps of load. */
+/** How a guest's cell is drawn. Running guests have three shades, by load. */
 export type CellLook = 'low' | 'mid' | 'high' | 'busy' | 'stopped' | 'off' | 'paused' | 'unknown' | 'warn' | 'critical'
 
 /** One guest, or several when there is no room for each. */
@@ -42,8 +42,8 @@ const toCell = (guest: GuestRow, busy: ReadonlySet<string>): Cell => ({
 })
 
 /**
- * A node's guests in the order of their numbers, so that each keeps its place. With several guests a cell the groups
- * stay what they are; a guest in trouble leaves its group for a cell of its own behind the last one.
+ * Turns a node's guests into cells, ordered by VMID so that each keeps its position. When several guests share a cell,
+ * the groups stay fixed; a guest with a problem moves to its own cell at the end.
  */
 export function toCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, perCell: number): Cell[] {
   if (perCell === 1) return guests.map((guest) => toCell(guest, busy))

@@ -60,7 +60,7 @@ test('every cell is found again by arithmetic', () => {
   expect(spotAt(shape, -50, -50)).toBeNull()
 })
 
-test('a guest keeps its place, and one in trouble keeps a cell of its own', () => {
+test('a guest keeps its position, and one with a problem gets its own cell', () => {
   const guests = Array.from({ length: 20 }, (_, index) => testGuest(100 + index))
   const before = toCells(guests, nobody, 5)
   const sick = guests.map((guest, index) => (index === 7 ? { ...guest, state: 'io-error' as const } : guest))
@@ -100,7 +100,7 @@ test('templates are not cells', () => {
   expect(frames[0]?.cells).toHaveLength(3)
 })
 
-test('a node without the right to see it is not said to have no guests', () => {
+test('a node without the permission to see it is not said to have no guests', () => {
   const input = world(3, 3, 1166)
   const blind = input.nodes.map((node) => ({ ...node, unknown: 'no-right' as const }))
   const [first, ...others] = input.guests

@@ -5,7 +5,7 @@ import { toCells } from './cells.ts'
 import { drawGround } from './ground.ts'
 import type { Frame, Grid, MapInput, MapShape } from './shape.ts'
 
-/** Sizes of a drawing that was chosen for the room that there is. */
+/** The dimensions of a map layout, chosen for the available width. */
 type Plan = {
   detail: 'named' | 'cells'
   perCell: number
@@ -28,7 +28,7 @@ type Homed = { node: NodeRow; guests: readonly GuestRow[]; tanks: readonly Folde
 const above = 12
 export const tankHeight = 30
 
-/** From facts and a measured width to what is drawn where. Detail falls away by room, never by taste. */
+/** Computes the map's layout from the cluster data and the measured width. Detail is dropped only for lack of room. */
 export function layOut(input: MapInput): MapShape {
   const homes = toHomes(input)
   const plan = choosePlan(homes, input.width)

@@ -1,7 +1,7 @@
 import type { CellLook } from './cells.ts'
 import { cellOrigin, type MapShape } from './shape.ts'
 
-/** One path for each look in the whole drawing, whatever the number of guests. */
+/** One SVG path per cell style for the whole map, whatever the number of guests. */
 export type CellPaths = Record<CellLook | 'half' | 'slit' | 'lock' | 'task', string>
 
 const empty = (): CellPaths => ({
@@ -50,7 +50,7 @@ function outlineOf(look: CellLook, x: number, y: number, size: number): string {
     case 'paused':
     case 'unknown':
     case 'busy':
-      // Strokes lie on the edge: drawn half a line inside, so that hollow and full cells are equally large.
+      // Strokes are centred on the edge, so inset by half a line to make hollow and filled cells the same size.
       return box(x + 0.6, y + 0.6, size - 1.2)
     case 'warn':
       return `M${r(x + size / 2)} ${r(y - 1)}L${r(x + size + 1.5)} ${r(y + size + 0.5)}H${r(x - 1.5)}z`
@@ -63,7 +63,7 @@ function outlineOf(look: CellLook, x: number, y: number, size: number): string {
   }
 }
 
-/** A bolt across the lower half, wider than the cell, with its knob. */
+/** The lock symbol: a bolt with a knob across the lower half, wider than the cell. */
 function boltOf(x: number, y: number, size: number): string {
   const at = y + size * 0.68
   const knob = Math.max(1.2, size * 0.12)

@@ -27,9 +27,9 @@ export type Frame = {
   wall: number
   grid: Grid
   cells: readonly Cell[]
-  /** All guests of the node without templates, for its words. */
+  /** The node's guests without templates, for its description. */
   guests: readonly GuestRow[]
-  /** Some may be there that this person may not see. */
+  /** Whether the node may have guests that this user cannot see. */
   hidden: boolean
   votes: number
   present: boolean | null
@@ -51,7 +51,7 @@ export type MapShape = {
 
 export type Spot = { frame: number; cell: number | null }
 
-/** The guest at a point, by arithmetic instead of thousands of elements with listeners. */
+/** Finds the guest at a point by arithmetic, instead of using thousands of elements with listeners. */
 export function spotAt(shape: MapShape, x: number, y: number): Spot | null {
   const frame = shape.frames.findIndex(
     (one) => x >= one.x - 4 && x < one.x + one.width + 4 && y >= one.y - 6 && y < one.y + one.height + 40,

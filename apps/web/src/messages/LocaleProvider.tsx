@@ -5,7 +5,7 @@ import { loadPageTexts, loadTexts } from './load-texts.ts'
 
 const storageKey = 'steward.locale'
 
-/** The language at first sight is the browser's; a choice is remembered. */
+/** The initial language: the user's stored choice, or else the browser's. */
 export function firstLocale(): Locale {
   const chosen = remembered()
   return isLocale(chosen) ? chosen : chooseLocale(navigator.languages)
@@ -15,7 +15,7 @@ function remembered(): string | null {
   try {
     return localStorage.getItem(storageKey)
   } catch {
-    // Storage may be forbidden; then nothing is remembered.
+    // Storage may be blocked, in which case nothing is remembered.
     return null
   }
 }
@@ -26,13 +26,13 @@ const SpeechContext = createContext<Speech | null>(null)
 export function LocaleProvider({ first, children }: { first: { locale: Locale; t: T }; children: ReactNode }) {
   const [now, setNow] = useState(first)
   const speak = useCallback((locale: Locale) => {
-    // The page that is open may be any.
+    // Load the strings of all pages, because any of them may be open.
     void Promise.all([loadTexts(locale), loadPageTexts(locale)]).then(([t]) => {
       document.documentElement.lang = locale
       try {
         localStorage.setItem(storageKey, locale)
       } catch {
-        // The choice then holds until the page is closed.
+        // Without storage, the choice lasts until the page is closed.
       }
       setNow({ locale, t })
     })

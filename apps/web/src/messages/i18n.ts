@@ -18,7 +18,7 @@ type Late = {
   run: typeof run
   versions: typeof versions
 }
-/** All texts: those of the start, and those that come with the page, or the first run, that says them. */
+/** All strings: those loaded at start-up, and those loaded on demand by a page or a run. */
 type Texts = typeof en & typeof pages & Late
 
 declare module 'i18next' {
@@ -36,18 +36,18 @@ const areas: readonly Area[] = ['common']
 export type T = TFunction<readonly ['common', ...Area[]]>
 
 const instance = createI18n((area, key) => {
-  // A wish for a text that does not exist, or not yet, is a mistake in the code: loud while developing, the bare key for a reader.
-  if (import.meta.env.DEV || import.meta.env.MODE === 'test') throw new Error(`no text for ${area}:${key}`)
-  reportError(new Error(`no text for ${area}:${key}`))
+  // A missing or not yet loaded string is a bug: throw during development, and show the bare key in production.
+  if (import.meta.env.DEV || import.meta.env.MODE === 'test') throw new Error(`no string for ${area}:${key}`)
+  reportError(new Error(`no string for ${area}:${key}`))
 })
 
-/** Teaches i18next one language and answers the function that says texts in it. */
+/** Registers a language with i18next and returns its translation function. */
 export function teach(locale: Locale, texts: TextTree): T {
   addTexts(instance, locale, texts)
   return instance.getFixedT<readonly ['common', ...Area[]]>(locale, ['common', ...areas])
 }
 
-/** Further areas of a language that is known already. */
+/** Adds more namespaces to a language that is already registered. */
 export function learn(locale: Locale, texts: TextTree): void {
   addTexts(instance, locale, texts)
 }

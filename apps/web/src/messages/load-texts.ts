@@ -6,7 +6,7 @@ async function readTexts(locale: Locale) {
   return locale === 'zh-CN' ? (await import('./zh-CN/texts.ts')).zhCN : (await import('./en/texts.ts')).en
 }
 
-/** One language, and i18next beside it: both come after the first screen's own code, at the same time. */
+/** Loads a language's start-up strings and i18next in parallel, after the first screen's own code. */
 export async function loadTexts(locale: Locale): Promise<T> {
   const [{ teach }, texts] = await Promise.all([import('./i18n.ts'), readTexts(locale)])
   return teach(locale, texts)
@@ -14,7 +14,7 @@ export async function loadTexts(locale: Locale): Promise<T> {
 
 type Load = (locale: Locale) => Promise<void>
 
-/** Texts that are fetched when they are wanted, once for each language. */
+/** Creates a loader for strings that are fetched on demand, once per language. */
 function later(read: (locale: Locale) => Promise<TextTree>): Load {
   const held = new Map<Locale, Promise<void>>()
   const fetch = async (locale: Locale) => {
@@ -26,18 +26,18 @@ function later(read: (locale: Locale) => Promise<TextTree>): Load {
     if (before) return before
     const loading = fetch(locale)
     held.set(locale, loading)
-    // A network that failed once may work the next time.
+    // Forget a failed load, so that it is retried.
     loading.catch(() => held.delete(locale))
     return loading
   }
 }
 
-/** The words of all pages but the first. */
+/** Loads the strings of all pages but the overview. */
 export const loadPageTexts = later(
   async (locale) => (await (locale === 'zh-CN' ? import('./zh-CN/pages.ts') : import('./en/pages.ts'))).pages,
 )
 
-/** For code that is fetched when it is wanted: the words of the pages come beside it. */
+/** Wraps a lazy import so that the page strings are loaded with it. */
 export const withPageTexts =
   <Module>(load: () => Promise<Module>): (() => Promise<Module>) =>
   async () => {
@@ -46,7 +46,7 @@ export const withPageTexts =
     return module
   }
 
-/** The words of the rules: as much again as all others, so only when something is to be said. */
+/** Loads the rules' strings. They are as large as all others together, so only when a finding is shown. */
 export const loadRuleTexts = later(async (locale) => ({
   rules: (
     await (locale === 'zh-CN'
@@ -55,7 +55,7 @@ export const loadRuleTexts = later(async (locale) => ({
   ).rules,
 }))
 
-/** Guides for problems, and the reasons why a guest is stuck. */
+/** Loads the guides for problems, and the reasons why a guest is stuck. */
 export const loadHelpTexts = later(
   async (locale) =>
     (
@@ -65,27 +65,27 @@ export const loadHelpTexts = later(
     ).help,
 )
 
-/** The words of the page about quorum. */
+/** Loads the strings of the quorum page. */
 export const loadQuorumTexts = later(async (locale) => ({
   quorum: (await (locale === 'zh-CN' ? import('./zh-CN/quorum.ts') : import('./en/quorum.ts'))).quorum,
 }))
 
-/** The words of what Steward has kept itself. */
+/** Loads the strings of the uptime and event history. */
 export const loadHistoryTexts = later(async (locale) => ({
   history: (await (locale === 'zh-CN' ? import('./zh-CN/history.ts') : import('./en/history.ts'))).history,
 }))
 
-/** The words of former settings. */
+/** Loads the strings of the settings history. */
 export const loadVersionTexts = later(async (locale) => ({
   versions: (await (locale === 'zh-CN' ? import('./zh-CN/versions.ts') : import('./en/versions.ts'))).versions,
 }))
 
-/** The words of the node channel. */
+/** Loads the strings of the SSH access page. */
 export const loadChannelTexts = later(async (locale) => ({
   channel: (await (locale === 'zh-CN' ? import('./zh-CN/channel.ts') : import('./en/channel.ts'))).channel,
 }))
 
-/** The words of runs: those of the pages, and those of the runbooks. */
+/** Loads the strings of the run pages and of the runbooks. */
 export const loadRunTexts = later(async (locale) => {
   if (locale === 'zh-CN') {
     const [{ run }, { zhCN }] = await Promise.all([

@@ -20,7 +20,7 @@ const afterNames = new Set(
   runs signs starts stays still stops that to unless until uses was with`.split(/\s+/),
 )
 
-/** These are only said of more than one. */
+/** Strings that are only used for a count above one. */
 const several = new Set([
   'overview:mapPacked',
   'node:packagesAll',
@@ -40,7 +40,7 @@ const several = new Set([
   'runs:wanted.long',
 ])
 
-/** Texts with two counted nouns, of which only one can be one. */
+/** Strings with two counted nouns, of which only one can be singular. */
 const withTwo = new Set([
   'guest:cpuSockets',
   'rules:even-votes-without-qdevice.detail',
@@ -56,7 +56,7 @@ const countedIn = (text: string) =>
 
 test('what is counted has a form for one: "1 guest", not "1 guests"', () => {
   const all = Object.entries(texts)
-    // Steps of guides are full of commands, and their values are names.
+    // Skip the guides: their steps are full of commands, and their values are names.
     .filter(([area]) => area !== 'guides')
     .flatMap(([area, words]) =>
       Object.entries(words).map(([key, text]) => ({ id: `${area}:${key}`, words, key, text })),
@@ -66,7 +66,7 @@ test('what is counted has a form for one: "1 guest", not "1 guests"', () => {
   expect(all.length).toBeGreaterThan(200)
   // Add the same text for one, with "_one" at the end of its key; or, if this is no counted noun, the word to `afterNames`.
   expect(without.filter(({ id }) => !several.has(id)).map(({ id, text }) => `${id}: ${text}`)).toEqual([])
-  // A form for one fits one number: a text with two becomes two texts.
+  // A singular form covers only one count, so a string with two must be split.
   const twice = all.filter(({ id, text }) => countedIn(text).length > 1 && !several.has(id))
   expect(new Set(twice.map(({ id }) => id))).toEqual(withTwo)
   expect([...several].filter((id) => !without.some((one) => one.id === id))).toEqual([])

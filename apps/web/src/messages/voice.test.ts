@@ -46,7 +46,7 @@ describe.each(locales)('every text in %s', (locale) => {
     expect(all.flatMap(([key, text]) => bannedIn(locale, text).map((fault) => `${key} ${fault}`))).toEqual([])
   })
 
-  // It stands after "Cannot be undone".
+  // The reason is shown after "Cannot be undone".
   test('gives a reason where something cannot be undone, instead of saying it twice', () => {
     const reasons = all.filter(([key]) => /^runs:.*[.-]undo/.test(key))
     expect(reasons.length).toBeGreaterThan(20)

@@ -13,7 +13,7 @@ type Props = { of: NotesOf; notes: string; onClose: () => void; onChanged: () =>
 
 const askAgainMs = 400
 
-/** One press saves. Another one's words are shown before they are written over. */
+/** Edits notes and saves them with one click. Another user's concurrent edit is shown before it is overwritten. */
 export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
   const t = useT()
   const cluster = useClusterId()

@@ -3,9 +3,9 @@ import { createElement, Fragment, type ReactNode } from 'react'
 import { cleanText } from '../ui/index.ts'
 
 /**
- * Notes as PVE shows them: Markdown, and the HTML that community scripts write. The text is hostile. It is parsed in a
- * document of its own, in which nothing is run or fetched. Only the elements in this list are drawn again; of all others
- * the text is kept.
+ * The elements allowed in notes, which are Markdown plus the HTML that community scripts write. The text is untrusted,
+ * so it is parsed in an inert document where nothing is run or fetched. Only these elements are re-created; of all
+ * others only the text is kept.
  */
 const drawn = new Set(
   (
@@ -35,15 +35,15 @@ const sizes: Readonly<Record<string, string>> = {
   td: 'border border-line px-2 py-1',
   p: 'py-1',
 }
-/** A page has one headline of the first rank, and its sections have those of the second. */
+/** Headings in notes are demoted, because h1 belongs to the page and h2 to its sections. */
 const ranks: Readonly<Record<string, string>> = { h1: 'h3', h2: 'h4', h3: 'h5', h4: 'h6', h5: 'h6' }
 
-/** Deeper than anybody writes; a text of thousands of brackets would be as deep as it is long. */
+/** The nesting limit. Real notes never reach it, but thousands of brackets would. */
 const deepest = 40
-/** PVE keeps no more. */
+/** PVE's length limit for notes. */
 const mostLetters = 8192
 
-/** null for an address that a browser would run, or that leads nowhere from here. */
+/** Returns a link's URL if it is safe; null for one that would run code, or that is relative. */
 export function safeLink(href: string | null): string | null {
   try {
     const { protocol } = new URL(href ?? '')
@@ -69,14 +69,14 @@ const childrenOf = (node: Node, depth: number): ReactNode[] =>
 function toReact(node: Node, depth: number): ReactNode {
   if (depth > deepest) return cleanText(node.textContent ?? '', mostLetters).plain
   if (node.nodeType === Node.TEXT_NODE) {
-    // React wants no blanks between the parts of a table.
+    // React does not allow whitespace between table elements.
     const isBetween = ofTables.has(node.parentNode?.nodeName.toLowerCase() ?? '') && node.textContent?.trim() === ''
     return isBetween ? null : cleanText(node.textContent ?? '', mostLetters).plain
   }
   if (!(node instanceof Element)) return null
   const tag = node.localName
   if (leftOut.has(tag)) return null
-  // Loading a picture would reveal to its server who reads these notes, and when.
+  // Loading an image would reveal to its server who reads these notes, and when.
   if (tag === 'img') return cleanText(node.getAttribute('alt') ?? '', 200).plain || null
   if (tag === 'input') return node.hasAttribute('checked') ? '☑ ' : '☐ '
   const inside = childrenOf(node, depth)

@@ -21,7 +21,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
   useEffect(() => {
     const element = dialog.current
     element?.showModal()
-    // Gives the focus back to where it was.
+    // Closing the dialog restores the previous focus.
     return () => element?.close()
   }, [])
   useEffect(() => {

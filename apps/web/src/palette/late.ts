@@ -2,5 +2,5 @@ import { lazy } from 'react'
 import { withPageTexts } from '../messages/index.ts'
 
 export const loadPalette = withPageTexts(() => import('./Palette.tsx'))
-/** Comes when it is wanted: the first screen has none. */
+/** Loaded on demand, to keep it out of the initial bundle. */
 export const Palette = lazy(() => loadPalette().then((module) => ({ default: module.Palette })))

@@ -77,7 +77,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
   }))
 }
 
-/** Places, tabs, settings, and the actions that need no object. */
+/** The search results for pages, tabs, settings, and the actions that need no object. */
 export function pagesOf(source: Source, user: User): Result[] {
   const translated = listIn(source.other, source, user)
   return listIn(source.context.t, source, user).map((result, index) => ({

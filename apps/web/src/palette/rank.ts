@@ -9,14 +9,14 @@ export type Searchable = {
 
 const kindBonus = { page: 3, node: 2, guest: 1, storage: 0, action: 4 } as const
 
-/** The typed words. Chinese needs no space between a verb and a name. */
+/** Splits the query into terms. Chinese needs no space between a verb and a name. */
 export const wordsOf = (typed: string): string[] =>
   typed
     .normalize('NFKC')
     .toLowerCase()
     .match(/\p{Script=Han}+|[^\s\p{Script=Han}]+/gu) ?? []
 
-/** How well a text matches a word; 0 = not at all. Exact before beginning before word before anywhere. */
+/** How well a text matches a term; 0: not at all. An exact match ranks above a prefix, a word start and a substring. */
 function score(text: string, word: string): number {
   const hay = text.toLowerCase()
   if (hay === word) return 100
@@ -26,7 +26,10 @@ function score(text: string, word: string): number {
   return /[\s\-_./]/.test(hay[at - 1] ?? '') ? 60 : 40
 }
 
-/** Id, tags, node and the name in the other language count as well. A complete one counts almost as much as the name. */
+/**
+ * Scores an item against one term. Its id, tags, node and name in the other language count too; a complete match on
+ * those counts almost as much as the name.
+ */
 export function match({ name, subject = '', also }: Searchable, word: string): number {
   let best = Math.max(score(name, word), score(subject, word))
   for (const text of also) {
@@ -36,7 +39,7 @@ export function match({ name, subject = '', also }: Searchable, word: string): n
   return best
 }
 
-/** The best results for all typed words: each must be found in the name or beside it. */
+/** The best results for all search terms: each must match the name or a secondary field. */
 export function rank<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
   const words = wordsOf(typed)
   if (words.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)

@@ -4,15 +4,15 @@ import type { Searchable } from './rank.ts'
 
 export type Result = Searchable & {
   icon: IconName
-  /** Directly after the name. */
+  /** Shown directly after the name. */
   about?: string
-  /** At the end of the line. */
+  /** Shown at the end of the line. */
   note?: string
-  /** Why it is not possible now. */
+  /** Why the action is disabled. */
   off?: string | null
   /** `verb`: the search goes on with the guests that have this action, tab or setting. */
   target: Target | { verb: string }
 }
 
-/** A guest, node or storage, with what can be done with it and its tabs. Those are only made for the few that match. */
+/** A guest, node or storage as a search result. `more` builds its actions and tabs, lazily, for the few that match. */
 export type Thing = Result & { more?: () => (Result & { verb: string })[] }

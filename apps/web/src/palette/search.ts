@@ -3,10 +3,10 @@ import type { Result, Thing } from './result.ts'
 
 const shownAtMost = 14
 const expandedAtMost = 5
-/** A part of a name, or a whole id. */
+/** The minimum score at which a term counts as naming an object: a fragment of its name, or its whole id. */
 const namesThing = 40
 
-/** The results for a verb, a thing or both, in groups by kind. The best result is first. */
+/** Searches for an action, an object or both, and groups the results by kind, best first. */
 export function search(typed: string, things: readonly Thing[], others: readonly Result[]): Result[] {
   const words = wordsOf(typed)
   const named = (words.length > 1 ? things.filter(({ more }) => more) : [])

@@ -14,7 +14,7 @@ import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
 import { cleanText, inSentence, type PageTab } from '../ui/index.ts'
 import type { Result, Thing } from './result.ts'
 
-/** `other` has the texts of the other language, once they are loaded. */
+/** `other` has the strings of the other language, once they are loaded. */
 export type Source = { context: ActionContext; other: T }
 
 const withSynonyms = [
@@ -181,7 +181,7 @@ export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
   ]
 }
 
-/** A verb or a setting alone asks for the guest. */
+/** The search results for guest actions and settings without a guest. Choosing one then asks for the guest. */
 export function verbsOf(source: Source): Result[] {
   const { context, other } = source
   const { t, cluster, hasOwnGuests } = context

@@ -21,7 +21,7 @@ test.each([
   expect(currentNavItem({ pathname, runbook })).toBe(place)
 })
 
-test('users who only see their own guests get a place of their short list', () => {
+test('users who only see their own guests get an item of their short navigation', () => {
   const placeOf = (pathname: string) => currentNavItem({ pathname, hasOwnGuests: true })
   expect(['/c/lab/guests/105', '/c/lab/runs/ask', '/c/lab/runs/3', '/c/lab/activity'].map(placeOf)).toEqual([
     'mine',

@@ -38,7 +38,7 @@ type Address = {
   hasOwnGuests?: boolean
 }
 
-/** The place that the navigation marks for an address. Forms and plans belong to the place of their subject. */
+/** The navigation item to highlight for a URL. Forms and plans belong to the item of their subject. */
 export function currentNavItem({
   pathname,
   runbook = '',

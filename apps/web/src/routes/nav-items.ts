@@ -25,7 +25,7 @@ export type NavItem = { key: PlaceKey; icon: IconName; link: LinkOptions }
 
 const settings: NavItem = { key: 'settings', icon: 'settings', link: paths.settings() }
 
-/** The places of the navigation in groups. The last group is at the foot of the rail. */
+/** The navigation items, in groups. The last group is at the bottom of the sidebar. */
 export function placesOf(cluster: string | null, hasOwnGuests: boolean): readonly (readonly NavItem[])[] {
   if (cluster === null) return [[settings]]
   if (hasOwnGuests)

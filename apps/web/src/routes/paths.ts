@@ -40,7 +40,7 @@ export const paths = {
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
-  /** Former settings. `id`: VMID, node or storage. */
+  /** The settings history. `id`: VMID, node or storage. */
   allVersions: (cluster: string) => ({ to: '/c/$cluster/versions', params: { cluster } }) as const,
   versions: (cluster: string, of: VersionKind | 'node', id: string, part?: 'network' | 'packages') =>
     ({ to: '/c/$cluster/versions/$of', params: { cluster, of }, search: { id, ...(part && { part }) } }) as const,
@@ -77,10 +77,10 @@ export const paths = {
     ({ to: '/settings/clusters/$cluster', params: { cluster }, search: { do: what } }) as const,
   nodeShell: (cluster: string) => ({ to: '/settings/clusters/$cluster/shell', params: { cluster } }) as const,
   boards: () => ({ to: '/settings/boards' }) as const,
-  /** `new`: one that is not there yet. */
+  /** Pass `new` to create a board. */
   board: (board: string) => ({ to: '/settings/boards/$board', params: { board } }) as const,
   notifications: () => ({ to: '/settings/notifications' }) as const,
-  /** `new`: one that is not there yet. */
+  /** Pass `new` to create a target. */
   notificationTarget: (target: string) => ({ to: '/settings/notifications/$target', params: { target } }) as const,
   ownBackup: () => ({ to: '/settings/backup' }) as const,
   audit: () => ({ to: '/settings/audit' }) as const,

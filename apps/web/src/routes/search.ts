@@ -1,4 +1,4 @@
-/** Search parameters are short texts. All others in the address are ignored. */
+/** Builds a validator that keeps the named search parameters, as short strings, and ignores all others. */
 const pickedUpTo =
   (most: number) =>
   <Name extends string>(...names: readonly Name[]) =>
@@ -27,7 +27,7 @@ export const consoleSearch = picked('view')
 export const historySearch = picked('days')
 /** `older` and `newer`: what is compared; `all`: also settings that are the same. */
 export const versionsSearch = picked('id', 'part', 'older', 'newer', 'all')
-/** `openid`: the answer of an OpenID provider. */
+/** `openid`: the response of an OpenID provider. */
 export const signInSearch = (given: Record<string, unknown>) => ({
   ...picked('cluster')(given),
   ...pickedUpTo(2000)('from')(given),
@@ -39,5 +39,5 @@ export const runsSearch = picked('do')
 export const boardsSearch = picked('code')
 /** `from`: a template whose settings the form starts with; `given`: further first values, as JSON. */
 export const askSearch = pickedUpTo(2000)('runbook', 'vmid', 'from', 'draft', 'step', 'given')
-/** A plan for many guests lists each of them. */
+/** The length limit is high because a plan for many guests lists each of them. */
 export const planSearch = pickedUpTo(12_000)('runbook', 'input', 'action', 'guests', 'perNode', 'word')

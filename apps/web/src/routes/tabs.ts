@@ -12,7 +12,7 @@ export type GuestTab = (typeof guestTabs)[number]
 export type NodeTab = (typeof nodeTabs)[number]
 export type StorageTab = (typeof storageTabs)[number]
 
-/** The tab that the address names. An unknown one opens the first. */
+/** The tab that the URL names. An unknown one opens the first. */
 export function useTab<Tab extends string>(tabs: readonly [Tab, ...Tab[]]): Tab {
   const { tab } = useParams({ strict: false })
   return tabs.find((name) => name === tab) ?? tabs[0]

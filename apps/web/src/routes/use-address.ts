@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useDeferredValue } from 'react'
 import type { Sort } from '../ui/index.ts'
 
-/** The search parameters of the address, and a function to change them. `undefined` removes a value. */
+/** The search parameters of the URL, and a function to change them. `undefined` removes a value. */
 export function useAddress() {
   const search = useSearch({ strict: false })
   const navigate = useNavigate()
@@ -16,7 +16,7 @@ export function useAddress() {
   return { search, settled: useDeferredValue(search), change }
 }
 
-/** "name" or "-name" in the address. */
+/** "name" or "-name" in the URL. */
 export function toSort(text: string | undefined, isSortable: (column: string) => boolean): Sort | null {
   if (text === undefined) return null
   const descending = text.startsWith('-')

@@ -15,7 +15,7 @@ type Props = {
   look?: 'primary' | 'plain'
 }
 
-/** Beside a guide: the run that does the same, opened as a plan. Nothing where this server knows none. */
+/** A link beside a guide to the plan that automates it. Renders nothing if the server has none. */
 export function FixLink(props: Props) {
   return (
     <RunTexts>

@@ -14,7 +14,7 @@ type Props = {
   snapshot?: string
 }
 
-/** The runs that the server offers for a guide; nothing where there is none, the guide itself is the help then. */
+/** Links to the runs that the server offers for a guide. Renders nothing if there are none. */
 export function OfferLinks({ fixes: [guide, rule], about, snapshot }: Props) {
   const t = useT()
   const cluster = useClusterId()

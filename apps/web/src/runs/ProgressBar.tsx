@@ -23,7 +23,7 @@ export function ProgressBar({ runs }: { runs: readonly FollowedRun[] }) {
   return (
     <section
       aria-label={t('run:followed')}
-      // In narrow windows the foot has the buttons of forms.
+      // In narrow windows, leave room at the bottom for form buttons.
       className="fixed end-gutter z-7 grid w-[min(34rem,calc(100vw-2rem))] grid-cols-1 gap-2 max-lg:top-1.5 lg:bottom-5"
     >
       {runs.map((run) => (

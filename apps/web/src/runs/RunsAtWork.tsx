@@ -12,7 +12,7 @@ import { useNeedsMe } from './use-runs.ts'
 
 const shownAtMost = 3
 
-/** One quiet line for each run that is under way; of many, how many. */
+/** One unobtrusive line for each active run, or their count if there are many. */
 export function RunsAtWork({ runs }: { runs: readonly RunRow[] }) {
   const open = runs.filter((run) => !isOver(run))
   if (open.length === 0) return null

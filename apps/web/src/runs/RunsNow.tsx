@@ -4,7 +4,7 @@ import { useRuns } from './use-runs.ts'
 
 const RunsAtWork = lazy(() => import('./RunsAtWork.tsx').then((module) => ({ default: module.RunsAtWork })))
 
-/** Runs that are under way, if any: their words and their code come only then. */
+/** The active runs, if any. Their code and strings are loaded only then. */
 export function RunsNow() {
   // The overview lists those that wait for their time under "Coming up".
   const runs = useRuns().rows.filter((run) => run.parent === null && !isOver(run) && run.pausedFor !== 'time')

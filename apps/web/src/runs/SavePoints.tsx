@@ -11,7 +11,7 @@ import { toSearch } from './run-request.ts'
 import { isOver } from './run-states.ts'
 import { useOffered, useRuns } from './use-runs.ts'
 
-/** Read again when one was made, used or removed. */
+/** The cluster's save points, refetched when one is created, used or removed. */
 function useSavePoints() {
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
@@ -27,7 +27,7 @@ function useSavePoints() {
   })
 }
 
-/** The save points of the cluster, each with the way back. */
+/** The cluster's save points, each with its restore button. */
 export function SavePoints() {
   const t = useT()
   const { data = [], error, refetch } = useSavePoints()
@@ -47,7 +47,7 @@ export function SavePoints() {
   )
 }
 
-/** Those whose snapshots take space on a storage. */
+/** The save points whose snapshots take space on a storage. */
 export function SavePointsOn({ storage }: { storage: string }) {
   const rows = useSavePoints().data?.filter(({ storages }) => storages.includes(storage)) ?? []
   return (
@@ -121,7 +121,7 @@ const Named = ({ words, guests }: { words: string; guests: readonly SavedGuest[]
   </>
 )
 
-/** Both open their plan first. */
+/** A save point's restore and remove buttons. Both open their plan first. */
 function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
   const t = useT()
   const cluster = useClusterId()

@@ -7,7 +7,7 @@ import { sayRun, sayText } from './say-run.ts'
 /** The exact call of a step, and the same as a shell command. */
 export function StepCall({ act }: { act: PlannedAct }) {
   const t = useT()
-  // Its title says what is read.
+  // A read-only step has no call to show; its title says what is read.
   if (act.kind === 'look') return null
   const node = nodeOf({ act })
   if (act.kind === 'shell')

@@ -8,7 +8,7 @@ import { AskedPlan } from './plan/AskedPlan.tsx'
 import { useRunHere } from './use-run-here.ts'
 import { useOffered } from './use-runs.ts'
 
-/** `guest`: the one that it is about, whose run knows what is left behind. */
+/** `guest`: the task's guest, whose own run knows what stopping leaves behind. */
 type Props = { task: { upid: string; user: string }; guest: string | null }
 
 /** Stops a running task. PVE allows it to the task's owner and to users who may change the node. */

@@ -5,7 +5,7 @@ export type { RunRequest }
 
 type PowerOfMany = 'start' | 'shutdown' | 'reboot' | 'stop'
 
-/** Further actions for many guests. Each needs one value that is the same for all of them. */
+/** Bulk actions that need one extra value, which is the same for all guests. */
 type WithWord = 'snapshot' | 'backup' | 'migrate'
 const withWord: Readonly<Record<WithWord, (vmid: number, word: string) => RunRequest>> = {
   snapshot: (vmid, name) => ({ runbook: 'guest-snapshot', input: { vmid, name } }),
@@ -14,12 +14,12 @@ const withWord: Readonly<Record<WithWord, (vmid: number, word: string) => RunReq
 }
 const isWithWord = (action: string): action is WithWord => Object.hasOwn(withWord, action)
 
-/** PVE and Steward could do more, but the plan would be too long to read. */
+/** The most guests in a bulk run. PVE and Steward could handle more, but the plan would be too long to read. */
 export const manyAtMost = 1000
 
-/** Acts for many that are runbooks of their own and need no word. */
+/** Bulk actions that are runbooks of their own and need no extra value. */
 const plain = {
-  // The names are part of the plan's address.
+  // The names are part of the plan's URL.
   rescue: (vmid: number): RunRequest => ({ runbook: 'guest-rescue', input: { vmid, after: 'off' } }),
   'clear-lock': (vmid: number): RunRequest => ({ runbook: 'guest-clear-lock', input: { vmid } }),
 } as const
@@ -28,10 +28,10 @@ const isPlain = (action: string): action is PlainOfMany => Object.hasOwn(plain, 
 
 type Search = ReturnType<typeof planSearch>
 
-/** One runbook with its input. */
+/** The search parameters for the plan of one runbook with its input. */
 export const toSearch = ({ runbook, input }: RunRequest): Search => ({ runbook, input: JSON.stringify(input) })
 
-/** One act for many guests, short: hundreds of them must fit into an address. */
+/** The search parameters for a bulk action, kept short because hundreds of guests must fit into a URL. */
 export const manySearch = (
   action: PowerOfMany | PlainOfMany | WithWord,
   vmids: readonly number[],
@@ -43,7 +43,7 @@ export const manySearch = (
   ...(word === undefined ? {} : { word }),
 })
 
-/** Reads an address back; null when it names nothing that could be planned. The server checks the rest. */
+/** Parses a plan's search parameters; null if they name nothing that can be planned. The server validates the rest. */
 export function toRunRequest({ runbook, input, action, guests, perNode, word = '' }: Search): RunRequest | null {
   if (runbook === undefined) return null
   if (runbook === 'many' && action !== undefined && guests !== undefined) {
@@ -66,8 +66,8 @@ export function toRunRequest({ runbook, input, action, guests, perNode, word = '
 }
 
 /**
- * A key for one press of the button. Over plain http, as in many homes, there is no `randomUUID`, but there is
- * randomness.
+ * Creates the idempotency key for one press of the start button. `randomUUID` is unavailable over plain HTTP, which
+ * many homes use.
  */
 export const newKey = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('')

@@ -6,7 +6,7 @@ type Held = Pick<RunRow, 'state' | 'pausedFor'>
 const over = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
 export const isOver = ({ state }: Pick<RunRow, 'state'>): boolean => over.has(state)
 
-/** A run of many parts ends as `partly` even if none of them has succeeded. */
+/** The state to display. A bulk run is stored as `partly` even if none of its child runs has succeeded. */
 export const shownState = ({ state, told }: Pick<RunRow, 'state' | 'told'>): RunState =>
   state === 'partly' && told?.key === 'many.all-failed' ? 'failed' : state
 
@@ -23,8 +23,8 @@ export function pileOf(run: Held): Pile {
 }
 
 /**
- * The work list. Parts of a larger run are only listed while they need a user. The oldest come first, except for finished
- * runs.
+ * Groups runs for the work list. Child runs are only listed while they need a user. The oldest come first, except for
+ * finished runs.
  */
 export function toPiles(runs: readonly RunRow[]): Record<Pile, RunRow[]> {
   const piles: Record<Pile, RunRow[]> = { needsYou: [], underWay: [], waiting: [], finished: [] }
@@ -94,7 +94,7 @@ export const changedSteps = (steps: readonly RunStepView[]): RunStepView[] =>
   steps.filter(({ state, act }) => act.kind !== 'look' && keptStates.has(state))
 const keptStates = new Set<RunStepView['state']>(['done', 'kept', 'undo-failed'])
 
-/** Nothing that changes anything has left Steward: said only where that is sure. */
+/** Whether it is certain that the run has sent no call that changes anything. */
 export const isUntouched = (steps: readonly RunStepView[]): boolean =>
   steps.every(({ state, act }) => act.kind !== 'pve' || state === 'waiting' || state === 'skipped') &&
   changedSteps(steps).length === 0
@@ -108,7 +108,7 @@ export function stepWithTask(run: Pick<RunReply, 'steps'>): RunStepView | null {
 /** The node that a step's command runs on, or its call leads to. */
 export function nodeOf(step: Pick<RunStepView, 'act'>): string | null {
   if (step.act.kind === 'shell') return step.act.node
-  // Commands for one place name it; others are for one system or another.
+  // A single manual command names its node; several are alternatives for different systems.
   if (step.act.kind === 'person' && step.act.commands.length === 1) return step.act.commands[0]?.on ?? null
   if (step.act.kind !== 'pve') return null
   const { path } = step.act

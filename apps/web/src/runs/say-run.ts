@@ -10,7 +10,7 @@ type Saying = (key: string, params: Record<string, string | number>) => string
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const sayer = (t: T): Saying => t as unknown as Saying
 
-/** PVE's words in a sentence are cut after so many characters. */
+/** PVE's messages inside a sentence are truncated to this many characters. */
 const longestWords = 300
 
 /** The sentence already quotes PVE's whole message, so it is not repeated below. */
@@ -24,7 +24,7 @@ function ownTime(value: string, locale: Locale): string | null {
   return Number.isNaN(at) ? null : `${formatDay(at, locale)} ${formatClock(at)}`
 }
 
-/** A text of a runbook. Names and PVE's words in it are cleaned: they are hostile input. */
+/** Translates a runbook's message. Names and PVE messages in it are untrusted, and are sanitised. */
 export function sayRun(t: T, { key, params = {} }: Said): string {
   const locale = localeOf(t)
   const clean = Object.fromEntries(
@@ -38,7 +38,7 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
   return sayer(t)(`runs:${key}`, clean)
 }
 
-/** A text of a call, with what it leaves open by name. */
+/** Formats a call's text, naming the placeholders for values that are not known yet. */
 export const sayText = (t: T, text: PlannedText): string =>
   typeof text === 'string' ? text : text.map((part) => (typeof part === 'string' ? part : sayBlank(t, part))).join('')
 
@@ -52,7 +52,7 @@ function sayBlank(t: T, blank: Blank): string {
 
 export const runName = (id: number): string => `R-${id}`
 
-/** Joins sentences. Single texts have no full stop, so they get one here. */
+/** Joins sentences. Single strings have no full stop, so they get one here. */
 export const sentences = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : parts.map(withStop).join(' ').replaceAll('。 ', '。')
 const withStop = (text: string) =>

@@ -8,7 +8,9 @@ import { newKey, toSearch, type RunRequest } from './run-request.ts'
 import { needsUser } from './run-states.ts'
 import { useRuns } from './use-runs.ts'
 
-/** Nothing is lost, nothing is switched off, and no check has found anything: a plan would only be in the way. */
+/**
+ * Whether a plan can start without confirmation: nothing is lost, nothing is switched off, and no check has a warning.
+ */
 export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, checks }: RunPlan): boolean =>
   !blocked &&
   busyWith === null &&

@@ -3,7 +3,7 @@ import { useHasOwnGuests } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { currentNavItem, paths, type NavItem, placesOf } from '../routes/index.ts'
 
-/** The place of the navigation that the open form, plan or run belongs to. */
+/** The navigation item that the open form, plan or run belongs to. */
 export function useRunNavItem(): NavItem {
   const cluster = useClusterId()
   const hasOwnGuests = useHasOwnGuests(cluster)

@@ -6,7 +6,7 @@ import { needsUser } from './run-states.ts'
 
 const none: readonly RunRow[] = []
 
-/** All runs of the cluster that the person may see; the live stream says when they are to be read again. */
+/** All runs of the cluster that the user may see; the live stream says when they are to be read again. */
 export function useRuns() {
   const query = useQuery({ ...q('listRuns', { params: { cluster: useClusterId() } }), staleTime: 60_000 })
   return {
@@ -24,7 +24,7 @@ export function useNeedsMe(): (run: RunRow) => boolean {
   return (run) => needsUser(run) && (administers || run.user === user)
 }
 
-/** Which runbooks this server knows: nothing else is offered. */
+/** The runbooks that the server offers to this user. */
 export function useOffered(): ReadonlySet<RunbookId> {
   const query = useQuery({
     ...q('listRunbooks', { params: { cluster: useClusterId() } }),

@@ -61,7 +61,7 @@ function StewardBanner() {
   const stream = useStreamState()
   const now = useNow()
   const readAt = useLastRead()
-  // A stream that comes back within seconds is not worth a banner; the bar says it already.
+  // A stream that reconnects within seconds needs no banner; the status bar already shows it.
   if (stream.state !== 'lost' || now - stream.since < 10) return null
   const age = formatAge(now - stream.since, locale)
   // An app that was opened without a connection shows what may be days old.
@@ -169,7 +169,7 @@ type Props = { kind: keyof typeof bannerLooks; mark?: MarkName; end?: ReactNode;
 const bannerLooks = {
   critical: 'bg-critical-fill text-on-critical',
   stale: 'bg-unknown-wash text-ink',
-  // The mark has the colour of the words: its own is the ground here.
+  // The icon takes the text colour, because its own colour is the background here.
   frozen: 'bg-frozen-fill text-on-frozen [&_path]:stroke-current',
 }
 

@@ -11,7 +11,7 @@ import { sayScenario } from './scenario-names.ts'
 
 const hintMs = 15_000
 
-/** `onDone`: it is an entry of More, which closes after a choice. */
+/** `onDone`: given when this is shown in the More menu, which closes after a choice. */
 type Props = { demo: DemoInfo; onDone?: () => void }
 
 /** Breaks something in the simulated lab, or opens another one. */

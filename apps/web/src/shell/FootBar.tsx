@@ -18,7 +18,7 @@ const inBar = new Set<PlaceKey>(['overview', 'findings', 'guests', 'mine', 'acti
 type Props = {
   cluster: string | null
   onSearch: () => void
-  /** Its line is the first entry of More. */
+  /** The demo's controls are the first entry of the More menu. */
   demo: DemoInfo | null
 }
 
@@ -29,7 +29,7 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
   const places = groups.flat()
   const others = places.filter(({ key }) => !inBar.has(key))
   return (
-    // Its own height is kept free under the page.
+    // A spacer that reserves the bar's height below the page.
     <div className="h-17 lg:hidden">
       <nav
         data-foot-bar

@@ -2,7 +2,7 @@ import { Outlet, useParams } from '@tanstack/react-router'
 import { DemoChanged, Missing } from './PageBroken.tsx'
 import { useSession } from '../api/index.ts'
 
-/** The pages of a cluster, or that there is none of this name: within the frame, so that the bar leads on. */
+/** Renders a cluster's pages, or a "not found" notice inside the app frame so that the navigation still works. */
 export function KnownCluster() {
   const { cluster } = useParams({ from: '/inside/c/$cluster' })
   const session = useSession()

@@ -7,7 +7,7 @@ import { useT } from '../messages/index.ts'
 import { AddressLine, Button, PageHead, Section, TextField } from '../ui/index.ts'
 import { PlainPage } from './PlainPage.tsx'
 
-/** Takes the place of every page while Steward cannot decrypt its secrets, and gives way when it can. */
+/** Replaces every page while Steward cannot decrypt its secrets, and disappears when it can. */
 export function MissingKeyPage({ missing: { file, problem } }: { missing: MissingKey }) {
   const t = useT()
   useQuery({ ...q('readSession'), refetchInterval: 2000 })

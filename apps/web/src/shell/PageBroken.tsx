@@ -6,7 +6,7 @@ import { ButtonLink, Failed, PageHead } from '../ui/index.ts'
 /** The margins of a page, also for errors that keep the app's frame from being drawn. */
 export const pageRoom = 'mx-auto max-w-368 px-gutter pt-8 pb-6 focus:shadow-none max-sm:pt-3.5 in-[main]:p-0'
 
-/** One broken page does not take the bar, the banner and the other pages with it. */
+/** The error boundary of a page, so that one broken page does not take down the navigation and the other pages. */
 export function PageBroken({ error, reset }: ErrorComponentProps) {
   const t = useT()
   const away = error instanceof ApiError && error.code === 'steward-away'
@@ -28,7 +28,7 @@ export function PageBroken({ error, reset }: ErrorComponentProps) {
   )
 }
 
-/** Another tab has chosen another scenario, and with it another cluster. */
+/** Shown when another tab has switched the demo to another scenario, and so to another cluster. */
 export function DemoChanged() {
   const t = useT()
   return (

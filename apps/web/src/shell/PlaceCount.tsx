@@ -5,7 +5,7 @@ import type { PlaceKey } from '../routes/index.ts'
 import { useNeedsMe, useRuns } from '../runs/index.ts'
 import { Badge, Mark } from '../ui/index.ts'
 
-/** The count beside a place of the navigation, where it has one. */
+/** The count badge of a navigation item, if it has one. */
 export function PlaceCount({ place }: { place: PlaceKey }) {
   if (place === 'findings') return <ProblemCount />
   if (place === 'updates') return <UpdateCount />

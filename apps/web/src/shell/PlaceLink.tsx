@@ -11,5 +11,5 @@ function Anchor({ isCurrent, children, ...rest }: Props) {
   )
 }
 
-/** A link of the navigation. The router would mark it by its address, but a place has many addresses. */
+/** A navigation link. The router would highlight it by exact URL, but one item covers many URLs. */
 export const PlaceLink = createLink(Anchor)

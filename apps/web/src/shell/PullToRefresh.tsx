@@ -3,7 +3,7 @@ import { queryClient } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Mark } from '../ui/index.ts'
 
-/** How far a finger pulls before it means it. */
+/** How far a finger must pull to trigger a refresh. */
 const enoughPx = 72
 
 /** An installed app has no reload button. All data of the page is read again, and the page stays. */

@@ -18,7 +18,10 @@ const loadSignInDialog = withPageTexts(async () => ({
 }))
 const SignInDialog = lazy(loadSignInDialog)
 
-/** A page with input outlasts an update, which removes this release's files. So the dialog is loaded ahead. */
+/**
+ * Preloads the sign-in dialog once the user types: a page with input outlasts an update, which removes this release's
+ * files.
+ */
 function followInput(): () => void {
   const stop = new AbortController()
   const options = { capture: true, signal: stop.signal }
@@ -87,7 +90,7 @@ export function Shell() {
       setFinding(true)
     }
     document.addEventListener('keydown', onKey)
-    // Fetched before it is asked for, so that no key that is typed into it gets lost; not while the first page arrives.
+    // Preload the palette so that no keystroke is lost when it opens, but not while the first page is loading.
     const early = setTimeout(() => void loadPalette(), 10_000)
     return () => {
       clearTimeout(early)

@@ -25,7 +25,7 @@ const known = [
   'joinable',
   'large',
 ] as const
-/** One that is new to this page goes by its own name. */
+/** The display name of a demo scenario. An unknown one is shown by its id. */
 export function sayScenario(t: T, scenario: string): string {
   const found = known.find((name) => name === scenario)
   return found ? t(`shell:scenario-${found}`) : scenario

@@ -12,7 +12,7 @@ const kinds = {
   live: 'bg-accent-wash text-accent',
 }
 
-/** The flag of a finding or a run. A filled one always means "this is a problem". */
+/** The status badge of a finding or a run. A filled one always means "this is a problem". */
 export function Badge({ kind, children }: { kind: keyof typeof kinds; children: ReactNode }) {
   return (
     <span

@@ -6,11 +6,11 @@ import { Mark } from './graphics/Mark.tsx'
 
 const looks = {
   plain: 'border-line-control text-ink hover:bg-hover',
-  /** One on a screen. */
+  /** At most one per screen. */
   primary: 'border-ink bg-ink text-on-ink hover:border-ink-2 hover:bg-ink-2',
   danger: 'border-critical text-critical hover:bg-hover',
   quiet: 'border-transparent text-ink-2 hover:bg-hover',
-  /** On the dark bar that floats. */
+  /** For use on the dark floating bar. */
   onInk: 'border-transparent hover:bg-on-ink/16',
 }
 const off = 'cursor-not-allowed border-dashed border-line text-ink-off'
@@ -20,26 +20,26 @@ const sizes = {
   field: 'h-9 text-sm touch:h-touch',
   small: 'tap h-6.5 text-xs',
 }
-/** Instead of a height: as many lines as it needs. */
+/** Replaces the fixed height, so that the label can wrap. */
 const tall = 'min-h-control max-w-full py-1 text-start text-sm wrap-anywhere'
 const widths = { normal: 'px-3.25', field: 'px-3.25', small: 'px-2.25' }
 const squares = { normal: 'w-control', field: 'w-9 touch:w-touch', small: 'w-6.5' }
 
-/** On a phone the buttons of an object's head are tiles, with the icon above the word. */
+/** On a phone the buttons of an object's header are tiles, with the icon above the word. */
 const tileOnPhone =
   'max-sm:h-14.5 max-sm:flex-col max-sm:gap-0.75 max-sm:px-0 max-sm:text-center max-sm:text-[0.8125rem] max-sm:leading-tight max-sm:whitespace-normal'
 
 type Look = {
   look?: keyof typeof looks
   size?: keyof typeof sizes
-  /** Says a whole sentence or a name that others chose: takes more than one line instead of widening the page. */
+  /** Lets a long or user-supplied label wrap instead of widening the page. */
   wrap?: boolean
-  /** In the head of an object. */
+  /** Renders as a tile on phones, for an object's header. */
   tile?: boolean
 }
 type Shape = Look & { square?: boolean; blocked?: boolean }
 
-/** For the few elements that look like a button and are none: the frame of a select, a summary. */
+/** Button classes for the few elements that look like a button but are not, such as a select's frame or a summary. */
 export const buttonClass = ({
   look = 'plain',
   size = 'normal',
@@ -114,7 +114,7 @@ export function Button({
 type IconButtonProps = Look &
   Omit<ComponentProps<'button'>, 'children' | 'className'> & { icon: IconName; label: string }
 
-/** A button without words: only search, close and more are understood without one. */
+/** An icon-only button. Use it only for search, close and more, which are understood without a label. */
 export function IconButton({ icon, label, look = 'quiet', size = 'normal', ...rest }: IconButtonProps) {
   return (
     <button
@@ -140,5 +140,5 @@ function Anchor({ look = 'plain', size = 'normal', wrap = false, tile = false, i
   )
 }
 
-/** Goes somewhere and looks like a button: `<ButtonLink {...paths.guests(cluster)}>`. */
+/** A link styled as a button: `<ButtonLink {...paths.guests(cluster)}>`. */
 export const ButtonLink = createLink(Anchor)

@@ -4,10 +4,10 @@ import { Button, IconButton } from './Button.tsx'
 import { copyText } from './clipboard.ts'
 import { Quote } from './Quote.tsx'
 
-/** Longer than any call or command for people, and short enough to draw. */
+/** The display limit: longer than any real call or command, and short enough to render. */
 const shownAtMost = 4000
 
-/** `mark` says what kind of line it is, and is not copied where it is no part of it. */
+/** `mark` is a prefix such as "$" that shows the kind of line. It is not copied unless it belongs to the line. */
 function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; copy: string }) {
   return (
     <div className="mt-2 grid w-full grid-cols-[auto_minmax(0,1fr)_auto] items-start gap-3 rounded-md bg-sunk px-3 py-2 font-mono text-xs wrap-anywhere">

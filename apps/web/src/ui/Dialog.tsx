@@ -3,10 +3,10 @@ import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
 const places = {
-  /** On a phone at the foot, where the thumb is. */
+  /** Centred; on a phone at the bottom, within reach of the thumb. */
   centre:
     'max-h-[calc(100dvh-2rem)] max-sm:inset-x-0 max-sm:bottom-0 max-sm:rounded-t-[0.875rem] max-sm:px-4 sm:top-1/2 sm:left-1/2 sm:w-120 sm:-translate-1/2 sm:rounded-lg',
-  /** At the right edge, on a phone at the foot: the page beside it stays in sight. */
+  /** At the right edge, so that the page stays visible; on a phone at the bottom. */
   edge: 'inset-y-0 right-0 w-[min(32rem,calc(100vw-2rem))] max-sm:inset-x-0 max-sm:top-auto max-sm:max-h-[85dvh] max-sm:w-full max-sm:rounded-t-lg',
 }
 
@@ -15,7 +15,7 @@ type Props = {
   onClose: () => void
   title: string
   lead?: ReactNode
-  /** Nothing of the page, or of its other dialogs, shows through. */
+  /** Makes the backdrop opaque, hiding the page and its other dialogs. */
   hidesPage?: boolean
   children: ReactNode
 }
@@ -53,8 +53,8 @@ function Floating({
   )
 }
 
-/** A question before something is done. */
+/** A modal dialog, for a question before an action. */
 export const Dialog = (props: Props) => <Floating place="centre" {...props} />
 
-/** More about one thing, or a longer form, without leaving the page. */
+/** A side panel, for details or a longer form without leaving the page. */
 export const Sheet = (props: Props) => <Floating place="edge" {...props} />

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 
 type Props = { summary: ReactNode; open?: boolean; children: ReactNode }
 
-/** More, for those who want it, opened in its place; drawn only then. */
+/** A collapsible section whose content is rendered only when it is open. */
 export function Disclosure({ summary, open = false, children }: Props) {
   const [isOpen, setOpen] = useState(open)
   return (

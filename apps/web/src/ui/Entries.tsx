@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 
-/** Things with a sentence or two each, parted by hairlines. */
+/** A list of short entries, separated by thin lines. */
 export function Entries({ children }: { children: ReactNode }) {
   return <ul>{children}</ul>
 }
 
 type Props = {
-  /** At the right: what it is in a word, or the one thing to do with it. */
+  /** Shown on the right: a short status, or the entry's one action. */
   aside?: ReactNode
   /** Content that needs the whole width. */
   below?: ReactNode

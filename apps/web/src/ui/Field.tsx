@@ -14,7 +14,7 @@ function useFrame({ hint, error }: Frame) {
 /** The box around an input, its unit and its icon. */
 export const inputBox =
   'flex min-h-9 items-center gap-2 rounded-md border border-line-control bg-sheet px-2.5 text-base focus-within:border-accent focus-within:shadow-focus touch:min-h-touch'
-/** The input inside it has no edge of its own; below 16 px a phone would zoom into it. */
+/** The classes of the borderless input inside the box. Below 16 px, a phone would zoom in on focus. */
 export const inputInside = 'w-full min-w-0 outline-0 placeholder:text-ink-3 focus-visible:shadow-none max-sm:text-lg'
 
 function FieldFrame({ id, label, hint, error, children }: Frame & { id: string; children: ReactNode }) {
@@ -73,7 +73,7 @@ export function AreaField({ label, hint, error, mono = false, ...rest }: AreaPro
 
 type SelectProps = Frame & Omit<ComponentProps<'select'>, 'className' | 'id'>
 
-/** The system's own list of choices: the best one on a phone, and right with forced colours. */
+/** A native select, which works best on phones and with forced colours. */
 export function SelectField({ label, hint, error, children, ...rest }: SelectProps) {
   const frame = { label, hint, error }
   const { id, aria } = useFrame(frame)
@@ -106,7 +106,7 @@ export function CheckField({ label, ...rest }: TickProps) {
   )
 }
 
-/** On or off, and it holds at once; what is sent later with a form is a `CheckField`. */
+/** A toggle that takes effect at once. Use `CheckField` for a value that is submitted with a form. */
 export function SwitchField({ label, ...rest }: TickProps) {
   return (
     <label className={tickLine}>

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 
-/** A list of definitions: words, value, and PVE's own key in mono for those who look for it. */
+/** A definition list: label, value, and PVE's own key in monospace. */
 export function KeyValues({ rows }: { rows: readonly { label: string; value: ReactNode; raw?: string }[] }) {
   return (
     <dl className="grid grid-cols-[6.5rem_minmax(0,1fr)] text-sm sm:grid-cols-[minmax(8.5rem,auto)_minmax(0,1fr)_auto]">

@@ -6,13 +6,13 @@ import { Icon, type IconName } from './graphics/Icon.tsx'
 export type MenuItem = {
   icon?: IconName
   label: string
-  /** A few words beside the label. */
+  /** A short hint beside the label. */
   hint?: string | undefined
   /** Why it cannot be chosen now. Shown below its text. */
   off?: string | null
 } & ({ onChoose: () => void } | { items: readonly MenuItem[] })
 
-/** Parts with a label are columns. The others are below them. */
+/** A group of menu items. Labelled groups are shown as columns, and the others below them. */
 export type MenuGroup = { label?: string; items: readonly MenuItem[] }
 
 const load = () => import('./MenuPopup.tsx')
@@ -26,15 +26,15 @@ type Props = {
   icon?: IconName
   size?: 'normal' | 'small'
   look?: 'plain' | 'primary' | 'quiet' | 'onInk'
-  /** In the head of an object. */
+  /** Renders as a tile on phones, for an object's header. */
   tile?: boolean
   /** Called when the pointer or the focus reaches the button, to load data in advance. */
   onNear?: () => void
-  /** Made when it opens, so that a long list does not make them for each row. */
+  /** Builds the menu's groups when it opens, so that a long list does not build them for each row. */
   parts: () => readonly MenuGroup[]
 }
 
-/** The rarer actions, under a button. The code of the menu is fetched when the pointer comes near. */
+/** A dropdown menu for less common actions. Its code is loaded when the pointer comes near. */
 export function Menu({ label, text, icon, size = 'normal', look, tile = false, onNear, parts }: Props) {
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)

@@ -8,12 +8,12 @@ import { Card } from './page/Section.tsx'
 
 const edges = { plain: 'border-line-2', warn: 'border-warn-fill', critical: 'border-critical-fill' }
 
-/** A remark beside the matter; its weight is the rule at its left. */
+/** An inline note, with a coloured left border that shows its severity. */
 export function Notice({ tone = 'plain', children }: { tone?: keyof typeof edges; children: ReactNode }) {
   return <div className={cx('max-w-[78ch] border-s-3 py-0.5 ps-4 text-sm text-ink-2', edges[tone])}>{children}</div>
 }
 
-/** Nothing is there: says whether that is good, and offers one action. */
+/** An empty state: says whether that is good, and offers one action. */
 export function Empty({ title, children, action }: { title: string; children?: ReactNode; action?: ReactNode }) {
   return (
     <Card look="empty">

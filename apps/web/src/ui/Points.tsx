@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Mark, type MarkName } from './graphics/Mark.tsx'
 
-/** Short sentences, each with its mark. */
+/** A list of short statements, each with a status icon. */
 export const Points = ({ children }: { children: ReactNode }) => <ul className="text-sm leading-[1.4]">{children}</ul>
 
 export function Point({ mark, small, children }: { mark: MarkName; small?: ReactNode; children: ReactNode }) {

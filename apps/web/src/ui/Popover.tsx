@@ -1,12 +1,12 @@
 import { type ReactNode, type ToggleEvent, useId, useRef } from 'react'
 
 type Props = {
-  /** Which of the button's edges the panel keeps to. */
+  /** The edge of the button that the panel aligns with. */
   side: 'start' | 'end'
   trigger: ReactNode
-  /** Where the trigger's own text does not name the button. */
+  /** The accessible name, if the trigger's text does not provide one. */
   label?: string
-  /** The look of the button. */
+  /** The button's classes. */
   className: string
   children: (close: () => void) => ReactNode
 }
@@ -17,14 +17,14 @@ export const popoverItem =
 
 const gap = 6
 
-/** Under its button, or over it where there is more room; never over the button itself. */
+/** Positions the panel below its button, or above if there is more room; never covering the button. */
 function place(panel: HTMLElement, button: HTMLElement, side: Props['side']): void {
   const { top, bottom, left, right } = button.getBoundingClientRect()
   const { innerWidth, innerHeight } = window
   const above = top > innerHeight - bottom
   const room = (above ? top : innerHeight - bottom) - gap - 8
   const keep = (edge: number) => `${Math.max(8, edge)}px`
-  // Set through the object model: the strict policy refuses style attributes only.
+  // Set through the CSSOM: the content security policy only blocks style attributes.
   Object.assign(panel.style, {
     top: above ? 'auto' : `${bottom + gap}px`,
     bottom: above ? `${innerHeight - top + gap}px` : 'auto',

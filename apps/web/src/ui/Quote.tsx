@@ -1,8 +1,8 @@
 import { cleanText } from './clean-text.ts'
 
 /**
- * Text that others wrote: names, notes, tags, errors of PVE. Control and direction characters are shown instead of
- * obeyed, the direction is kept inside, the length is limited.
+ * Displays untrusted text such as names, notes, tags and PVE errors. Control and bidi characters are made visible, the
+ * text direction is isolated, and the length is limited.
  */
 export function Quote({ text, max = 200, mono = false }: { text: string; max?: number; mono?: boolean }) {
   const { parts, cut } = cleanText(text, max)

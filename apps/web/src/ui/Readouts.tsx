@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 import { toneText } from './graphics/Mark.tsx'
 
-/** The few figures that a page begins with, side by side. `old`: as they were last read. */
+/** The key metrics at the top of a page, side by side. `old`: the values are stale. */
 export function Readouts({ old = false, children }: { old?: boolean; children: ReactNode }) {
   return (
     <dl className="group/readouts grid grid-cols-2 md:grid-cols-[1.25fr_1fr_1fr_1fr]" data-old={old || undefined}>
@@ -13,7 +13,7 @@ export function Readouts({ old = false, children }: { old?: boolean; children: R
 
 type Props = {
   label: ReactNode
-  /** null is not known, and drawn as such. */
+  /** The value; null is shown as unknown. */
   figure: ReactNode | null
   unit?: ReactNode
   tone?: 'warn' | 'critical' | undefined
@@ -41,7 +41,7 @@ export function Readout({ label, figure, unit, tone, children }: Props) {
   )
 }
 
-/** A drawing takes the place of a figure as it is. */
+/** Styles a value. A graphic in its place is rendered as it is. */
 function Figure({ tone, children }: Pick<Props, 'tone' | 'children'>) {
   if (typeof children === 'object' && children !== null) return children
   return (
@@ -57,7 +57,7 @@ function Figure({ tone, children }: Pick<Props, 'tone' | 'children'>) {
   )
 }
 
-/** Short facts in one line, parted by dots. */
+/** Short items on one line, separated by dots. */
 export function Dotted({ children }: { children: readonly ReactNode[] }) {
   const said = children.filter((child) => child !== false && child !== null)
   return said.map((child, index) => (

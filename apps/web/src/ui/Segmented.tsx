@@ -8,7 +8,7 @@ type Props<V extends string> = {
   onChange: (value: V) => void
 }
 
-/** A few choices of which one holds, side by side. Arrow keys choose, as in a group of radio buttons. */
+/** A segmented control for choosing one of a few options. Arrow keys select, as in a radio group. */
 export function Segmented<V extends string>({ label, value, options, onChange }: Props<V>) {
   const group = useRef<HTMLDivElement>(null)
   const choose = (event: KeyboardEvent) => {

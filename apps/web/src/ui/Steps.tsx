@@ -7,7 +7,7 @@ const looks = {
   /** The run stops here until a user decides. */
   stop: 'border-warn-fill bg-warn-fill text-on-warn',
   wait: 'border-line-control text-ink-2',
-  /** Comes last, if at all. */
+  /** An optional final step. */
   late: 'border-dashed border-line-control text-ink-3',
 }
 export type StepLook = keyof typeof looks

@@ -8,7 +8,7 @@ type Props<V extends string> = {
   tabs: readonly { value: V; label: ReactNode; content: ReactNode }[]
 }
 
-/** Several views of one thing; the chosen one belongs into the address. */
+/** Tabs for several views of one object. Keep the selected one in the URL. */
 export function Tabs<V extends string>({ label, value, onChange, tabs }: Props<V>) {
   return (
     <Base.Root

@@ -1,7 +1,7 @@
 import { Tooltip as Base } from '@base-ui/react/tooltip'
 import type { ReactElement, ReactNode } from 'react'
 
-/** A word more for those who point at something. It never holds what one has to know: a finger does not see it. */
+/** A hover tooltip. Never put essential information in it: touch users do not see it. */
 export function Tooltip({ text, children }: { text: ReactNode; children: ReactElement }) {
   return (
     <Base.Root>

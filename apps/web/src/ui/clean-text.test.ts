@@ -18,7 +18,7 @@ test('direction and control characters are shown, not obeyed', () => {
   ])
 })
 
-test('long texts are cut and towers of accents are lowered', () => {
+test('long texts are truncated and stacked accents are limited', () => {
   expect(cleanText('x'.repeat(300), 200)).toMatchObject({ cut: true, plain: 'x'.repeat(200) })
   expect(cleanText(`e${'\u0301'.repeat(40)}`, 200).plain).toBe(`e${'\u0301'.repeat(3)}`)
 })

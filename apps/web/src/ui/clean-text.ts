@@ -16,7 +16,7 @@ export function cleanText(text: string, max: number): { parts: TextSegment[]; cu
       break
     }
     accents = /\p{M}/u.test(character) ? accents + 1 : 0
-    // A tower of accents leaves its line and covers others; real words need no more than three.
+    // Stacked accents overflow their line and cover others; real text needs no more than three.
     if (accents > 3) continue
     count += 1
     const isHidden = hidden.test(character)

@@ -1,2 +1,2 @@
-/** Classes side by side; what does not hold is left out. */
+/** Joins class names, skipping falsy values. */
 export const cx = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ')

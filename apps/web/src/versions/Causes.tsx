@@ -19,7 +19,7 @@ export const Causes = (props: Props) => (
   </LateTexts>
 )
 
-/** A change in the evening often shows with the next start or backup, in the night or the morning. */
+/** How far back to search: a change made in the evening often only shows at the next start or backup. */
 const oneDay = 86_400
 const shownAtMost = 3
 

@@ -9,7 +9,7 @@ import { ButtonLink, CheckField, Disclosure, Quote } from '../ui/index.ts'
 import { isChoosable, possibleChanges, revertInput } from './revert-input.ts'
 import { interfacesCameOrWent, sayWhat } from './say-changed.ts'
 
-/** Opens the plan that gives an object its former settings again. */
+/** Opens the plan that reverts an object to its former settings. */
 export function RevertButton({ version }: { version: ObjectVersion }) {
   const t = useT()
   const cluster = useClusterId()

@@ -15,7 +15,7 @@ import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
 /** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
 type Props = { version: ObjectVersion; named: boolean; atMost?: number }
 
-/** One change: who did what and when, the values before and after, and the way back. */
+/** One change of settings: who made it and when, the values before and after, and the Revert button. */
 export function VersionEntry({ version, named, atMost }: Props) {
   const { t, locale } = useSpeech()
   const cluster = useClusterId()

@@ -1,6 +1,6 @@
 import type { SettingsVersion } from '@steward/contracts'
 
-/** The moment that is known best. */
+/** The best known time of a change. */
 export const momentOf = ({ by, at }: SettingsVersion): number => by?.at ?? at
 
 /** Changes that may have been made in the `seconds` before a moment, the newest first. */

@@ -2,12 +2,12 @@ import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/con
 import { canRevert, hiddenLine, checkGuestRevert } from '@steward/pve-format'
 import { toSearch, type RunRequest } from '../runs/index.ts'
 
-/** An address holds no more. Chinese notes are nine times as long there. */
+/** The longest input that fits into a URL. Chinese notes grow ninefold when encoded. */
 const longestInput = 12_000
 
 type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
 
-/** The settings of a change that differ from the present ones, and that a run can put back. */
+/** The settings of a change that differ from the current ones, and that a run can revert. */
 export function possibleChanges({ kind, changes, settings }: Version): SettingChange[] {
   if (kind === 'guest') {
     const { possible } = checkGuestRevert(Object.fromEntries(changes.map(({ key, from }) => [key, from])), settings)
@@ -25,8 +25,8 @@ export const isChoosable = ({ kind, changes }: Version): boolean =>
   kind === 'guest' || kind === 'acl' || (kind !== 'network' && kind !== 'corosync' && !cameOrWent(kind, changes))
 
 /**
- * The run that gives an object the settings from before a change, except those that are `omitted`. null: they are in
- * use, no run can put them back, or they are too long for a plan's address.
+ * The run that reverts a change, except for the `omitted` settings. Null if they are already in effect, no run can
+ * revert them, or they are too long for a plan's URL.
  */
 export function revertInput(whole: Version, omitted: readonly string[] = []): RunRequest | null {
   const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
@@ -56,7 +56,7 @@ function runFor({ kind, subject, changes, settings }: Version): RunRequest | nul
     // A storage may need a password, which is not kept.
     case 'storage':
       return isGone || cameOrWent(kind, changes) ? null : ofList(kind)
-    // Members come and go by their own wizards.
+    // Members are added and removed by their own wizards.
     case 'corosync':
       return changes.some(({ key }) => key.endsWith('.nodeid'))
         ? null

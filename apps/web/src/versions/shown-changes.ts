@@ -4,7 +4,10 @@ import { isNetworkKey, isRawKey, parseNetwork, parseProperty } from '@steward/pv
 /** `what`: a setting, or one option of it, as in "net0 bridge". */
 export type ShownChange = { what: string; from: string | null; to: string | null }
 
-/** Of a line with several options, such as a network card's, only those that differ. */
+/**
+ * Prepares changes for display. Of a line with several options, such as a network card's, only those that differ are
+ * kept.
+ */
 export function shownChanges(changes: readonly SettingChange[]): ShownChange[] {
   const keys = new Set(changes.map(({ key }) => key))
   return changes.filter(({ key }) => !isRepeated(key, keys)).flatMap(inParts)

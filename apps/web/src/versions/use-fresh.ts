@@ -1,8 +1,8 @@
 import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-query'
 
 /**
- * Versions as PVE has them now. That takes seconds while a node does not answer, so the stored ones are shown until
- * then, with `isReading`. `ask`: the query with or without `fresh`.
+ * Queries versions with a fresh read from PVE. That takes seconds while a node does not respond, so the stored ones are
+ * shown until then, with `isReading`. `ask` builds the query with or without `fresh`.
  */
 export function useFresh<Data, Key extends QueryKey>(
   ask: (fresh: { fresh?: '1' }) => UseQueryOptions<Data, Error, Data, Key>,
@@ -10,7 +10,7 @@ export function useFresh<Data, Key extends QueryKey>(
 ) {
   const stored = useQuery({ ...ask({}), staleTime: 0, refetchOnWindowFocus: false })
   const fresh = useQuery({ ...ask({ fresh: '1' }), staleTime: 0, refetchInterval: refetchInterval ?? false })
-  // Later readings are not announced: the sign would blink at each interval.
+  // Only the first refresh is indicated; otherwise the indicator would blink at each interval.
   const isReading = fresh.isFetching && !fresh.isFetchedAfterMount
   return { ...fresh, isReading, data: fresh.data === undefined ? stored.data : fresh.data }
 }

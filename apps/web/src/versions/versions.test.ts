@@ -76,7 +76,7 @@ test('only changes that may have been made before a problem are named with it', 
 const back = (kind: VersionKind, subject: string, changes: SettingChange[], settings: VersionSettings) =>
   revertInput({ kind, subject, changes, settings })
 
-test('former settings are put back once, and say what had replaced them', () => {
+test('former settings are restored once, and say what had replaced them', () => {
   const { changes } = version()
   expect(back('guest', '103', changes, { memory: '4096' })).toEqual({
     runbook: 'guest-put-back',
@@ -93,7 +93,7 @@ test('a removed job comes back with the change that removed it, a removed storag
   expect(back('packages', 'alder', [{ key: 'corosync', from: '1', to: '2' }], { corosync: '2' })).toBeNull()
 })
 
-test('corosync.conf is put back for all members at once', () => {
+test('corosync.conf is reverted for all members at once', () => {
   const settings = {
     'ash.nodeid': '1',
     'ash.quorum_votes': '2',
@@ -127,7 +127,7 @@ test('a bridge is added or removed only if nothing else has changed with it', ()
   expect(interfacesCameOrWent([{ key: 'vmbr0.5.mtu', from: null, to: '9000' }])).toBeNull()
 })
 
-test('no plan is offered for settings that none can put back', () => {
+test('no plan is offered for settings that no run can revert', () => {
   const options = { key: 'options', from: 'vers=3', to: hiddenLine }
   const content = { key: 'content', from: 'iso', to: 'backup' }
   const settings = { type: 'cifs', options: hiddenLine, content: 'backup' }
@@ -143,7 +143,7 @@ test('no plan is offered for settings that none can put back', () => {
     expect(back('guest', '101', [{ key, from, to: null }], { name: 'web' })).toBeNull()
 })
 
-test('only the chosen settings are put back', () => {
+test('only the chosen settings are reverted', () => {
   const changes = [...version().changes, { key: 'tags', from: null, to: 'a' }]
   const whole = { kind: 'guest', subject: '103', changes, settings: { memory: '4096', tags: 'a' } } as const
   expect(revertInput(whole, ['memory'])?.input).toEqual({ vmid: 103, lines: { tags: null }, replaced: { tags: 'a' } })

@@ -7,7 +7,7 @@ import { demoCommand } from './demo-command.ts'
 
 const fileName = 'steward-world.json'
 
-/** A cluster as a file for the demo. */
+/** Downloads an anonymised copy of a cluster, as a file for the demo. */
 export function CopyDownload({ cluster, name }: { cluster: string; name?: string }) {
   const t = useT()
   const make = useSubmit(async () => {
@@ -30,7 +30,7 @@ export function CopyDownload({ cluster, name }: { cluster: string; name?: string
   )
 }
 
-/** The command that opens it there. */
+/** The command that opens the downloaded copy in the demo. */
 export function CopyCommand() {
   const t = useT()
   const session = useSession()?.session

@@ -4,7 +4,7 @@ import { useT } from '../../messages/index.ts'
 import { AskedPlan, RunResult, sayRun, useRunHere } from '../../runs/index.ts'
 import { Button, inSentence, Notice } from '../../ui/index.ts'
 
-/** Lets a storage accept the wanted content first, by a run of its own. */
+/** Offers a separate run that enables the required content type on a storage. */
 export function AllowContent({ place: { node, storage, content } }: { place: UploadPlace }) {
   const t = useT()
   const here = useRunHere()

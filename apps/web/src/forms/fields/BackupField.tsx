@@ -12,7 +12,7 @@ type Props = {
   label: ReactNode
   hint?: string
   error: string | undefined
-  /** A node that can read them. */
+  /** A node that can read the backups. */
   node: string | null
   storages: About['storages']
   guests: About['guests']

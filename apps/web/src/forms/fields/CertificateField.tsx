@@ -9,7 +9,7 @@ type Props = {
   label: ReactNode
   hint?: string
   error: string | undefined
-  /** Where the node is; the port may be left out. */
+  /** The node's address. The port may be empty. */
   at: { address: string; port: string }
   value: string
   onChange: (value: string) => void

@@ -9,13 +9,13 @@ import type { Option } from './choices.ts'
 export type Frame = { label: ReactNode; hint?: string; error: string | undefined }
 
 export type ChoiceProps = {
-  /** Why nothing can be offered yet: that is not the same as nothing being there. */
+  /** Why the options are not available yet, as opposed to there being none. */
   unread?: 'asking' | 'failedTitle' | undefined
   field: FormField
   waitsFor: 'vmid' | 'node' | null
-  /** It may not be left empty. */
+  /** Whether a value is required. */
   isNeeded: boolean
-  /** No option is better than another: the first one is chosen until the user chooses. */
+  /** Preselect the first option, for lists in which any will do. */
   takesFirst?: boolean
   frame: Frame
   options: readonly Option[]

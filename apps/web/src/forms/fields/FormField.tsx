@@ -42,7 +42,7 @@ type Props = {
   field: FormFieldOf
   control: Control<Values>
   about: About
-  /** For a value that the form fills in by itself. */
+  /** Sets a value that the form fills in automatically. */
   onFill: (name: string, value: string) => void
 }
 
@@ -126,7 +126,7 @@ type DrawnProps = {
   onFill: (value: string) => void
 }
 
-/** How each kind of field looks, and what it offers. */
+/** Renders the control for each kind of field. */
 function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnProps) {
   const t = useT()
   const isNeeded = !field.optional || Boolean(field.refused?.('', about))

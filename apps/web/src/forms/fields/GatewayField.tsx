@@ -7,7 +7,7 @@ import { TextField } from '../../ui/index.ts'
 
 type Props = Omit<ComponentProps<typeof TextField>, 'value'> & {
   value: string
-  /** The address that the gateway is for, with its prefix length, and the node that may know the gateway. */
+  /** The IP address that the gateway is for, with its prefix length, and the node that may know the gateway. */
   of: { node: string | null; address: string }
   onFill: (value: string) => void
 }

@@ -15,7 +15,7 @@ type Props = {
   onChange: (id: string) => void
 }
 
-/** The images that most people want. */
+/** How many of the most popular images are shown at first. */
 const shownFirst = 4
 
 /** Cloud images as cards: description, size, user name and known problem. */

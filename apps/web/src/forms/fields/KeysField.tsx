@@ -4,7 +4,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { AreaField, Button, State } from '../../ui/index.ts'
 import { type KeyFileProblem, readKeyFile } from './key-files.ts'
 
-/** No list of public keys is as long: a larger file was chosen by mistake. */
+/** The file size limit. No list of public keys is this long, so a larger file was chosen by mistake. */
 const mostBytes = 256 * 1024
 const mostProblems = 5
 
@@ -48,7 +48,7 @@ export function KeysField({ value, onChange, ...rest }: Props) {
           aria-label={t('run:keysFile')}
           onChange={({ target }) => {
             void add([...(target.files ?? [])])
-            // The same file may be chosen again.
+            // Reset the input, so that the same file can be chosen again.
             target.value = ''
           }}
         />

@@ -16,7 +16,7 @@ export const useNetwork = (node: string | null) =>
 
 type Props = {
   node: string | null
-  /** The bridge or bond that they are for. */
+  /** The bridge or bond that the ports belong to. */
   of: string
   /** A bond may only consist of network cards. */
   onlyCards: boolean

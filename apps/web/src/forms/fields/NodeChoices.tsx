@@ -10,7 +10,7 @@ import { diskOptions } from './choices.ts'
 import { useNetwork } from './NetworkFields.tsx'
 import { useDevices } from './use-devices.ts'
 
-/** A node that did not answer in time is asked again. */
+/** A node that did not respond in time is asked again. */
 const refetchInterval = ({ state }: { state: { status: string } }) => (state.status === 'error' ? 5_000 : false)
 const unreadOf = ({ status, fetchStatus }: { status: string; fetchStatus: string }): ChoiceProps['unread'] =>
   status === 'error' ? 'failedTitle' : status === 'pending' && fetchStatus !== 'idle' ? 'asking' : undefined
@@ -49,7 +49,9 @@ export function InterfaceField({ node, ...rest }: Omit<ChoiceProps, 'options'> &
   )
 }
 
-/** Mappings come first: they need a permission, not root@pam. */
+/**
+ * Chooses a device to pass through. Resource mappings come first, because they need only a permission, not root@pam.
+ */
 export function DeviceField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const t = useT()
   const { devices, isPending } = useDevices(node)
@@ -60,7 +62,7 @@ export function DeviceField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { 
   return <ChoiceField {...rest} unread={isPending ? 'asking' : undefined} options={options} />
 }
 
-/** Plain systems first, then third-party appliances. */
+/** Chooses a downloadable container template: plain systems first, then third-party appliances. */
 export function ListedTemplateField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const t = useT()
   const cluster = useClusterId()
@@ -84,7 +86,9 @@ export function ListedTemplateField({ node, ...rest }: Omit<ChoiceProps, 'option
   )
 }
 
-/** The address with a gateway comes first: other nodes can most likely reach it. */
+/**
+ * Chooses one of a node's addresses. The one with a gateway comes first, because other nodes can most likely reach it.
+ */
 export function OwnAddressField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const cluster = useClusterId()
   const query = useQuery({
@@ -102,7 +106,7 @@ export function OwnAddressField({ node, ...rest }: Omit<ChoiceProps, 'options'> 
   return <ChoiceField {...rest} unread={unreadOf(query)} options={options} />
 }
 
-/** Disks of another guest than the form's own. */
+/** Chooses a disk of a guest other than the form's own. */
 export function DiskField({ owner, ...rest }: Omit<ChoiceProps, 'options'> & { owner: GuestRow | null }) {
   const cluster = useClusterId()
   const { node = '', kind = 'qemu', vmid = 0 } = owner ?? {}

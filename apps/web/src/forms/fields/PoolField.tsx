@@ -4,7 +4,7 @@ import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { inSentence } from '../../ui/index.ts'
 import { ChoiceField, type ChoiceProps } from './ChoiceField.tsx'
 
-/** The pools of the listed guests are known at once. Only PVE's list has the empty ones. */
+/** Chooses a pool. Pools that contain guests are known at once; empty ones come only from PVE's list. */
 export function PoolField(props: Omit<ChoiceProps, 'options'>) {
   const listed = useQuery(pve(useClusterId(), 'pools', {})).data?.data ?? []
   const used = useGuests().rows.flatMap(({ pool }) => pool ?? [])

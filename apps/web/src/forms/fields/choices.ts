@@ -8,7 +8,7 @@ import { inSentence } from '../../ui/index.ts'
 
 export type Option = { value: string; label: string; off?: boolean }
 
-/** A field that takes only some of the rows that the page knows. */
+/** A field that accepts only some of the available rows. */
 type Picky<Row> = { fits?: (row: Row, about: About) => boolean }
 
 export const choiceOptions = (choices: readonly Choice[], t: T): Option[] =>

@@ -6,7 +6,10 @@ import { useT } from '../../messages/index.ts'
 import { Button, CodeLine, inSentence, Quote, State, TextField } from '../../ui/index.ts'
 import { type Examined, examineFile, type FileProblem, quoted } from './examine-file.ts'
 
-/** No disk image is hidden from the choice: for those that PVE refuses, the form explains how to convert them. */
+/**
+ * The file picker's filters. Disk images are not filtered: for those that PVE refuses, the form explains how to convert
+ * them.
+ */
 const accepted = { iso: '.iso,.img', vztmpl: '.tar,.gz,.xz,.zst,.bz2', import: undefined }
 
 export type ChosenFile = Examined & { file: File; sha256: string }
@@ -17,7 +20,7 @@ type Props = {
   onOther: () => void
 }
 
-/** A file of this device. A disk image is examined first, before gigabytes are sent in vain. */
+/** Picks a local file. A disk image is inspected first, before gigabytes are uploaded in vain. */
 export function ChooseFile({ place, onChosen, onOther }: Props) {
   const t = useT()
   const id = useId()
@@ -97,7 +100,7 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
   )
 }
 
-/** The steps that are needed first, on the device that has the file. */
+/** Explains why a file cannot be uploaded, and the steps that fix it on the user's device. */
 function Problem({ problem, chosen }: { problem: FileProblem; chosen: Examined & { file: File } }) {
   const t = useT()
   const convert = `qemu-img convert -O qcow2 ${quoted(chosen.file.name)} disk.qcow2`

@@ -19,7 +19,7 @@ type Props = {
   onChange: (volid: string) => void
 }
 
-/** No volume can have this name. */
+/** The option value for a new upload. No volume can have this name. */
 const uploadNew = ':upload'
 
 /** A file on this storage: an existing one, or one that is uploaded now. */

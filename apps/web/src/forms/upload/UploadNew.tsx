@@ -35,7 +35,7 @@ export function UploadNew({ place, onDone, isListed = false }: NewProps) {
   )
 }
 
-/** Problems with the file itself have their own texts. All others are shown as usual errors. */
+/** Problems with the file itself have their own strings. All others are shown as usual errors. */
 function Refused({ error, isListed }: { error: ApiError | null; isListed: boolean }) {
   const t = useT()
   const says = Object.values(error?.body?.says ?? {})

@@ -19,7 +19,7 @@ function gpt(kinds: readonly string[]) {
   return disk
 }
 
-/** Without a GPT: one partition, marked active, and code to begin with. */
+/** A disk without a GPT: one partition, marked active, and boot code. */
 function mbr() {
   const disk = new Uint8Array(cluster)
   disk.set([0x55, 0xaa], 510)

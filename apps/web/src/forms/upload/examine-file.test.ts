@@ -13,7 +13,7 @@ test('a packed file is unpacked by what it is, not by what it is called', async 
   })
   const gzip = [0x1f, 0x8b, 8, 0]
   expect(await examine('disk.img.gz', gzip)).toMatchObject({ unpack: "gunzip -k 'disk.img.gz'" })
-  // gunzip refuses an ending that it does not know.
+  // gunzip refuses a file extension that it does not know.
   expect(await examine('disk.qcow2', gzip)).toMatchObject({ unpack: "gunzip -c 'disk.qcow2' > disk.img" })
 })
 

@@ -8,22 +8,25 @@ import { type DiskImage, lookIntoImage } from './disk-image.ts'
 export type FileProblem = 'packed' | 'foreign' | 'part' | 'iso' | 'text' | 'ovf'
 
 export type Examined = {
-  /** The name under which PVE stores it. */
+  /** The name under which PVE will store the file. */
   name: string
   inside: Inside | null
   problem: FileProblem | null
-  /** The program that unpacks it, judged by its content and not its name. */
+  /** The command that decompresses the file, chosen by its content rather than its name. */
   unpack?: string
 }
 
 const endings: Partial<Record<ImageFormat, string>> = { qcow2: 'qcow2', vmdk: 'vmdk', ova: 'ova', raw: 'raw' }
-/** Common endings of disk images. */
+/** Common file extensions of disk images. */
 const known = /\.(qcow2?|img|raw|bin|dd|vmdk|ova|vhd|disk|iso)$/i
 
 const problemOf = ({ format, isPart }: DiskImage): FileProblem | null =>
   isPart ? 'part' : format === 'packed' || format === 'foreign' || format === 'iso' || format === 'text' ? format : null
 
-/** Some programs refuse files without their own ending, so they write to a new file. */
+/**
+ * The known compression formats. Some tools refuse files without their own extension, so those commands write to a new
+ * file.
+ */
 const packers: readonly { magic: string; ending: RegExp; proper: string; other: string }[] = [
   { magic: 'fd377a58', ending: /\.xz$/i, proper: 'xz -dk {}', other: 'xz -dc {} > disk.img' },
   { magic: '28b52ffd', ending: /\.zst$/i, proper: 'zstd -d {}', other: 'zstd -dc {} > disk.img' },
@@ -41,8 +44,8 @@ function unpackerOf(start: Uint8Array, name: string): string | undefined {
 export const quoted = (name: string) => `'${cleanText(name, 200).plain.replaceAll("'", String.raw`'\''`)}'`
 
 /**
- * PVE trusts the ending of a disk image: it refuses most endings, and a wrong one results in a disk that does not boot
- * (docs/pve-behaviour.md §10.1). So the ending is set by the content.
+ * Inspects a file before upload. PVE trusts a disk image's extension: it refuses most, and a wrong one yields a disk
+ * that does not boot (docs/pve-behaviour.md §10.1). So the extension is set from the content.
  */
 export async function examineFile(
   { content, disk = content === 'import' }: UploadPlace,

@@ -11,7 +11,7 @@ const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || 
 
 type Progress = {
   upload: Upload | null
-  /** Bytes, over the last seconds; null before there are any. */
+  /** The upload speed in bytes per second, over the last few seconds; null at the start. */
   perSecond: number | null
   error: ApiError | null
   busy: boolean
@@ -95,7 +95,7 @@ export function useUpload(onDone: (upload: Upload) => void) {
     ...progress,
     start: (...args: Parameters<typeof start>) => void start(...args),
     cancel,
-    /** The end of the last upload. */
+    /** Clears the result of the last upload. */
     forget: () => setProgress(nothing),
   }
 }

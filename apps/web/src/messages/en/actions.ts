@@ -73,7 +73,7 @@ export const actions = {
   'storage-upload': 'Upload file',
 } as const
 
-/** The texts that need no values. */
+/** The keys of the action labels that take no parameters. */
 export type ActionName = {
   [Key in keyof typeof actions]: (typeof actions)[Key] extends `${string}{{${string}` ? never : Key
 }[keyof typeof actions]

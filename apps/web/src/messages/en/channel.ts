@@ -1,4 +1,4 @@
-/** The node channel: setting it up, node by node; fetched with its page. */
+/** Strings for setting up SSH access to nodes. Loaded with that page. */
 export const channel = {
   title: 'SSH access to nodes',
   small: 'shell commands on nodes',

@@ -1,4 +1,4 @@
-/** The page of all clusters. */
+/** Strings for the page of all clusters. */
 export const clusters = {
   online: '{{count}} online',
   onlineOf: '{{online}} of {{all}} online',

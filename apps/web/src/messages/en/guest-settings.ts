@@ -1,4 +1,4 @@
-/** The tabs of a guest's page, and the rows of its settings. */
+/** Strings for the tabs of a guest's page and the rows of its settings. */
 export const guestSettings = {
   'tab-summary': 'Summary',
   'tab-hardware': 'Hardware',

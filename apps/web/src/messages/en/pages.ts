@@ -26,7 +26,7 @@ import { updates } from './updates.ts'
 import { webPage } from './web-page.ts'
 import { yaml } from './yaml.ts'
 
-/** Texts of all other pages, fetched with the first of them. */
+/** The strings of all pages but the overview, loaded with the first of them. */
 export const pages = {
   refusals,
   session,

@@ -1,4 +1,4 @@
-/** The page about quorum; fetched with it. */
+/** Strings for the quorum page. Loaded with that page. */
 export const quorum = {
   'head-any': 'Quorate, any 1 node can fail',
   'lead-any_one': '{{present}} of {{total, plural}} vote present, {{needed}} needed',

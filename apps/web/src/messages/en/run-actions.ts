@@ -1,4 +1,4 @@
-/** The buttons and menus that lead to a run, for one object or several. */
+/** Strings for the buttons and menus that start a run, on one object or several. */
 export const runActions = {
   actions: 'Actions',
   hanging: 'Shutdown running for {{time}}',

@@ -1,4 +1,4 @@
-/** The forms that ask for the input of a run. */
+/** Strings for the forms that collect a run's input. */
 export const runForms = {
   askLike: 'Settings taken from {{name}}, except the password. The old template stays.',
   askLead: 'Nothing is changed yet. The plan with all checks is shown before the start.',

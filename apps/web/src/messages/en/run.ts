@@ -1,7 +1,7 @@
 import { runActions } from './run-actions.ts'
 import { runForms } from './run-forms.ts'
 
-/** Runs: plans, progress, decisions. Loaded when one is shown; the runbooks bring their own words (`runs:`). */
+/** Strings for plans, progress and decisions, loaded when a run is shown. The runbooks have their own (`runs:`). */
 export const run = {
   title: 'Changes',
   lead: 'Everything changed through Steward',

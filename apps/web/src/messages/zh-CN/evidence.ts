@@ -1,6 +1,6 @@
 /**
- * Labels of the data that a rule has used. The server tells them in English, where they are names of PVE's fields or a few
- * plain words; only the words are said in Chinese, and the names stay as PVE's documentation has them.
+ * Translations of evidence labels. The server sends them in English, as PVE field names or short phrases. Only the
+ * phrases are translated; field names stay as in PVE's documentation.
  */
 const words: Readonly<Record<string, string>> = {
   'QEMU answers': 'QEMU 是否响应',

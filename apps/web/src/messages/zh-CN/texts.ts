@@ -9,7 +9,7 @@ import { findings } from './findings.ts'
 import { overview } from './overview.ts'
 import { shell } from './shell.ts'
 
-/** Texts of the first page. */
+/** The strings that are loaded at start-up. */
 export const zhCN = {
   common,
   shell,

@@ -77,7 +77,7 @@ export function AboutPage() {
   )
 }
 
-/** One file for each cluster that this person is signed in to. */
+/** One file for each cluster that this user is signed in to. */
 function Copies({ state, session }: { state: SessionState; session: Session }) {
   const t = useT()
   const own = state.clusters.filter(({ id }) => session.clusters.includes(id))

@@ -6,7 +6,7 @@ import { formatDay, formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { Button, CheckField, Mark, Quote, Section, TextField } from '../../ui/index.ts'
 
-/** Steward only looks for newer versions after this has been switched on. */
+/** The settings of the update check, which is off until it is switched on here. */
 export function ReleaseSection({ news }: { news: ReleaseNews }) {
   const t = useT()
   const [feed, setFeed] = useState({ isOn: news.isOn, url: news.url, isPrivate: news.isPrivate })

@@ -8,7 +8,7 @@ import { ButtonLink, KeyValues, Section } from '../../ui/index.ts'
 import { ReleaseSection } from './ReleaseSection.tsx'
 import { UpdateSection } from './UpdateSection.tsx'
 
-/** For who looks after Steward itself. */
+/** The sections of the About page for Steward's administrators. */
 export function ServerSections() {
   const { data } = useQuery({ ...q('readAbout'), refetchInterval: 10_000 })
   if (!data) return null

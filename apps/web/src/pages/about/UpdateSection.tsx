@@ -5,7 +5,7 @@ import { useSpeech } from '../../messages/index.ts'
 import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
 import { news } from './news.ts'
 
-/** The version, what is new in it, and the commands of this installation for the next one and the one before. */
+/** Shows the version, its release notes, and this installation's commands to update and downgrade. */
 export function UpdateSection({ facts }: { facts: AboutInfo }) {
   const { t, locale } = useSpeech()
   const now = useNow()

@@ -7,7 +7,10 @@ import { PageHead, PageTabs } from '../../ui/index.ts'
 
 type Props = { tab: 'all' | 'changes' | 'tasks' | 'versions'; lead?: ReactNode; aside?: ReactNode }
 
-/** The head of the four tabs of Activity. For users who only see their own guests, each is a place of its own. */
+/**
+ * The header of the four Activity tabs. For users who only see their own guests, each tab is a separate navigation
+ * item.
+ */
 export function ActivityHead({ tab, lead, aside }: Props) {
   const t = useT()
   const cluster = useClusterId()

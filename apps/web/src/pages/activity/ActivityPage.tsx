@@ -61,7 +61,7 @@ function TaskTable({ view }: { view: TaskView }) {
 
 const told = ['running', 'failed', 'warnings', 'unknown'] as const
 
-/** How many are shown, and of which states; each is the way to only those. */
+/** The task counts by state. Each count is a filter. */
 function TaskSums({ view }: { view: TaskView }) {
   const t = useT()
   const counts = useMemo(() => countStates(view.facts.rows), [view.facts.rows])

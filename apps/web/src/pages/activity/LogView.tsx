@@ -55,7 +55,7 @@ export function LogView({ log, running, fileName }: Props) {
   )
 }
 
-// Thousands of lines: those out of sight are not laid out.
+// With thousands of lines, those off screen are not laid out.
 const lineLook =
   'grid grid-cols-[2.25rem_minmax(0,1fr)] gap-2 pe-4 [contain-intrinsic-block-size:auto_1.3rem] [content-visibility:auto] sm:grid-cols-[3.25rem_minmax(0,1fr)] sm:gap-3'
 const tones = {

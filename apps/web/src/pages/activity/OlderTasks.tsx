@@ -10,7 +10,10 @@ import { taskColumns } from './task-columns.tsx'
 
 type Wish = { readonly state?: string; readonly type?: string; readonly guest?: string }
 
-/** Only when a person asks: the node reads a file for it. The filters of the list above that PVE knows count here too. */
+/**
+ * Older tasks, loaded only on request because the node must read a file for them. The list's filters apply where PVE
+ * supports them.
+ */
 export function OlderTasks({ search, names }: { search: Wish & { readonly node?: string }; names: GuestNames }) {
   const t = useT()
   const nodes = useNodes().rows
@@ -73,7 +76,7 @@ export function NodeTaskPages({ node, wish, names }: { node: string; wish: Wish;
     ),
   })
   const columns = useMemo(() => taskColumns(t, { cluster, names, sortable: false }), [t, cluster, names])
-  // A task that ends while one turns pages moves the others on: the same one may come twice.
+  // Remove duplicates: a task that ends during paging shifts the others, so one may appear twice.
   const rows = [
     ...new Map(queries.flatMap(({ data }) => data?.data ?? []).map((row) => [row.upid, toTask(row)])).values(),
   ]

@@ -53,7 +53,7 @@ function Exact({ at }: { at: number }) {
   )
 }
 
-/** The node's own answer about one task has no time of its end; the lists of the cluster have. */
+/** Explains a missing end time: a node's status of a single task lacks it, unlike the cluster's lists. */
 function NoEnd({ task }: { task: TaskRow }) {
   const { t } = useSpeech()
   const runs = task.state === 'running' && !task.unconfirmed

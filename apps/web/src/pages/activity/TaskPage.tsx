@@ -150,7 +150,7 @@ function levelOf(task: TaskRow) {
   return state === 'unknown' ? 'unknown' : 'fine'
 }
 
-/** PVE's own end text, and what it means where that is known. A good end needs no words. */
+/** Shows PVE's exit message, with an explanation if it is a known one. Nothing is shown for a success. */
 function TaskEnd({ task }: { task: TaskRow }) {
   const t = useT()
   if (task.exit === null || task.exit === 'OK') return null

@@ -7,7 +7,7 @@ import { inSentence, Quote } from '../../ui/index.ts'
 import { guestOf } from './filter.ts'
 import { isTaskType } from './task-types.ts'
 
-/** A task's kind in words; a kind that Steward does not know keeps PVE's own word. */
+/** The label of a task type. An unknown type is shown as PVE's raw value. */
 export const typeWord = (type: string, t: T): string =>
   isTaskType(type) ? t(`activity:type-${type}`) : inSentence(type, 40)
 
@@ -24,7 +24,7 @@ export function Subject({ task, names }: { task: TaskRow; names: GuestNames }) {
       </span>
     )
   return (
-    // On a phone the task is the card's target; the guest inside it stays one of its own.
+    // On a phone the whole card links to the task; the guest inside it remains a separate link.
     <Link {...paths.guest(cluster, guest)} className="link-quiet tap z-1">
       <Quote text={name ?? guest} max={48} />
       {name !== null && <span className="text-ink-3 text-xs"> {guest}</span>}

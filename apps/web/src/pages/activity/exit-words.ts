@@ -1,5 +1,5 @@
-// Known end texts of PVE and their meaning. The texts are those of qemu-server, pve-container, pve-guest-common,
-// pve-storage and pve-manager. The first match counts, so the specific ones come first.
+// Known exit messages of PVE tasks and their meaning, from qemu-server, pve-container, pve-guest-common, pve-storage
+// and pve-manager. The first match wins, so the specific ones come first.
 const known = [
   ['warnings', /^WARNINGS: \d+$/],
   ['shutdown-timeout', /VM quit\/powerdown failed - got timeout|container did not stop/],
@@ -40,5 +40,7 @@ const known = [
 
 export type ExitMeaning = (typeof known)[number][0]
 
-/** null when the end text is fine or not known: then only PVE's own words are shown. */
+/**
+ * The meaning of a task's exit message; null if it is a success or unknown, in which case only PVE's message is shown.
+ */
 export const meaningOf = (exit: string): ExitMeaning | null => known.find(([, form]) => form.test(exit))?.[0] ?? null

@@ -21,7 +21,7 @@ export const guestOf = (task: TaskRow): string | null => (isAboutGuest(task.type
 
 export const whoOf = (task: TaskRow): string => (task.token === null ? task.user : `${task.user}!${task.token}`)
 
-/** `words` is the shown text of a task, so that a search finds it in the user's language. */
+/** `textOf` returns the displayed text of a task, so that a search finds it in the user's language. */
 export function filterTasks(
   tasks: readonly TaskRow[],
   filter: TaskFilter,
@@ -48,7 +48,7 @@ const values: Readonly<Record<string, (task: TaskRow) => SortValue>> = {
   state: (task) => taskFilters.indexOf(stateOf(task)),
   node: (task) => task.node,
   user: whoOf,
-  // Newest first when one clicks once.
+  // Negated, so that the first click sorts newest first.
   start: (task) => -task.startedAt,
   took: (task) => (task.endedAt === null ? null : task.startedAt - task.endedAt),
 }

@@ -5,11 +5,14 @@ export function endState(exit: string | null): TaskState {
   if (exit === null) return 'unknown'
   if (exit === 'OK') return 'ok'
   if (/^WARNINGS: \d+$/.test(exit)) return 'warnings'
-  // The worker was cut off: whether its work was done is not known.
+  // The worker was interrupted, so whether it finished its work is unknown.
   return exit === 'unexpected status' ? 'unknown' : 'failed'
 }
 
-/** The lists of a node carry running tasks as "RUNNING" or without an end, and with the whole token id as the user. */
+/**
+ * Converts a task from a node's list, where running tasks have the status "RUNNING" or no end, and the user is the full
+ * token id.
+ */
 export function toTask(row: PveTask): TaskRow {
   const running = row.endtime === undefined && (row.status === undefined || row.status === 'RUNNING')
   const [user = row.user, token] = row.user.split('!')

@@ -20,7 +20,7 @@ const copying = /(?:^|\s)(\d+) bytes \(.*\) copied, /
 const formatting = /Formatting '.*\bsize=(\d+)/
 const startsGuest = /^INFO: Starting Backup of (?:VM|CT) (\d+)/
 
-/** Reads a log from its end, as the newest figure counts. null if there is none. */
+/** Parses a task's progress from the end of its log, where the newest value is. Null if there is none. */
 export function parseProgress(lines: readonly string[]): Progress | null {
   const at = lines.findLastIndex((line) => figureIn(line) !== null || copying.test(line))
   if (at < 0) return null
@@ -55,7 +55,7 @@ function figureIn(line: string): number | null {
 
 const unit = (name: string): number => 1024 ** Math.max(0, ['B', 'KiB', 'MiB', 'GiB', 'TiB'].indexOf(name))
 
-/** Lines that say that something is wrong. */
+/** Classifies a log line as an error or a warning; null for any other line. */
 export function lineTone(line: string): 'error' | 'warning' | null {
   if (/^TASK ERROR\b|(?:^|\s)(?:ERROR|Err(?::\d+)?|error):?\s/.test(line)) return 'error'
   if (/^TASK WARNINGS\b|^WARN(?:ING)?:|(?:^|\s)WARN(?:ING)?:\s/.test(line)) return 'warning'

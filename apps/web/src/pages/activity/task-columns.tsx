@@ -11,7 +11,7 @@ import { Moment, Took } from './Times.tsx'
 
 const sorted = () => null
 
-/** `sortable` only where the page itself brings the rows into order. */
+/** The columns of a task table. Pass `sortable` only where the page sorts the rows itself. */
 export function taskColumns(
   t: T,
   { cluster, names, sortable }: { cluster: string; names: GuestNames; sortable: boolean },

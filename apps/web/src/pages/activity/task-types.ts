@@ -1,4 +1,5 @@
-// PVE's worker types that have words of their own (qemu-server, pve-container, pve-manager, pve-storage: "fork_worker").
+// PVE's worker types that have a translated label (qemu-server, pve-container, pve-manager, pve-storage:
+// "fork_worker").
 export const taskTypes = [
   'qmcreate',
   'qmrestore',

@@ -13,14 +13,14 @@ export function useGuestNames(): GuestNames {
   return useMemo(() => guestNames(rows, tasks), [rows, tasks])
 }
 
-/** The filtered and sorted tasks as the address asks for them, and functions to change that. */
+/** The filtered and sorted tasks as the URL asks for them, and functions to change that. */
 export function useTaskView() {
   const t = useT()
   const facts = useTasks()
   const names = useGuestNames()
   const { search, settled, change } = useAddress()
   const settledRows = useDeferredValue(facts.rows)
-  // The first rows are shown at once: until then the list would say that it has none.
+  // Do not defer the first rows, or the list would briefly claim to be empty.
   const rows = settledRows.length === 0 ? facts.rows : settledRows
   const shown = useMemo(() => {
     const words = (task: TaskRow) =>

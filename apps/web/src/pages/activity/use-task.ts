@@ -8,8 +8,8 @@ import { endState } from './node-tasks.ts'
 const everyMs = 2000
 
 /**
- * One task from three sources: its name, the list of the cluster, and its node's own word, which counts most. A node that
- * is away is not asked.
+ * Merges a task from three sources: its UPID, the cluster's list, and its node's status, which takes precedence. An
+ * unreachable node is not queried.
  */
 export function useTask(upid: string, parts: Upid) {
   const cluster = useClusterId()

@@ -65,7 +65,7 @@ function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
   )
 }
 
-/** null for a list of VMIDs: the names below say it. */
+/** Describes which guests a job selects; null for a list of VMIDs, because the names are shown below. */
 function selectionOf({ all, exclude, pool }: BackupJob, t: T): string | null {
   if (exclude) return t('cluster:allBut', { ids: inSentence(exclude.replaceAll(/,\s*/g, ', '), 120) })
   if (all === 1) return t('cluster:allGuests')

@@ -36,7 +36,7 @@ export function AllClustersPage() {
 type Known = NonNullable<ClusterLine['state']>
 
 function toColumns(t: T, now: number): Column<JudgedLine>[] {
-  /** The last values of a cluster that cannot be read would look like present ones. */
+  /** Hide the last values of an unreadable cluster, which would be mistaken for current ones. */
   const figure = (
     id: 'nodes' | 'guests' | 'backups' | 'updates',
     say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>,

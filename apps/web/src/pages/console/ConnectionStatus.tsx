@@ -9,7 +9,7 @@ type Props = { state: ConnectionState; isOn: boolean; onAgain: () => void }
 
 export function ConnectionStatus({ state, isOn, onAgain }: Props) {
   const t = useT()
-  // A guest that was restarted is shown again by itself.
+  // Reconnect automatically when a guest has been restarted.
   const wasOn = useRef(isOn)
   useEffect(() => {
     if (isOn && !wasOn.current && state === 'closed') onAgain()

@@ -9,7 +9,7 @@ import { paths, useAddress } from '../../routes/index.ts'
 import { Crumbs, Icon, inSentence, Loading, PageHead, Quote, Segmented } from '../../ui/index.ts'
 import { textFirst, type View, type Views, viewsOfVm } from './views.ts'
 
-// Each brings a large library, and most visits need only one.
+// Loaded lazily: each console needs a large library, and most visits use only one.
 const ScreenConsole = lazy(async () => ({ default: (await import('./ScreenConsole.tsx')).ScreenConsole }))
 const TextConsole = lazy(async () => ({ default: (await import('./TextConsole.tsx')).TextConsole }))
 

@@ -48,7 +48,7 @@ const touchKeys: readonly { key: Key; label: string }[] = [
   { key: 'enter', label: '⏎' },
 ]
 
-/** A phone shows its keys for a field only: what is typed there goes to the console at once. */
+/** A phone only shows its keyboard for an input field, so this field forwards what is typed to the console. */
 function TouchKeys({ onType, onPress }: { onType: (text: string) => void; onPress: (key: Key) => void }): ReactNode {
   const t = useT()
   return (

@@ -4,11 +4,11 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { type ApiError, followPage, toApiError } from '../../api/index.ts'
 import { type ConnectionState, socketAddress } from './connection.ts'
 
-/** X11's names of keys, as the VNC protocol has them. */
+/** X11 keysyms, as the VNC protocol uses them. */
 const keys = { enter: 0xff0d, backspace: 0xff08, escape: 0xff1b, tab: 0xff09 } as const
 export type Key = keyof typeof keys
 
-/** Draws a console into the element, and says what became of it. */
+/** Connects a noVNC screen to the element, and reports the connection state. */
 export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
   const place = useRef<HTMLDivElement>(null)
   const screen = useRef<Rfb | null>(null)
@@ -16,7 +16,7 @@ export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
   const [error, setError] = useState<ApiError | null>(null)
   const [round, setRound] = useState(0)
 
-  /** Once: noVNC complains of a second time. */
+  /** Disconnect only once: noVNC logs an error the second time. */
   const leave = useCallback(() => {
     screen.current?.disconnect()
     screen.current = null
@@ -67,7 +67,7 @@ export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
   const type = (text: string) => {
     for (const sign of text.replaceAll('\r\n', '\n')) {
       const code = sign.codePointAt(0) ?? 0
-      // Latin 1 as it is, all else as a character of Unicode (X11's keysymdef.h).
+      // Latin-1 characters are their own keysym; all others use the Unicode range (X11's keysymdef.h).
       screen.current?.sendKey(sign === '\n' ? keys.enter : code < 0x100 ? code : 0x1000000 + code, null)
     }
   }

@@ -10,7 +10,10 @@ import { connectTermproxy, type Ending, type Termproxy } from './termproxy.ts'
 type Status = { state: ConnectionState; ending?: Ending; error?: ApiError }
 
 const encoder = new TextEncoder()
-/** Leaves what the previous program has switched on, without clearing the text: mouse reports, then a soft reset. */
+/**
+ * Resets the modes that the previous program enabled, without clearing the text: mouse reporting off, then a soft
+ * reset.
+ */
 const resetModes = '\u001b[?1000l\u001b[!p'
 const leaveFullScreen = '\u001b[?1049l'
 

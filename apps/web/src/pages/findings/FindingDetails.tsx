@@ -14,7 +14,7 @@ import { SubjectLink } from './SubjectLink.tsx'
 import { useNamed } from './use-named.ts'
 import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
 
-/** Below an opened row: the particulars, effects, earlier changes, the guide, and the data that was used. */
+/** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {
   const t = useT()
   const named = useNamed()
@@ -119,7 +119,9 @@ function Guide({ row }: { row: FindingRow }) {
   )
 }
 
-/** Its old storage may be why it could not be restored, so the form lets another one be chosen. */
+/**
+ * A link to the restore form. The old storage may be why the restore failed, so the form lets the user choose another.
+ */
 function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<FindingRow, 'params'>) {
   const t = useT()
   const cluster = useClusterId()

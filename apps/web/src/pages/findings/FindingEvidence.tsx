@@ -7,7 +7,7 @@ import { evidenceInChinese, loadHelpTexts, useSpeech } from '../../messages/inde
 import { Button, CheckField, KeyValues, Quote, saveAs } from '../../ui/index.ts'
 import { bundleJson, bundleText } from './bundle.ts'
 
-/** The very values and calls that the finding was judged on, and the same for a forum post. */
+/** The exact values and calls that a finding is based on, with an export for a forum post. */
 export function FindingEvidence({ row }: { row: FindingRow }) {
   const { t, locale } = useSpeech()
   return (

@@ -11,13 +11,13 @@ type Props = {
   essential?: boolean
   action?: ReactNode
   menu?: ReactNode
-  /** A link led here. */
+  /** Highlighted, because the URL points to this row. */
   marked?: boolean
   ref?: Ref<HTMLElement>
   children?: ReactNode
 }
 
-/** The row of a problem: flag and age, thing and fact, consequence, verb and menu. */
+/** The layout of a problem's row: severity and age, title, consequence, fix button and menu. */
 export function FindingFrame(props: Props) {
   const { flag, since, title, detail, essential = false, action, menu, marked = false, ref, children } = props
   return (

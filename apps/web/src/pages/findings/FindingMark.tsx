@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Mark } from '../../ui/index.ts'
 
-/** Marks a name in a list that has problems. Mere notices are only shown on its page. */
+/** An icon beside the name of an object that has problems. Notices are only shown on the object's page. */
 export function FindingMark({ rows }: { rows: readonly FindingRow[] }) {
   const t = useT()
   const cluster = useClusterId()

@@ -119,7 +119,7 @@ function Findings() {
 /** The states change with time, but not each second. */
 const useMinute = () => Math.floor(useNow() / 60) * 60
 
-// The area comes from the server; server and texts are of one release and share the list.
+// The area comes from the server; server and strings are from the same release and share the list.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 export const sayArea = (t: T, area: string) => (t as unknown as (key: string) => string)(`findings:area-${area}`)
 
@@ -131,7 +131,7 @@ function arrange(rows: readonly FindingRow[], search: Search, { t, now }: { t: T
     .filter((row) => row.under === null)
     .filter((row) => search.severity === undefined || row.severity === search.severity)
     .filter((row) => {
-      // A link to one that is over since still leads to it.
+      // A link to a finding that has since been resolved must still show it.
       if (search.state === undefined) return shownState(row, now) !== 'resolved' || row.id === search.id
       return shownState(row, now) === search.state
     })

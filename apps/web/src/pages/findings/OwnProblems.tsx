@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { Section } from '../../ui/index.ts'
 import { ProblemList } from './ProblemList.tsx'
 
-/** On the page of a guest, node or storage: what the rules have found about it, consequences of others too. */
+/** The findings about one guest, node or storage, for its page. Includes those caused by another problem. */
 export function OwnProblems({ rows }: { rows: readonly FindingRow[] }) {
   const t = useT()
   const all = useFindings().rows

@@ -4,7 +4,7 @@ import { shownState } from '../../cluster/index.ts'
 import { formatAge, formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 
-/** How long it has lasted, and its state unless it is simply open. */
+/** How long a problem has lasted, and its state unless it is simply open. */
 export function ProblemAge({ row }: { row: FindingRow }) {
   const { t, locale } = useSpeech()
   const now = useNow()

@@ -17,7 +17,7 @@ const FindingDetails = lazy(async () => ({ default: (await loadDetails()).Findin
 type Props = {
   problem: Problem
   all: readonly FindingRow[]
-  /** The id of the finding that the address names. */
+  /** The id of the finding that the URL names. */
   marked?: string | undefined
 }
 

@@ -8,7 +8,7 @@ const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ d
 export const ProblemVerb = lazy(async () => ({ default: (await import('./ProblemVerb.tsx')).ProblemVerb }))
 export const ProblemMenu = lazy(async () => ({ default: (await import('./ProblemMenu.tsx')).ProblemMenu }))
 
-/** Problems on other pages than their own: their code and the words of the rules come with the first of them. */
+/** A list of problems for pages other than Problems. Its code and the rules' strings are loaded on first use. */
 export function ProblemList({ problems, all }: { problems: readonly Problem[]; all: readonly FindingRow[] }) {
   return (
     <RuleTexts rows={problems.length}>

@@ -16,7 +16,7 @@ type Props = {
   otherwise: ReactNode
 }
 
-/** The button of a problem. It opens a plan, a form or a page, and never changes anything by itself. */
+/** The fix button of a problem. It opens a plan, a form or a page, and never changes anything by itself. */
 export function ProblemVerb({ problem: { rows }, look, otherwise }: Props) {
   const t = useT()
   const cluster = useClusterId()
@@ -47,7 +47,7 @@ export function ProblemVerb({ problem: { rows }, look, otherwise }: Props) {
   )
 }
 
-/** Several findings only have a verb if it is the same for all. */
+/** A group of findings only has a fix button if it is the same for all of them. */
 function useVerb(rows: readonly FindingRow[]): Verb | null {
   const cluster = useClusterId()
   const router = useRouter()

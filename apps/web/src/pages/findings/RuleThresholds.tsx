@@ -6,7 +6,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
 import { useRuleChange } from './use-rule-change.ts'
 
-/** A rule's thresholds in words; administrators may change them, and take a change back. */
+/** Shows a rule's thresholds. Administrators can change and reset them. */
 export function RuleThresholds({ rule }: { rule: RuleRow }) {
   const t = useT()
   const [open, setOpen] = useState(false)

@@ -62,7 +62,7 @@ function Rules() {
   )
 }
 
-/** An area's rules, folded away while there is nothing in them to look at. */
+/** The rules of one area, collapsed unless one of them needs attention. */
 function AreaRules({ area, rules }: { area: string; rules: readonly RuleRow[] }) {
   const t = useT()
   const odd = rules.filter((rule) => rule.state !== 'ok' && rule.state !== 'off')

@@ -15,7 +15,7 @@ function pageOf({ subject: { kind, id }, params: { storage, node } }: FindingRow
   return isStorage ? paths.storage(cluster, node, storage) : null
 }
 
-/** "Open nas": the way to the page of the problem's guest, node, storage or task. */
+/** A link such as "Open nas" to the page of the problem's guest, node, storage or task. */
 export function SubjectLink({ row }: { row: FindingRow }) {
   const t = useT()
   const page = pageOf(row, useClusterId())

@@ -4,7 +4,7 @@ type Backup = Pick<StorageVolume, 'volid' | 'ctime'>
 /** The number of backups that are offered. */
 const most = 5
 
-/** The newest first, and the one that has just failed after all others. */
+/** Orders the backups to offer: newest first, but the one that has just failed last. */
 export function backupsToTry(all: readonly Backup[], failed: string): (Backup & { hasFailed: boolean })[] {
   const newest = all
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))

@@ -3,11 +3,11 @@ import type { FindingRow } from '@steward/contracts'
 const secretForm = /(PVE(?:APIToken|AuthCookie)?[=:]\S+|[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})/gi
 const ipv4 = /\b(?:\d{1,3}\.){3}\d{1,3}\b/g
 const mac = /\b(?:[0-9A-F]{2}:){5}[0-9A-F]{2}\b/gi
-/** With "::" or in full: a time has neither. */
+/** Matches IPv6 addresses with "::" or in full, which excludes times of day. */
 const ipv6 = /(?<![\w:.])(?=[0-9a-f:]*::|(?:[0-9a-f]{1,4}:){7})[0-9a-f:]{2,39}(?:%\w+)?(?![\w:])/gi
 const account = /[\w.+-]+@[A-Za-z][\w.-]*(?:![\w.-]+)?/g
 const hostName = /(?<![\w./@-])(?:[a-z0-9-]+\.)+[a-z]{2,}(?![\w-])/gi
-/** Files have such names too, and these hosts are everybody's. */
+/** Names that look like hosts but need no masking: file names and well-known public hosts. */
 const noSecret =
   /\.(?:pem|conf|cfg|list|sources|service|log|key|crt|iso|img|raw|qcow2|gz|zst|vma|tar|lock)$|(?:^|\.)(?:proxmox\.com|debian\.org)$/i
 
@@ -46,7 +46,7 @@ export function createMask(rows: readonly FindingRow[]): (text: string) => strin
   }
 }
 
-/** Free texts may contain anything, so they are left out. */
+/** Removes a finding's free-text values, which may contain anything. */
 export const withoutWords = (row: FindingRow): FindingRow => ({
   ...row,
   snooze: row.snooze && { ...row.snooze, reason: '[text]', by: '[user]' },

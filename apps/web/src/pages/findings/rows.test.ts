@@ -11,7 +11,7 @@ const texts: Record<string, string> = { ...english }
 const guests = new Map([['111', 'paperless']])
 const given: FindingRow['params'] = { name: 'paperless', guest: '111', about: '111', node: 'alder', count: 7 }
 
-/** A finding for each variant of a rule's texts. Values that have no example get one that is unique. */
+/** A finding for each variant of a rule's strings. Values that have no example get one that is unique. */
 function variantsOf(rule: string): FindingRow[] {
   const own = Object.keys(texts).filter((key) => key.startsWith(`${rule}.`))
   const contexts = new Set(own.map((key) => key.replace(/_one$/, '').split('_')[1] ?? ''))

@@ -1,10 +1,10 @@
 import type { FindingRow, GuestRow } from '@steward/contracts'
 import { type Problem, useGuests, withGuestNames } from '../../cluster/index.ts'
 
-/** Every row asks, so all share one map. */
+/** Cached, because every row needs the same map. */
 const known = new WeakMap<readonly GuestRow[], ReadonlyMap<string, string | null>>()
 
-/** Gives a finding the names of its guests in place of their VMIDs, for its texts. */
+/** Gives a finding the names of its guests in place of their VMIDs, for its strings. */
 export function useNamed(): (row: FindingRow) => FindingRow {
   const guests = useGuests().rows
   const names = known.get(guests) ?? new Map(guests.map(({ id, name }) => [id, name]))

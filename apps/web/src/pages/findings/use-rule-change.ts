@@ -3,7 +3,7 @@ import { useClusterId } from '../../cluster/index.ts'
 
 type Change = NonNullable<Parameters<typeof api.changeRules>[0]>['body']
 
-/** Changes the choices for all rules of this cluster; `allowed` for administrators only. */
+/** Changes this cluster's rule settings. `allowed` is true for administrators only. */
 export function useRuleChange() {
   const cluster = useClusterId()
   const session = useSession()

@@ -9,7 +9,7 @@ type Own = 'fix' | 'startService' | 'apply' | 'clearError' | 'regenerate' | 'set
 type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' | 'change' | 'permissions'
 type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 
-/** The one button of a problem. `runbook`: what the user must be allowed to use. */
+/** The fix button of a problem. `runbook`: the runbook that the user must be allowed to use. */
 export type Verb = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: RunbookId })
 
 const offerLabels: Record<Offer['runbook'], Label> = {
@@ -39,10 +39,13 @@ function labelOf({ runbook, input }: Offer, rule: string): Label {
   return power ? `actions:${power}` : offerLabels[runbook]
 }
 
-/** Their guides have a plan, but not as the first step. */
+/** Rules whose guide includes a plan, but not as its first step. */
 const lookFirst = new Set(['guest-restarts-often', 'node-hangs'])
 
-/** A plan if there is one, else the form or page where the problem is solved. null: only its guide helps. */
+/**
+ * The fix button for a finding: a plan if there is one, else the form or page where the problem is solved. Null: only
+ * the guide helps.
+ */
 export function verbOf(row: FindingRow, cluster: string): Verb | null {
   const { fix: guide, subject, rule, params } = row
   const [offer] = lookFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })

@@ -7,7 +7,7 @@ import { type FilterKey, filterKeys, stateFilters, valuesOf } from './filter.ts'
 import type { GuestView } from './use-guest-view.ts'
 import { ValueWord } from './ValueWord.tsx'
 
-/** Every value that occurs, with how often; a tick takes it into the filter. */
+/** The filter menu: every value that occurs, with its count and a checkbox. */
 export function FilterMenu({ view }: { view: GuestView }) {
   const t = useT()
   const { all, hasProblem } = view

@@ -44,7 +44,7 @@ function Guest({ guest }: { guest: GuestRow }) {
   const named = useTab(guestTabs)
   const tab = tabs.some(({ key }) => key === named) ? named : 'summary'
   const hangs = useOverdueShutdown(guest.id) !== null
-  // The head already says for how long a shutdown has waited.
+  // The header already says for how long a shutdown has waited.
   const runs = useGuestRuns(guest).filter(
     ({ runbook, state }) => !(hangs && runbook === 'guest-power' && state === 'running'),
   )

@@ -65,7 +65,10 @@ export function GuestTable({ view, layout, isPhone, picks }: Props) {
 
 const groupHead = (props: GroupHeadProps) => <GroupHead {...props} />
 
-/** Arrow keys go from one guest to the next, or from one tick to the next; Enter and Space are the element's own. */
+/**
+ * Moves the focus between guests, or between checkboxes, with the arrow keys. Enter and Space keep their default
+ * behaviour.
+ */
 function walkRows(event: KeyboardEvent<HTMLDivElement>) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
   if (step === undefined) return

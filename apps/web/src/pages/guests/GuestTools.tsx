@@ -14,7 +14,7 @@ type Props = {
   columns: ColumnChoice
   layout: Layout
   isPhone: boolean
-  /** On a phone, the search field waits behind a button. */
+  /** On a phone, the search field is hidden until its button is pressed. */
   isSearching: boolean
   searchField: RefObject<HTMLInputElement | null>
 }

@@ -113,7 +113,7 @@ function useIsOffered(runbook: RunbookId): boolean {
 
 type MenuProps = { view: GuestView; picks: Picks | null; savePoint: ReturnType<typeof paths.askRun> | null }
 
-/** On a phone, everything that is rarely needed waits behind one button. */
+/** The overflow menu on phones, with everything that is rarely needed. */
 function PhoneMenu({ view, picks, savePoint }: MenuProps) {
   const t = useT()
   return (

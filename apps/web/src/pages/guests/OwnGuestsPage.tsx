@@ -9,7 +9,7 @@ import { paths } from '../../routes/index.ts'
 import { RunsNow } from '../../runs/index.ts'
 import { cleanText, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
 
-/** For who uses guests and does not run the cluster: how they are, and what can be done with them. */
+/** A simple guest list for users who own guests but do not administer the cluster: their state and actions. */
 export function OwnGuestsPage() {
   const t = useT()
   const facts = useGuests()

@@ -2,7 +2,7 @@ import { useT } from '../../messages/index.ts'
 import { Quote } from '../../ui/index.ts'
 import { type FilterKey, stateFilters } from './filter.ts'
 
-/** A value of a filter as people say it. */
+/** The display label of a filter value. */
 export function ValueWord({ name, value }: { name: FilterKey; value: string }) {
   const t = useT()
   if (name === 'kind') return t(value === 'lxc' || value === 'ct' ? 'facts:kindLxc' : 'facts:kindQemu')

@@ -45,7 +45,7 @@ const values: Readonly<Record<string, (guest: GuestRow) => SortValue>> = {
   cpu: (guest) => guest.cpu,
   memory: (guest) => (guest.memory === null || !guest.memoryMax ? null : guest.memory / guest.memoryMax),
   disk: (guest) => guest.diskMax,
-  // The longest up is the earliest started.
+  // Negated, so that the earliest start sorts as the longest uptime.
   up: (guest) => (guest.startedAt === null ? null : -guest.startedAt),
 }
 export const isSortable = (column: string): boolean => column in values

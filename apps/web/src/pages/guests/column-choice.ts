@@ -32,7 +32,7 @@ export function useColumnChoice(): ColumnChoice {
   return { chosen, toggle }
 }
 
-/** In rem. */
+/** The column widths in rem. */
 export const columnWidths = {
   pick: 1.875,
   name: 12,
@@ -49,12 +49,14 @@ export const columnWidths = {
   backup: 5.75,
   acts: 6.5,
 }
-/** CPU and memory without their meters. */
+/** The width of the CPU and memory columns without their meters. */
 export const slimWidth = 4.25
 
 export type Layout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean }
 
-/** A column that a user has switched on outlasts the usual ones. */
+/**
+ * The order in which columns are dropped for lack of room. Those that a user has switched on outlast the default ones.
+ */
 const leastNeededFirst = ['cpu', 'memory', 'node', 'backup', 'web', 'disk', 'pool', 'tags', 'id', 'address'] as const
 
 /** The columns that fit into this width (rem). The meters are the first to go. */

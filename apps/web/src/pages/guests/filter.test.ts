@@ -47,7 +47,7 @@ test('a single node has no heading', () => {
   expect([toGrouping('node', 1), toGrouping(undefined, 3)]).toEqual(['none', 'node'])
 })
 
-test('complete key words become tokens', () => {
+test('complete key:value terms become tokens', () => {
   expect(takeTokens('web node:alder lock:backup state:')).toEqual({
     rest: 'web lock:backup state:',
     tokens: [{ key: 'node', value: 'alder' }],

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { bucketOf } from '../../cluster/index.ts'
 
-/** The filter in the address: free words, and for each key a list of values, separated by commas. */
+/** The guest filter in the URL: free text, and for each key a comma-separated list of values. */
 export type GuestFilter = {
   q?: string
   state?: string
@@ -30,7 +30,7 @@ export const stateFilters = [
 export const valuesOf = (text: string | undefined): string[] =>
   text === undefined ? [] : text.split(',').filter((value) => value !== '')
 
-// Rows keep their identity until they change, so what is searched is written once for each.
+// Caches each row's searchable text. Rows keep their identity until they change.
 const haystacks = new WeakMap<GuestRow, string>()
 
 function haystackOf(guest: GuestRow): string {
@@ -66,7 +66,10 @@ export const viewOf = ({ state }: GuestFilter) => viewNames.find((name) => views
 
 type Test = (guest: GuestRow) => boolean
 
-/** Rows that pass every key and contain every word. `key:value` in the words works like a key; `-` in front turns around. */
+/**
+ * The guests that match every filter key and contain every search term. A `key:value` term works like a filter key, and
+ * a leading `-` negates a term.
+ */
 export function filterGuests(
   guests: readonly GuestRow[],
   filter: GuestFilter,
@@ -129,7 +132,7 @@ function splitOnce(word: string): [string, string] {
   return at < 0 ? [word, ''] : [word.slice(0, at), word.slice(at + 1)]
 }
 
-/** Takes `key:value` words with a key of their own out of the text, as soon as they are complete. */
+/** Extracts the completed `key:value` terms that have a filter key from the search text. */
 export function takeTokens(text: string): { rest: string; tokens: { key: FilterKey; value: string }[] } {
   const tokens: { key: FilterKey; value: string }[] = []
   const rest = text.split(/\s+/).filter((word) => {

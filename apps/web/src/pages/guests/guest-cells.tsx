@@ -10,7 +10,7 @@ import { FindingMark } from '../findings/index.ts'
 
 type Props = { guest: GuestRow }
 
-/** "–" does not apply, while "?" is not known. */
+/** The placeholder for a value that does not apply. An unknown value is shown as "?". */
 export const Nothing = () => <span className="text-ink-3">–</span>
 
 const isOff = ({ state, unknown, template }: GuestRow) =>
@@ -84,7 +84,7 @@ export function StateAndAge({ guest, inNode }: StateProps) {
   )
 }
 
-/** Address and load of a running guest, or what is the matter with it. */
+/** A guest's second line on phones: its address and load if it runs, or else its state. */
 export function PhoneLine({ guest, inNode }: StateProps) {
   const t = useT()
   const { mark, reason } = useGuestState(guest)

@@ -30,7 +30,7 @@ export const pickInputs = 'tbody input[type="checkbox"]'
 const pickLook =
   'grid min-h-4 cursor-pointer place-items-center justify-start *:size-4 *:accent-accent max-sm:h-full *:max-sm:size-5.5'
 
-/** A tick in front of each guest. Shift takes everything between. */
+/** The checkbox column. Shift-click selects a range. */
 export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picking): Column<GuestRow> {
   return {
     id: 'pick',

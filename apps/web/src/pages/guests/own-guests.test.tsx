@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('no guest is counted before the first answer, of Steward or of PVE', async () => {
+test('no guest is counted before the first response, of Steward or of PVE', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}))
   await Promise.all([loadRunTexts('en'), withPageTexts(async () => ({}))()])
   const t = await loadTexts('en')

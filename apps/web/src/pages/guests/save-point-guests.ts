@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 
-/** More would not fit into an address; the form then offers all guests. */
+/** The most guests to preselect. More would not fit into a URL; the form then offers all guests. */
 const savedAtMost = 200
 
 type Shown = Pick<GuestRow, 'id' | 'template' | 'runsSteward'>

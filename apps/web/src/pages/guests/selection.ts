@@ -1,8 +1,8 @@
-/** Guests that are ticked, by id, and the one that a range starts from. */
+/** The ids of the selected guests, and the anchor of a range selection. */
 export type Selection = { ids: ReadonlySet<string>; anchor: string | null }
 export const nothingSelected: Selection = { ids: new Set(), anchor: null }
 
-/** Ticks or unticks one; with `range` everything between the last one and this one follows it. */
+/** Selects or deselects a guest. With `range`, all guests between the anchor and this one get the same state. */
 export function toggle(
   { ids, anchor }: Selection,
   order: readonly string[],
@@ -20,7 +20,7 @@ export function toggle(
   return { ids: next, anchor: id }
 }
 
-/** All that are shown, or none of them when all are ticked already. */
+/** Selects all shown guests, or deselects them if all are already selected. */
 export function toggleAll({ ids }: Selection, shown: readonly string[]): Selection {
   const next = new Set(ids)
   const all = shown.every((id) => ids.has(id))
@@ -31,7 +31,9 @@ export function toggleAll({ ids }: Selection, shown: readonly string[]): Selecti
   return { ids: next, anchor: null }
 }
 
-/** In the order of the list; what was ticked and is filtered away now comes last, what is gone is left out. */
+/**
+ * The selected guests in list order. Those hidden by the filter come last, and those that no longer exist are omitted.
+ */
 export function inOrder(
   { ids }: Selection,
   shown: readonly string[],

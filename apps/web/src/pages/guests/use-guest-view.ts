@@ -9,7 +9,7 @@ import { asksForTemplates, filterGuests, type FilterKey, type GuestFilter, value
 
 type Search = GuestFilter & { sort?: string; group?: string }
 
-/** The filtered and sorted guests as the address asks for them, and functions to change that. */
+/** The filtered and sorted guests as the URL asks for them, and functions to change that. */
 export function useGuestView() {
   const cluster = useClusterId()
   const search: Search = useSearch({ strict: false })
@@ -22,7 +22,7 @@ export function useGuestView() {
   }
   // Typing stays fast while thousands of rows are filtered and drawn.
   const settledRows = useDeferredValue(facts.rows)
-  // The first rows are shown at once: until then the list would say that it has none.
+  // Do not defer the first rows, or the list would briefly claim to be empty.
   const rows = settledRows.length === 0 ? facts.rows : settledRows
   const { q, state, node, tag, pool, kind } = useDeferredValue(search)
   const findings = useOwnFindings()
@@ -58,7 +58,7 @@ export function useGuestView() {
   return {
     facts,
     search,
-    /** Before filtering. */
+    /** All guests, before filtering. */
     all,
     rows: arranged,
     counts,

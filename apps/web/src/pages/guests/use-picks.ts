@@ -2,7 +2,10 @@ import { useMemo, useState } from 'react'
 import { inOrder, nothingSelected, toggle, toggleAll } from './selection.ts'
 import type { GuestView } from './use-guest-view.ts'
 
-/** Which guests are ticked. Kept while one filters and sorts; on a phone ticks are shown only in a mode of their own. */
+/**
+ * The selection of guests, which survives filtering and sorting. On a phone, checkboxes are shown only in selection
+ * mode.
+ */
 export function usePicks({ rows, facts }: GuestView) {
   const [selection, setSelection] = useState(nothingSelected)
   const [selecting, setSelecting] = useState(false)

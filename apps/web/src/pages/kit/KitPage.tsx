@@ -3,11 +3,11 @@ import { Buttons, Fields, Floating } from './controls.tsx'
 import { Figures, States, Tables } from './readings.tsx'
 import { InOrder, Remarks } from './texts.tsx'
 
-/** Every part of the kit, in both themes. For those who build pages; only the demo and the development server have it. */
+/** A gallery of all UI components in both themes, for developers. Only the demo and the development server have it. */
 export function KitPage() {
   return (
     <>
-      <PageHead title="Kit" lead="Every part that pages are made of, in both themes." />
+      <PageHead title="Kit" lead="Every component that pages are made of, in both themes." />
       <div className="grid gap-8 lg:grid-cols-2">
         {(['light', 'dark'] as const).map((theme) => (
           <section

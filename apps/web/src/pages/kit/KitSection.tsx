@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Some parts of the kit under their names. */
+/** A titled group of components in the gallery. */
 export function KitSection({ name, children }: { name: string; children: ReactNode }) {
   return (
     <div className="grid gap-3 border-t border-line py-4">
@@ -10,5 +10,5 @@ export function KitSection({ name, children }: { name: string; children: ReactNo
   )
 }
 
-/** For parts side by side. */
+/** The classes for components shown side by side. */
 export const row = 'flex flex-wrap items-center gap-3'

@@ -6,7 +6,7 @@ import type { ShownLine } from './use-log.ts'
 
 type Props = { lines: readonly ShownLine[]; at: number | undefined; before: ReactNode; after: ReactNode }
 
-/** PVE 8 does not report the priority of a line. */
+/** Matches lines that indicate trouble, because PVE 8 does not report a line's priority. */
 const trouble = /\b(error|fail(ed|ure)?|fatal|unable|timeout|timed out|out of memory|segfault|is down)\b/i
 
 export const logFrame = 'h-[max(20rem,calc(100dvh-24.5rem))] rounded-md border border-line bg-sunk'

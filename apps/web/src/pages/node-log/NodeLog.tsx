@@ -7,7 +7,7 @@ import { Button, buttonClass, cx, FilterBar, inSentence, Loading, PickBox, Searc
 import { logFrame, LogLines } from './LogLines.tsx'
 import { isRefusal, type Log, type LogSource, useLog } from './use-log.ts'
 
-/** The units of a PVE node that write to the journal. The address may name any other. */
+/** The units of a PVE node that write to the journal. The URL may name any other. */
 const units = [
   'chrony',
   'corosync',
@@ -30,7 +30,7 @@ const units = [
   'zfs-zed',
 ]
 
-/** A node's system log. Unit, search and time are in the address. */
+/** A node's system log. Unit, search and time are in the URL. */
 export function NodeLog({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()

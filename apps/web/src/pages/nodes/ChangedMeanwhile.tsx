@@ -6,7 +6,7 @@ import { paths } from '../../routes/index.ts'
 import { isOver, sayRun, useRuns } from '../../runs/index.ts'
 import { inSentence, Point, Points, RunTexts, Section } from '../../ui/index.ts'
 
-/** Changes that a node does not know of which was away: where its guests are, and how the members reach each other. */
+/** The runbooks whose changes an offline node misses: where its guests are, and how the members reach each other. */
 const moved = new Set(['guest-start-elsewhere', 'node-start-elsewhere', 'guest-restore-elsewhere'])
 const membership = new Set(['corosync-edit', 'cluster-join', 'node-remove', 'qdevice-setup', 'qdevice-remove'])
 

@@ -55,7 +55,7 @@ function Health({ disk, t }: { disk: NodeDisk; t: T }) {
   )
 }
 
-/** PVE gives what is left, not what is worn. */
+/** Shows an SSD's wear. PVE reports the remaining life, not the wear. */
 function Wear({ disk, t }: { disk: NodeDisk; t: T }) {
   const left = typeof disk.wearout === 'number' ? disk.wearout : Number.NaN
   if (!Number.isFinite(left)) return <span className="text-ink-3">{isUnread(disk) ? '?' : t('node:wearNone')}</span>

@@ -11,7 +11,7 @@ import { canStart, isGone, isManaged, restoreForm } from './lost-guest.ts'
 
 type Props = { node: string; loss: NodeLoss; ghost: boolean }
 
-/** The guests of a node that is lost, and what can be had now of each. */
+/** The guests of a lost node, each with its recovery options. */
 export function LostGuests({ node, loss, ghost }: Props) {
   const t = useT()
   const { guests, unread } = loss
@@ -93,7 +93,7 @@ function Backup({ guest: { backup } }: { guest: LostGuest }) {
   )
 }
 
-/** One way out for each guest; another node, or an older backup, is chosen in the form behind it. */
+/** Each guest gets one recovery button. Another node, or an older backup, is chosen in the form behind it. */
 type ActsProps = { guest: LostGuest; loss: NodeLoss; ghost: boolean }
 function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
   const t = useT()

@@ -14,7 +14,10 @@ import { HaRecovery } from './HaRecovery.tsx'
 import { canStart, isGone, isManaged, spread } from './lost-guest.ts'
 import { LostGuests } from './LostGuests.tsx'
 
-/** A node that does not answer: what to do, in order, and what can be had now of each guest that it has. */
+/**
+ * The page content for an unresponsive node: the recovery steps in order, and the recovery options for each of its
+ * guests.
+ */
 export function LostNode({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
@@ -23,11 +26,11 @@ export function LostNode({ node }: { node: NodeRow }) {
     ...q('readNodeLoss', { params: { cluster, node: node.name } }),
     enabled: signedIn,
     refetchInterval: 20_000,
-    // The answer of an earlier outage must not be shown for this one.
+    // The response of an earlier outage must not be shown for this one.
     gcTime: 0,
   })
   const isReturning = useNetworkChange(node.name)?.isReturning
-  // Its problem above says to wait, and its guests may still be running.
+  // The problem shown above says to wait, and the node's guests may still be running.
   if (isReturning) return null
   if (!signedIn)
     return (
@@ -148,7 +151,7 @@ function WhatToDo({ node, loss }: Props) {
   )
 }
 
-/** A removed node: its guests find a place or go, one by one, then its directory. */
+/** The clean-up of a removed node: its guests are moved or removed one by one, and then its directory. */
 function Leftover({ node, loss: { life, quorate } }: Props) {
   const t = useT()
   const cluster = useClusterId()

@@ -12,7 +12,7 @@ import { adviceFor, type Layout, layoutOf, nextName } from './network-layout.ts'
 import { NetworkChanges } from './NetworkChanges.tsx'
 import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
-/** `name` as PVE has it, `node` cleaned for a sentence. */
+/** `name` is the raw node name; `node` is sanitised for use in a sentence. */
 export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node: string; name: string }) {
   const t = useT()
   const cluster = useClusterId()
@@ -22,7 +22,7 @@ export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node
   const { data: guests = {} } = useQuery({
     ...q('readBridgeGuests', { params: { cluster, node: name } }),
     enabled: parts.network.isSuccess,
-    // Their configurations are read one after the other.
+    // Poll, because the guests' configurations are read one by one.
     refetchInterval: 5_000,
   })
   return (
@@ -90,7 +90,7 @@ function LinkState({ one, layout, t }: { one: Interface; layout: Layout; t: T })
 
 type ShownProps = { one: Interface; layout: Layout; guests: BridgeGuests[string] }
 
-/** One interface with what it sends through below it, and the guests that are on it. */
+/** One interface, with its ports below it and the guests attached to it. */
 function Shown({ one, layout, guests }: ShownProps) {
   const t = useT()
   const isBridge = one.type === 'bridge'

@@ -57,7 +57,7 @@ export function SpanPick({ span, onPick }: { span: Span; onPick: (span: Span) =>
   return <Segmented label={t('node:span')} value={span} options={options} onChange={onPick} />
 }
 
-/** The clock for short spans, the day for long ones. */
+/** Formats a chart's time labels: the time of day for short spans, the date for long ones. */
 export function useChartTime(span: Span): (time: number) => string {
   const { locale } = useSpeech()
   return useCallback(
@@ -73,7 +73,7 @@ const bytes = (value: number) => formatSize(value)
 const rate = (value: number) => join(rateFigure(value))
 const plain = (value: number) => value.toFixed(2)
 
-/** ZFS frees its cache when memory is needed. */
+/** Subtracts the ZFS cache from the used memory, because ZFS frees it when memory is needed. */
 function withoutArc(reading: Reading): Reading {
   const { memused, arcsize } = reading
   return memused === undefined || !arcsize ? reading : { ...reading, memused: Math.max(0, memused - arcsize) }

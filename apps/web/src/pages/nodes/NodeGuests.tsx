@@ -39,7 +39,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
     <Section label={t('node:guests')} small={small}>
       <ClusterFrame facts={facts}>
         {own.length === 0 ? (
-          // A guest here may be one that this person may not see.
+          // The node may have guests that this user cannot see.
           <p className="text-sm text-ink-2">
             {node.unknown === 'no-right' ? <Unknown why={whyUnknown('no-right', t)} /> : t('node:guestsNone')}
           </p>

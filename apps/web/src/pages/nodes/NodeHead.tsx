@@ -73,7 +73,7 @@ function Remarks({ node }: { node: NodeRow }) {
   )
 }
 
-/** A node that was away while the cluster changed corosync.conf keeps out until it has the new one. */
+/** A node that was offline while corosync.conf changed cannot rejoin until it has the new file. */
 function CutOff({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()

@@ -6,7 +6,7 @@ import { useT } from '../../messages/index.ts'
 import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
-/** The four main figures. Some come with the live list of nodes, the others only from the node itself. */
+/** The four main metrics. Some come with the live list of nodes, the others only from the node itself. */
 type Props = { node: NodeRow; parts: NodeQueries }
 
 export function NodeNow({ node, parts }: Props) {

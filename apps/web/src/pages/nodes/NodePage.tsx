@@ -140,7 +140,7 @@ function FromNode({ node, parts, tab }: TabProps & { tab: Exclude<NodeTab, 'summ
     case 'network':
       return <NetworkSection parts={parts} node={name} name={node.name} />
     case 'system':
-      // One after another, so that a late answer moves nothing that is already shown.
+      // The sections appear in order, so that a late response does not shift what is already shown.
       return (
         <>
           <ServicesSection parts={parts} node={name} name={node.name} />

@@ -91,7 +91,7 @@ export function NodesPage() {
   )
 }
 
-/** How many are shown, and of which states; each is the way to only those. */
+/** The node counts by state. Each count is a filter. */
 function NodeSums({ view: { facts, shown, change } }: { view: View }) {
   const t = useT()
   if (facts.rows.length === 0) return null

@@ -63,7 +63,7 @@ const values: Readonly<Record<string, (line: NodeLine) => SortValue>> = {
   memory: ({ node }) => share(node.memory, node.memoryMax),
   load: ({ node }) => node.load,
   guests: ({ all }) => all,
-  // The longest up is the earliest started.
+  // Negated, so that the earliest start sorts as the longest uptime.
   up: ({ node }) => (node.startedAt === null ? null : -node.startedAt),
   version: ({ node }) => node.version,
   votes: ({ node }) => node.votes,

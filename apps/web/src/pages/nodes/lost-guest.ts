@@ -1,11 +1,14 @@
 import type { LostGuest, NodeLoss } from '@steward/contracts'
 
-/** HA moves its own guests; the others can be started where all their disks are. */
+/**
+ * Whether a lost guest can be started elsewhere. HA moves its own guests; the others need a node that has all their
+ * disks.
+ */
 export const canStart = ({ template, ha, targets }: LostGuest): boolean =>
   !template && !isManaged(ha) && targets.length > 0
 export const isManaged = (ha: string | null): boolean => ha !== null && ha !== 'ignored'
 
-/** Not all of them onto the same node, where they have a choice. */
+/** Assigns guests to target nodes, spreading them where there is a choice. */
 export function spread(guests: readonly LostGuest[]): { vmid: number; target: string }[] {
   const given = new Map<string, number>()
   return guests.flatMap(({ vmid, targets }) => {
@@ -18,7 +21,7 @@ export function spread(guests: readonly LostGuest[]): { vmid: number; target: st
   })
 }
 
-/** Nothing shows that the installation which the cluster knows is running. */
+/** Whether there is no sign that the node's original installation is still running. */
 export const isGone = (life: NodeLoss['life']): boolean => life === 'silent' || life === 'reinstalled'
 
 /** The usual form looks for backups by the guest's VMID, and would not find one from before a join has changed it. */

@@ -16,7 +16,7 @@ export type Layout = {
   roots: readonly Interface[]
   /** Where a new card is added: the bridge with the gateway, else the first one that PVE's API can change. */
   bridge: Interface | null
-  /** Names of those that come with changes that wait: that they are not active yet is no trouble. */
+  /** The names of interfaces that exist only in the pending changes, and so are expected to be inactive. */
   pending: ReadonlySet<string | null>
 }
 

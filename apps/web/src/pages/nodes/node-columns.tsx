@@ -9,7 +9,7 @@ import { nodeNameColumn } from '../findings/index.ts'
 import type { NodeLine } from './arrange.ts'
 
 const sorted = () => null
-// Nothing read is drawn as one hatched gap, not as an empty line.
+// Missing data is drawn as one hatched gap, not as an empty line.
 const unread = [null, null]
 
 export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Column<NodeLine>[] {
@@ -122,7 +122,7 @@ function Or({ value }: { value: string | number | null }) {
   )
 }
 
-/** Why a node is not well, where the lines below do not say it better. */
+/** Why a node is unhealthy, unless the lines below explain it better. */
 function reasonOf(node: NodeRow, t: T): string | null {
   if (node.ghost || node.stalledSince !== null || node.unknown === 'no-right') return null
   if (node.state === 'offline') return t('nodes:awayWhy')
@@ -131,7 +131,7 @@ function reasonOf(node: NodeRow, t: T): string | null {
 
 const below = 'block ps-4.75 text-xs leading-[1.35] text-ink-3'
 
-/** The state, and below it the reason in words; on a phone also how many guests run. */
+/** A node's state with the reason below it; on a phone also the number of running guests. */
 function StateCell({ node, running, all }: NodeLine) {
   const { t } = useSpeech()
   const lacksRight = node.unknown === 'no-right'

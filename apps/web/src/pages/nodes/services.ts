@@ -10,10 +10,10 @@ export function serviceState(service: Service, isAlone = false): ServiceState {
   if (service.state === 'running') return 'running'
   if (service.state === 'failed' || active === 'failed') return 'failed'
   if (unit === 'not-found') return 'absent'
-  // A unit may have done its work and be gone for good.
+  // A oneshot unit stays active after its process has exited.
   if (active === 'active') return 'oneshot'
   if (service.state !== 'dead') return 'other'
-  // It is enabled everywhere, and starts only where there is a cluster.
+  // corosync is enabled on every node, but only starts in a cluster.
   if (isAlone && service.service === 'corosync') return 'off'
   return unit === 'enabled' ? 'dead' : 'off'
 }

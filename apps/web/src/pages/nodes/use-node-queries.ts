@@ -61,5 +61,5 @@ export function useNodeQueries(row: NodeRow, tab: NodeTab) {
 }
 export type NodeQueries = ReturnType<typeof useNodeQueries>
 
-/** Most of a node's own answers want the same right. */
+/** The permission that most calls to a node require. */
 export const nodeRight = (node: string) => ({ privilege: 'Sys.Audit', path: `/nodes/${node}` })

@@ -20,13 +20,13 @@ import { memoryRoom } from './counts.ts'
 type Props = {
   picture: ClusterData
   now: number
-  /** Below a problem: one line each. */
+  /** Show one line per summary, for use below a problem. */
   brief: boolean
-  /** The rule of the headline. An answer that would say the same is left out. */
+  /** The rule behind the headline. A summary that would repeat it is omitted. */
   headline: string | undefined
 }
 
-/** The questions that users come with, each only where it applies. */
+/** The overview's summaries of backups, updates, storage and node loss, each shown only where it applies. */
 export function Answers({ picture, now, brief, headline }: Props) {
   const t = useT()
   const cluster = useClusterId()
@@ -76,7 +76,7 @@ export function Answers({ picture, now, brief, headline }: Props) {
   )
 }
 
-/** `words` is null while it is loading, which takes the same space. */
+/** `text` is null while the summary is loading, which takes the same space. */
 type AnswerProps = { label: string; link: LinkOptions; words: AnswerWords | null; children: ReactNode }
 
 function Answer({ label, link, words, children }: AnswerProps) {
@@ -144,7 +144,7 @@ function StorageAnswer({ picture, forecast }: { picture: ClusterData; forecast: 
   const t = useT()
   const cluster = useClusterId()
   const { meter } = useOwnFindings()
-  // A node without news must not hide that another node can use the same storage.
+  // A node without data must not hide that another node can use the same storage.
   const all = foldStorages(picture.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)))
   const known = all.filter(({ unknown }) => unknown === null).toSorted((a, b) => (b.fraction ?? 0) - (a.fraction ?? 0))
   const { tone } = meter('storage', known[0]?.fraction ?? null)

@@ -85,7 +85,7 @@ function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
   )
 }
 
-/** Without problems that follow from it, its own particulars take the place. */
+/** The problems that this one causes, or its own details if there are none. */
 function Effects({ row, picture }: { row: FindingRow; picture: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()

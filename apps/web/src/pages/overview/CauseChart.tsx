@@ -38,7 +38,10 @@ function useReadings({ row: { subject, params, rule }, picture }: Props) {
   return { readings, isAvailable: mayAsk && query?.isError === false }
 }
 
-/** The measure that the problem's rule judges, with the changes before it. Nothing for problems without one. */
+/**
+ * A chart of the metric that the problem's rule evaluates, with the preceding changes. Renders nothing for problems
+ * without a metric.
+ */
 export function CauseChart(props: Props) {
   const { row, changes } = props
   const t = useT()

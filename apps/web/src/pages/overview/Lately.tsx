@@ -81,7 +81,7 @@ export const RecentList = (props: Props) => (
   </LateTexts>
 )
 
-/** From yesterday morning on. */
+/** The events since yesterday morning. */
 export const SinceYesterday = ({ now }: { now: number }) => (
   <RecentList
     now={now}
@@ -155,10 +155,10 @@ function RecentLines({ now, since, days, atMost, runs }: Props) {
   )
 }
 
-/** The next runs of backup jobs, and changes that are planned for later. */
+/** The next runs of backup jobs, and the scheduled changes. */
 export function ComingUp({ now }: { now: number }) {
   const hasPlanned = useRuns().rows.some(({ planned }) => planned !== null)
-  // The words of runs are a large download.
+  // The strings of runs are a large download, so load them only if needed.
   return hasPlanned ? (
     <RunTexts>
       <PlannedLines now={now} />

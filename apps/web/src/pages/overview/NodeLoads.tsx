@@ -8,7 +8,7 @@ import { percentFigure } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { cx, FigureText, inSentence, Meter, Sparkline } from '../../ui/index.ts'
 
-// Nothing read is drawn as one hatched gap, not as an empty line.
+// Missing data is drawn as one hatched gap, not as an empty line.
 const unread = [null, null]
 
 /** `isWide`: the only node, whose three loads are aligned with its three columns of guests. */

@@ -22,7 +22,7 @@ import { leadOf, sayHeadline, sayReading } from './lead.ts'
 
 type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: ClusterData }
 
-/** The headline: the worst problem with its fix, or else how things are. */
+/** The overview's headline: the worst problem with its fix, or else the overall state. */
 export function Opening(props: Props) {
   const { problem } = props.headline
   return problem ? (
@@ -84,7 +84,7 @@ function General({ headline, readAt, isStale, picture }: Props) {
     online: picture.nodes.filter(({ state }) => state === 'online').length,
     nodes: picture.nodes.filter(({ ghost }) => !ghost).length,
     running: running === null ? '?' : formatCount(running),
-    // Chooses the plural of guests.
+    // Selects the plural form of "guests".
     count: running ?? 0,
   })
   const title = sayHeadline(t, headline, readAt)

@@ -109,7 +109,7 @@ function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: num
   )
 }
 
-/** The live lists together; null until the cluster's own facts have arrived. */
+/** Combines the live lists; null until the cluster's status has arrived. */
 function usePicture() {
   const cluster = useCluster()
   const guests = useGuests()

@@ -5,7 +5,7 @@ import { localeOf, type T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
 import type { MemoryRoom } from './counts.ts'
 
-/** One answer of the overview. Without a tone all is well, so whatever is not known has one. */
+/** The text of one overview summary. No tone means that all is well, so an unknown value must have one. */
 export type AnswerWords = { value: string; note: string; tone?: 'warn' | 'critical' | 'unknown' | undefined }
 
 export const unknownAnswer = (t: T, note: string): AnswerWords => ({
@@ -58,7 +58,7 @@ export function sayUpdates(t: T, { packages, security, unchecked, unknown, isRea
 type StorageAnswer = {
   storage: FoldedStorage | undefined
   tone: 'warn' | 'critical' | undefined
-  /** Until it is full, if there is a forecast. */
+  /** Days until the storage is full, if there is a forecast. */
   days: number | null
   /** The names of storages whose usage is not known. */
   unknown: readonly string[]

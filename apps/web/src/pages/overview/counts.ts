@@ -4,13 +4,13 @@ export type MemoryRoom = {
   used: number
   max: number
   fraction: number
-  /** The same load when the largest node is gone; null for one node. More than 1 does not fit. */
+  /** The memory usage if the largest node failed; null for a single node. Above 1, the guests would not fit. */
   withoutLargest: number | null
   /** Nodes whose memory is not known and not counted. */
   unknown: number
 } | null
 
-/** null when no node's memory is known. */
+/** The cluster's memory usage and headroom. The values are null if no node's memory is known. */
 export function memoryRoom(nodes: readonly NodeRow[]): MemoryRoom {
   const members = nodes.filter((node) => !node.ghost)
   const known = members.flatMap(({ memory, memoryMax }) =>

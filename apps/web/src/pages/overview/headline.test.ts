@@ -31,7 +31,7 @@ test('a problem that waits to be confirmed is named at once, without an alarm', 
     worst: 'unknown',
     problem: { state: 'pending' },
   })
-  // A confirmed one is the news.
+  // A confirmed problem takes precedence.
   expect(headline(facts(), [pending, row('storage-filling')], 10)).toMatchObject({
     worst: 'warn',
     problem: { rule: 'storage-filling' },
@@ -69,7 +69,7 @@ test('checks that could not run are unknown, and notices do not count as errors'
   expect(headline(facts(), [row('a', { severity: 'notice' })], 10)).toMatchObject({ key: 'well', worst: 'fine' })
 })
 
-test('while the cluster cannot be reached old findings are not the news', () => {
+test('while the cluster cannot be reached old findings are not the headline', () => {
   const away = { state: 'away', since: 900, nextTryAt: 1010, message: 'No route to host' } as const
   expect(headline(facts({ connection: away }), [row('a')], 10)).toMatchObject({ key: 'away', worst: 'critical' })
   const pinned = { state: 'certificate-changed', since: 900, endpoint: 'alder', seen: 'a', pinned: 'b' } as const

@@ -4,7 +4,7 @@ import { openProblems, type Problem } from '../../cluster/index.ts'
 type Texts = 'endpoint' | 'cluster' | 'time'
 type Figures = 'online' | 'nodes' | 'running'
 
-/** Names and numbers for the texts about the cluster. */
+/** Names and numbers for the strings about the cluster. */
 export type Params = Readonly<Partial<Record<Texts, string> & Record<Figures, string | number> & { count: number }>>
 
 const nothing: Required<Params> = {
@@ -17,7 +17,7 @@ const nothing: Required<Params> = {
   count: 1,
 }
 
-/** Every name filled in, so that any text of a group can be said with it. */
+/** Fills in every parameter, so that any string of a group can be formatted with the result. */
 export const filled = (params: Params): Required<Params> => ({ ...nothing, ...params })
 
 /**
@@ -51,7 +51,7 @@ const say = (key: Headline['key'], worst: Headline['worst'], params: Params = {}
   problem: null,
 })
 
-/** Every start and backup causes these for a moment, so they are only news once they have lasted. */
+/** Every start and backup triggers these rules briefly, so they only make the headline once confirmed. */
 const peaks = new Set(['node-cpu-high', 'node-iowait-high'])
 
 type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boolean }

@@ -8,7 +8,7 @@ import { filled, type Headline } from './headline.ts'
 
 const isOld: ReadonlySet<Headline['key']> = new Set(['away', 'certificate', 'token', 'waiting', 'joined', 'stale'])
 
-/** Every headline but that of a problem, whose words come with the rules. */
+/** The text of every headline except that of a problem, whose strings come with the rules. */
 export function sayHeadline(t: T, { key, params }: Headline, readAt: number | null): string {
   if (key === 'one') return ''
   return t(
@@ -33,7 +33,7 @@ export function sayReading(t: T, { judgement, firstLook }: ClusterStatus, locale
     : t('overview:leadChecking')
 }
 
-/** Without a connection the age of the facts matters; with one, how much runs. */
+/** The line below the headline: the age of the data if disconnected, or else how much is running. */
 export function leadOf(
   t: T,
   key: Headline['key'],
@@ -46,7 +46,7 @@ export function leadOf(
       t(params.online === params.nodes ? 'overview:leadAllNodes' : 'overview:leadNodes', params),
       t('overview:leadGuests', params),
     ].join(t('comma')),
-    // More may be running than is known.
+    // Mention guests in an unknown state, which may be running too.
     ...(unknown > 0 && params.running !== '?' ? [t('overview:n-unknown', { count: unknown })] : []),
     ...(reading === null ? [] : [reading]),
   ].join(' · ')

@@ -5,7 +5,7 @@ const cpu: Measure = { name: 'chartCpu', key: 'cpu' }
 const memory: Measure = { name: 'memoryUsed', key: 'memused', of: 'memtotal' }
 const fill: Measure = { name: 'filledOf', key: 'used', of: 'total' }
 
-/** By rule: the measure that it judges. */
+/** The metric that each rule evaluates, by rule id. */
 export const measures: Readonly<Record<string, Measure>> = {
   'storage-filling': fill,
   'storage-full-soon': fill,

@@ -34,7 +34,9 @@ const verbs = [
 ] as const
 const verbOf = ({ type }: TaskRow) =>
   verbs.find((verb) => type === `qm${verb}` || type === `vz${verb}` || type === `qmi${verb.slice(2)}`)
-/** Consoles fail whenever their window is closed early, and the backups have their own answer. */
+/**
+ * Routine tasks are omitted: consoles fail whenever their window is closed early, and backups have their own summary.
+ */
 const isRoutine = ({ type }: TaskRow) => /^(vnc|spice|termproxy|vzdump$)/.test(type)
 
 /** Steward sees the result of a task this much later at most. */

@@ -10,7 +10,7 @@ import { PermissionReport } from '../setup/index.ts'
 export function PermissionsPage() {
   const t = useT()
   const cluster = useClusterId()
-  // The reading account's rights are an administrator's business; everybody may look at their own.
+  // Only administrators see the reading account's permissions; every user may see their own.
   const admin = useAdministers(cluster)
   const [of, setOf] = useState<'reader' | 'me'>(admin ? 'reader' : 'me')
   const whose = admin ? (['reader', 'me'] as const) : (['me'] as const)

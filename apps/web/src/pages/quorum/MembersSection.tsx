@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, Section } from '../../ui/index.ts'
 
-/** The way from one node to several. */
+/** Links for creating a cluster and adding nodes to it. */
 export function MembersSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const cluster = useClusterId()

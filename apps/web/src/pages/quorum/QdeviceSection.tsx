@@ -8,7 +8,7 @@ import { ButtonLink, CodeLine, inSentence, KeyValues, Quote, Section, State } fr
 import { listNames } from './names.ts'
 import { Remark } from './Remark.tsx'
 
-/** Whether a vote from outside is there, whether it helps here, and the commands for exactly this cluster. */
+/** Shows whether a QDevice exists, whether one would help, and the commands for this cluster. */
 export function QdeviceSection({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
   const t = useT()
   return (

@@ -7,14 +7,14 @@ import { headOf, isUp } from './judge.ts'
 
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 
-/** The head of all tabs of Cluster. */
+/** The header of all tabs of Cluster. */
 export function QuorumHead({ facts }: { facts: ClusterStatus }) {
   const t = useT()
   const nodes = useNodes()
   const { quorum } = facts
   const isOld = nodes.isStale || facts.connection.state !== 'connected'
   const head = headOf(facts)
-  // Old values may be shown, but nothing is called fine by them.
+  // Stale values may be shown, but must not be reported as healthy.
   const level = isOld && head.level === 'fine' ? 'unknown' : head.level
   const lastKnown = t(`quorum:head-${head.key}`)
   const isAway = facts.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'

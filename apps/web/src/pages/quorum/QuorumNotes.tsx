@@ -35,7 +35,7 @@ export function QuorumNotes({ facts }: { facts: ClusterStatus }) {
 
 function Why({ error }: { error: SectionStatus['error'] }) {
   const t = useT()
-  // Only users who may see the whole cluster get PVE's own words.
+  // Only users who may see the whole cluster get PVE's error message.
   if (error === null || error.message === '') return null
   return (
     <span className="text-ink-2">

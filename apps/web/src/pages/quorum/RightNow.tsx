@@ -17,7 +17,7 @@ export function RightNow({ split, isBlind }: Props) {
   const { running, managed } = useMemo(
     () => ({
       running: rows.filter((guest) => guest.state === 'running' && guest.unknown === null).length,
-      // The node of a guest that is gone has reset itself already, or is off.
+      // Skip guests in an unknown state: their node has already reset itself, or is off.
       managed: rows.filter(({ ha, unknown }) => ha !== null && ha !== 'ignored' && unknown !== 'node-offline'),
     }),
     [rows],

@@ -130,7 +130,7 @@ function Return({ step, total }: { step: QuorumStep; total: number | string }) {
   )
 }
 
-/** No program can prove that a silent node is off: the plan behind it asks for a person's word. */
+/** No program can prove that an unresponsive node is off, so the plan behind this asks the user to confirm it. */
 function LastResort({ doubts, on, place }: { doubts: readonly Doubt[]; on: string | null; place: Place }) {
   const t = useT()
   const cluster = useClusterId()

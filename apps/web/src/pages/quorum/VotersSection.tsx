@@ -17,7 +17,7 @@ type Voter = {
   returns?: QuorumStep
 }
 
-/** Everybody with a vote, and what happens when each of them goes or comes alone. */
+/** Every voter, and what happens if each one alone fails or returns. */
 export function VotersSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const cluster = useClusterId()

@@ -4,7 +4,7 @@ import { sectionOf } from '../../cluster/index.ts'
 const counted = ['configNodes', 'qdevice', 'ha'] as const
 type Unread = { name: (typeof counted)[number]; error: SectionStatus['error'] }
 
-/** The readings that the count rests on and that never came. Without them the count is a guess, and is said to be one. */
+/** The readings that the vote count depends on and that are missing. Without them the count is labelled as a guess. */
 export function unreadOf(facts: ClusterStatus): Unread[] {
   if (facts.quorum.state === 'single-node' || facts.quorum.state === 'unknown') return []
   return counted.flatMap((name) => {
@@ -18,7 +18,7 @@ export type Head = {
   level: 'fine' | 'warn' | 'critical' | 'unknown'
 }
 
-/** The sentence of the page and its severity. Unread values never count as fine. */
+/** The quorum page's headline and its severity. Unread values never count as healthy. */
 export function headOf(facts: ClusterStatus): Head {
   const { quorum } = facts
   switch (quorum.state) {
@@ -61,7 +61,7 @@ export type Step =
 /** A missing node, and whether it is known to be up. */
 export type Doubt = { node: string; up: boolean }
 
-/** It answers Steward, be it only to say that one of its services is dead. */
+/** Whether a node responds to Steward, if only to report that one of its services is dead. */
 export const isUp = ({ online, notAsked }: QuorumStatus['views'][number]): boolean =>
   online !== null || notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
 
@@ -102,7 +102,9 @@ export function sidesOf(views: QuorumStatus['views']): string[][] {
 type View = QuorumStatus['views'][number]
 const hearEachOther = (a: View, b: View) => a.online?.includes(b.node) === true && b.online?.includes(a.node) === true
 
-/** Only who is silent can be switched on; who is up needs the network. */
+/**
+ * The steps that bring missing nodes back: power on the unresponsive ones, and fix the network of those that are up.
+ */
 function back({ ifReturns, unheard, needed, present }: QuorumStatus): Step[] {
   const up = new Set(unheard.map(({ node }) => node))
   const returns = ifReturns.filter(({ node }) => node === null || !up.has(node))
@@ -112,7 +114,7 @@ function back({ ifReturns, unheard, needed, present }: QuorumStatus): Step[] {
   return [{ kind: 'back', say, missing: Math.max(0, (needed ?? 0) - (present ?? 0)), returns }]
 }
 
-/** Offered only where none of the missing nodes is known to be up. */
+/** The last-resort step, offered only if none of the missing nodes is known to be up. */
 function lastOf(quorum: QuorumStatus, missing: readonly string[]): Step {
   const doubts = doubtsOf(quorum, missing)
   const [side = []] = sidesOf(quorum.views)

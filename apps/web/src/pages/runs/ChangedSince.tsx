@@ -3,7 +3,9 @@ import { useT } from '../../messages/index.ts'
 import { sayRun } from '../../runs/index.ts'
 import { KeyValues, Quote } from '../../ui/index.ts'
 
-/** Later changes that an undo would overwrite: the value after this run, the present one, and the one after the undo. */
+/**
+ * Later changes that an undo would overwrite: the value after this run, the current one, and the one after the undo.
+ */
 export function ChangedSince({ run }: { run: RunReply }) {
   const t = useT()
   const value = (text: string | null) =>

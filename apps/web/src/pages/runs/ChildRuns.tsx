@@ -9,7 +9,7 @@ import { RunList } from './RunList.tsx'
 
 const shownAtMost = 40
 
-/** First what needs a hand, then what did not work, then what is under way, then the rest. */
+/** The sort order of child runs: those that need a user, then failed ones, then running ones, then the rest. */
 const weightOf = (run: RunRow): number => {
   const pile = pileOf(run)
   if (pile === 'needsYou') return 0
@@ -17,7 +17,7 @@ const weightOf = (run: RunRow): number => {
   return pile === 'underWay' ? 2 : 3
 }
 
-/** The parts of a run of many: how far, what did not work, what has not begun. */
+/** The child runs of a bulk run: their progress, the failures, and those not yet started. */
 export function ChildRuns({ run }: { run: RunReply }) {
   const t = useT()
   const [all, setAll] = useState(false)
@@ -56,13 +56,13 @@ export function ChildRuns({ run }: { run: RunReply }) {
 const waitingText = (run: RunReply) =>
   !isOver(run) ? 'run:childrenWaiting' : run.cancelling ? 'run:childrenLeft' : 'run:childrenNot'
 
-/** Three of twenty clones that failed are continued or undone together; a single one has its own page for that. */
+/** Retries or undoes all stuck child runs together. A single one is handled on its own page. */
 function DecideAll({ stuck }: { stuck: readonly RunRow[] }) {
   const t = useT()
   const cluster = useClusterId()
   const submit = useSubmit(async (what: 'retry' | 'undo') => {
     try {
-      // One after the other: the first refusal is shown, and the rest stays as it is.
+      // Sequentially: the first refusal is shown, and the remaining runs are left as they are.
       for (const { id } of stuck) await api.decideRun({ params: { cluster, run: String(id) }, body: { what } })
     } finally {
       await invalidate('readRun', 'listRuns')

@@ -6,7 +6,7 @@ import { sayRun } from '../../runs/index.ts'
 import { Button, Section } from '../../ui/index.ts'
 import { useDecide } from './Decisions.tsx'
 
-/** A change that takes itself back: the seconds left, and the button that keeps it. */
+/** The confirmation of a change that rolls back automatically: the seconds left, and the button that keeps it. */
 export function Confirm({ run }: { run: RunReply }) {
   const t = useT()
   const now = useNow()

@@ -24,14 +24,14 @@ export function useDecide(run: RunReply) {
     try {
       await api.decideRun({ params: { cluster, run: String(run.id) }, body: { what } })
     } finally {
-      // Also when it came too late: then the page shows what is so by now.
+      // Refetch even if the decision came too late, so that the page shows the current state.
       await invalidate('readRun', 'listRuns')
     }
   })
   return submit
 }
 
-/** Stopping the run is possible at any time, so it is offered at the head of the page. */
+/** Stopping the run is possible at any time, so it is offered at the header of the page. */
 export function HeadDecisions({ run }: { run: RunReply }) {
   const t = useT()
   const submit = useDecide(run)
@@ -70,14 +70,14 @@ export function HeadDecisions({ run }: { run: RunReply }) {
   )
 }
 
-/** Before it is pressed: what it ends at once, and what becomes of what the run has made. */
+/** Describes what cancelling would do: what stops at once, and what happens to what the run has created. */
 const whatCancels = ({ ends, made, says }: Cancelling, t: T): string =>
   [
     ...(ends ? [t(`run:cancelEnds-${ends}`)] : []),
     says ? t(`run:cancelThen-${made}`, { how: sayRun(t, says) }) : t('run:cancelThen-keeps'),
   ].join('\n')
 
-/** A run that stopped waits for one of these. */
+/** The choices for a run that has stopped and waits for a decision. */
 export function Decision({ run }: { run: RunReply }) {
   const { t, locale } = useSpeech()
   const now = useNow()

@@ -8,7 +8,7 @@ import { Button, CodeBlock } from '../../ui/index.ts'
 
 const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']
 
-/** The plan in another language, to be read, kept or run elsewhere. */
+/** Exports the plan as a script or playbook, to read, keep or run elsewhere. */
 export function ExportSection({ wanted }: { wanted: RunRequest }) {
   const t = useT()
   const cluster = useClusterId()

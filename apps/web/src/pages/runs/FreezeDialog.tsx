@@ -10,7 +10,7 @@ const usual = '4'
 
 type Props = { cluster: string; name: string; freeze: Freeze | null; onClose: () => void }
 
-/** Stops every write of Steward to this cluster, or lets them go on. */
+/** Pauses or resumes all of Steward's changes to this cluster. */
 export function FreezeDialog({ cluster, name, freeze, onClose }: Props) {
   const t = useT()
   const [length, setLength] = useState<string>(usual)

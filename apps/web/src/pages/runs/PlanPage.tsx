@@ -67,14 +67,14 @@ function Asked() {
   )
 }
 
-/** Without the names that the address does not have. */
+/** Drops the parameters that are absent from the URL. */
 const given = <Values extends Record<string, string | undefined>>(values: Values) =>
   Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
 type PlannedProps = {
   wanted: RunRequest
   onStarted?: () => void
-  /** To the form that asked for it. */
+  /** Returns to the form that requested the plan. */
   onBack?: () => void
 }
 
@@ -183,7 +183,7 @@ const leadOf = ({ blocked, checks, missing }: NonNullable<PlanView['plan']>) => 
   return missing.length > 0 && !failed ? 'run:planMissing' : 'run:planBlocked'
 }
 
-/** Before something is lost for good: a way to keep it. */
+/** Offers a backup before a change that destroys data. */
 function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
   const t = useT()
   const cluster = useClusterId()
@@ -198,7 +198,10 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
   )
 }
 
-/** Kept in the address, and another plan. Not asked for where the snapshot brings the memory along. */
+/**
+ * The option to start the guest afterwards. It is stored in the URL and changes the plan. Hidden if the snapshot
+ * includes the memory.
+ */
 function StartAfter({ wanted }: { wanted: RunRequest }) {
   const t = useT()
   const { change } = useAddress()
@@ -216,7 +219,7 @@ function StartAfter({ wanted }: { wanted: RunRequest }) {
 const choices = [1, 2, 4, 8, 16]
 const usual = 4
 
-/** How many at a time on one node; kept in the address, and another plan. */
+/** The option for how many guests to process at a time per node. It is stored in the URL and changes the plan. */
 function PerNode() {
   const t = useT()
   const { search, change } = useAddress()
@@ -240,7 +243,7 @@ function PerNode() {
 
 const shownAtMost = 20
 
-/** The steps before the start. A plan of hundreds opens with the first of them. */
+/** The steps of a plan. With hundreds, only the first are shown initially. */
 function PlannedSteps({ steps }: { steps: readonly PlannedStep[] }) {
   const t = useT()
   const [all, setAll] = useState(false)

@@ -6,7 +6,7 @@ import { useT } from '../../messages/index.ts'
 import { noRoot, RootFields, type RootGiven, toRoot } from '../../runs/index.ts'
 import { Button, Section } from '../../ui/index.ts'
 
-/** root@pam for just this run. The password leaves the page's memory as soon as it was sent. */
+/** Asks for root@pam's password for this run only. The password is cleared from memory as soon as it is sent. */
 export function RootForm({ run }: { run: RunReply }) {
   const t = useT()
   const cluster = useClusterId()

@@ -12,7 +12,7 @@ type Props = {
   parent?: number | null
 }
 
-/** Its place › what it works on › the run, or the bigger run that it belongs to. */
+/** A run's breadcrumbs: its navigation item › its subject › the run, or its parent run. */
 export function RunCrumbs({ subject, id, parent }: Props) {
   const t = useT()
   const place = useRunNavItem()

@@ -71,7 +71,7 @@ function What({ entry: { kind, text }, t, hasFailed }: { entry: RunLogEntry; t: 
   const seconds = kind === 'state' && /^again-in-(\d+)$/.exec(text)?.[1]
   if (seconds) return t('run:log-again', { count: Number(seconds) })
   const word = kind === 'state' || kind === 'person' ? wordOf(text) : undefined
-  // The log has the stored state, which is `partly` even if all parts have failed.
+  // The log has the stored state, which is `partly` even if all child runs have failed.
   if (word === 'partly' && hasFailed) return t('run:log-all-failed')
   if (word) return t(`run:log-${word}`)
   if (kind === 'state' || kind === 'person') return <Quote text={text} max={300} />

@@ -32,7 +32,7 @@ import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
 import { WaitsFor } from './WaitsFor.tsx'
 
-/** The stream says what changed; this is for a stream that is lost. */
+/** The polling interval: a fallback in case the live stream is lost. */
 const askAgainMs = 10_000
 
 const isSignedOut = (error: Error | null) => error !== null && toApiError(error).code === 'signed-out'
@@ -54,7 +54,7 @@ function OneRun({ id }: { id: string }) {
     refetchInterval: ({ state: { data, error } }) =>
       isSignedOut(error) || (data && isOver(data) && !data.guests) ? false : askAgainMs,
   })
-  // Without a sign-in, or after Steward's data has gone back in time, the last state would be shown for ever.
+  // Without a sign-in, or after Steward's data was rolled back, the last state would be shown forever.
   const isGone = query.error !== null && toApiError(query.error).code === 'run-unknown'
   if (query.data && !isSignedOut(query.error) && !isGone) return <Shown run={query.data} />
   return (
@@ -109,7 +109,7 @@ function Shown({ run }: { run: RunReply }) {
   )
 }
 
-/** The guests of a run of many, as its saved input names them: what could not be done was left out before. */
+/** The guests of a bulk run, from its saved input. Those that could not be processed were omitted before it started. */
 function guestsIn(input: unknown): ReadonlySet<string> {
   const runs = typeof input === 'object' && input !== null && 'runs' in input ? input.runs : []
   return new Set((Array.isArray(runs) ? runs : []).map((run) => String(run?.input?.vmid)))
@@ -169,7 +169,7 @@ function SoFar({ since }: { since: number }) {
   return <> · {formatDuration(now - since, locale, true)}</>
 }
 
-/** The last thing a run does is to look: what it saw, and when. */
+/** The result of the run's final verification: what it observed, and when. */
 function Proof({ run }: { run: RunReply }) {
   const t = useT()
   const last = run.steps.at(-1)
@@ -184,7 +184,7 @@ function Proof({ run }: { run: RunReply }) {
   )
 }
 
-/** Runs that may be wanted once this one has succeeded: an offer that is planned like any other. */
+/** Suggested follow-up runs once this one has succeeded. Each is planned like any other. */
 function NextRuns({ run }: { run: RunReply }) {
   const t = useT()
   const cluster = useClusterId()

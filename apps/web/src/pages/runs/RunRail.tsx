@@ -22,7 +22,7 @@ const marks: Record<RailLook, string> = {
   wait: 'rounded-full border-line-2 bg-ground',
 }
 
-/** The run as a line: done is ink, now is accent, stopped is a yellow square. On a phone, and with many steps, it goes down instead of along. */
+/** A run's progress as a line of steps. On a phone, or with many steps, it is vertical. */
 export function RunRail({ run }: { run: RunReply }) {
   const { t, locale } = useSpeech()
   const now = useNow()

@@ -19,7 +19,7 @@ const drawn = {
   'not-started': { mark: 'off', tone: 'plain' },
 } as const satisfies Record<Standing, { mark: MarkName; tone: Tone }>
 
-/** Each step with its state, and errors in Steward's and in PVE's words. */
+/** Each step with its state, and errors with both Steward's and PVE's message. */
 export function RunSteps({ run }: { run: RunReply }) {
   const looks = railOf(run)
   return (
@@ -46,7 +46,7 @@ export function RunSteps({ run }: { run: RunReply }) {
   )
 }
 
-/** A step without planned details that no longer apply. */
+/** Removes the planned details of a step that no longer apply. */
 const stillTrue = ({ waitsSec, confirmWithinSec, ...step }: RunStepView, run: RunReply): RunStepView => ({
   ...step,
   ...(waitsSec !== undefined && !isOver(run) && step.endedAt === null && { waitsSec }),
@@ -90,7 +90,7 @@ function Problem({ step: { problem, words, state, act } }: { step: RunStepView }
   const t = useT()
   if (!problem && words === null) return null
   const isSaid = repeatsWords({ problem, words })
-  // A step that only looks says what it has found, and a clone how to sign in.
+  // A read-only step shows what it found, and a clone step shows how to sign in.
   const isResult = state === 'done' && (act.kind === 'look' || (problem?.key.startsWith('clone.sign-in') ?? false))
   return (
     <div className={cx('mt-3 grid gap-1 border-s-3 ps-3', isResult ? 'border-line-2' : 'border-warn-fill')}>

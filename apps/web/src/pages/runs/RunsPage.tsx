@@ -71,7 +71,7 @@ function Pile({ label, small, runs }: { label: string; small?: string; runs: rea
 
 const FreezeDialog = lazy(() => import('./FreezeDialog.tsx').then((module) => ({ default: module.FreezeDialog })))
 
-/** The switch for all changes; its dialog has an address, so that menus and the palette can lead to it. */
+/** The button that pauses all changes. Its dialog has a URL, so that menus and the palette can link to it. */
 function FreezePart() {
   const t = useT()
   const cluster = useClusterId()

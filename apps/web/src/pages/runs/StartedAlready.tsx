@@ -5,7 +5,7 @@ import { runName, sayRun, useRuns } from '../../runs/index.ts'
 import { Button, ButtonLink, PageHead } from '../../ui/index.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 
-/** Instead of a plan that was started already: the way to its run, and to a new plan. */
+/** Shown instead of a plan that has already been started: links to its run, and to a new plan. */
 export function StartedAlready({ id, onAnew }: { id: number; onAnew: () => void }) {
   const t = useT()
   const cluster = useClusterId()

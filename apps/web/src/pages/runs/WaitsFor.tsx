@@ -81,7 +81,7 @@ function BySsh({ node }: { node: string | null }) {
   const mayLook = useAdministers(cluster)
   const { data, isPending } = useQuery({ ...q('readChannel', { params: { cluster } }), enabled: mayLook })
   if (!mayLook || isPending) return null
-  // A step for a person stays one even with SSH access.
+  // A manual step stays manual even with SSH access.
   if (node === null && data?.nodes.every(({ state }) => state === 'proven')) return null
   if (data?.nodes.some((one) => one.node === node && one.state === 'proven'))
     return <p className="text-sm text-ink-2">{t('run:bySshNow')}</p>

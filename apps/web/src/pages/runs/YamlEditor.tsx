@@ -8,7 +8,7 @@ type Props = { text: string; wrong: readonly Wrong[]; onChange: (text: string) =
 
 const shownAtMost = 20
 
-/** The system's own text field, so that every keyboard and screen reader knows it, with its lines numbered. */
+/** A native text area with line numbers, so that every keyboard and screen reader works with it. */
 export function YamlEditor({ text, wrong, onChange }: Props) {
   const t = useT()
   const id = useId()

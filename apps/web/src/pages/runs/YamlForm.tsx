@@ -66,7 +66,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     const next = uncheckedRequest(plan)
     queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, plan)
     setWanted(next)
-    // A place of its own: the browser's way back leads to the document as it was left.
+    // Add a history entry, so that Back returns to the document as it was left.
     void router.navigate({ to: '.', search: (before) => ({ ...before, step: 'plan' }) })
   })
   if (wanted && step === 'plan') return <PlanLoader wanted={wanted} onBack={() => router.history.back()} />
@@ -139,7 +139,7 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
         aria-label={t('yaml:open')}
         onChange={({ target }) => {
           void target.files?.[0]?.arrayBuffer().then(open)
-          // The same file may be chosen again.
+          // Reset the input, so that the same file can be chosen again.
           target.value = ''
         }}
       />
@@ -154,7 +154,7 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
   )
 }
 
-/** One guest is a change of that guest; several are a change with one for each. */
+/** Builds the run request: a single run for one guest, or a bulk run with a child run per guest. */
 function toWanted(guests: Guests, anyDigest: boolean): RunRequest {
   const asked = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
     vmid: Number(vmid),

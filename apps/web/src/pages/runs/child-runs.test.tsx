@@ -52,7 +52,7 @@ beforeEach(async () => {
   })
 })
 afterEach(() => {
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   cleanup()
   vi.unstubAllGlobals()
@@ -85,7 +85,7 @@ async function show(component: () => ReactNode) {
   )
 }
 
-test('a part that was skipped on request has not failed, and a finished run cannot be cancelled', async () => {
+test('a child run that was skipped on request has not failed, and a finished run cannot be cancelled', async () => {
   const run = { ...cancelled, may: { cancel: false } } as RunReply
   await show(() => (
     <>
@@ -113,7 +113,7 @@ test('clones without their settings are finished or removed together', async () 
   ])
 })
 
-test('what has not begun is not counted as done in a run of which parts have failed', async () => {
+test('child runs that never started do not count as done when others have failed', async () => {
   const run = {
     ...cancelled,
     state: 'partly',

@@ -37,7 +37,7 @@ test('the headline says what a child run waits for, with the number of finished 
   expect(headOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
 })
 
-test('of a single part that has failed the reason is the headline', () => {
+test('the reason of a single failed child run is the headline', () => {
   const part = { state: 'needs-attention', told: { key: 'engine.no-space' } } as RunRow
   const problem = { key: 'many.all-failed' }
   const partly = { ...run, left: null, problem, state: 'partly' as const, runs: [part] }
@@ -50,7 +50,7 @@ test('the headline says that a guest is gone, with the reason below', () => {
     expect(headOf({ ...run, state }, t, 'en')).toBe('runs:engine.left-gone')
     expect(leadsOf({ ...run, state }, t, 'en')).toContain('runs:engine.task-failed')
   }
-  // Tried again, it is about to come back.
+  // After a retry, the guest is about to come back.
   expect(headOf({ ...run, state: 'running' }, t, 'en')).toBe('run:headRunning')
   expect(headOf({ ...run, left: null, state: 'needs-attention' }, t, 'en')).toBe('runs:engine.task-failed')
 })

@@ -30,7 +30,7 @@ export function headOf(run: Said, t: T, locale: Locale): string {
       if (run.children) return waitingHead(run.runs, t) ?? doneOf(run.children, t)
       return t('run:headRunning', { step: sayRun(t, step?.title ?? run.title) })
     case 'paused':
-      // After a sign-in the parts continue before the run itself is saved again.
+      // After a sign-in, the child runs continue before the parent run is saved again.
       if (run.children && run.pausedFor === 'sign-in' && run.runs.some(({ state }) => state === 'running'))
         return doneOf(run.children, t)
       return run.planned && run.pausedFor === 'time'
@@ -59,7 +59,7 @@ export function headOf(run: Said, t: T, locale: Locale): string {
 
 const doneOf = ({ ended, total }: NonNullable<Said['children']>, t: T) => t('run:headMany', { done: ended, total })
 
-/** If one part needs a user, that is the headline of the whole run: the others continue by themselves. */
+/** If a child run needs a user, that is the headline of the whole run: the others continue by themselves. */
 function waitingHead(parts: readonly RunRow[], t: T): string | null {
   const waiting = parts.filter(needsUser)
   const [first] = waiting
@@ -69,7 +69,7 @@ function waitingHead(parts: readonly RunRow[], t: T): string | null {
   return pausedHead(first, first.waitsOn, t)
 }
 
-/** One that failed alone has no others to be counted with: its reason says more. */
+/** The headline of a partly failed run. For a single failed child run, its reason says more than a count. */
 function partlyHead({ children, runs, problem }: Said, t: T): string {
   const { failed = 0, total = 0 } = children ?? {}
   const told = total === 1 ? runs[0]?.told : null
@@ -105,7 +105,7 @@ function pausedHead(run: Pick<RunRow, 'pausedFor' | 'user'>, node: string | null
   }
 }
 
-/** Under it: what has been changed so far, as far as that is sure. */
+/** The lines below the headline: what is known to have been changed so far. */
 export function leadsOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: Locale): string[] {
   const { state, pausedFor, steps } = run
   const changed = changedSteps(steps).length

@@ -10,7 +10,7 @@ import { RunPage } from './RunPage.tsx'
 
 afterEach(() => {
   cleanup()
-  // All tests of the web app share it.
+  // All web tests share the query client.
   queryClient.clear()
   vi.unstubAllGlobals()
   vi.useRealTimers()

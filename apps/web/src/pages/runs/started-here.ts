@@ -1,12 +1,13 @@
 import { useLocation } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
 
-// An address alone would not do: tomorrow it may open the same plan again.
+// Keyed by history entry rather than URL, because the same URL may legitimately open a new plan later.
 const nameOf = (entry: string) => `started ${entry}`
 
 /**
- * The run that was started from this entry of the browser's history, for people who press Back: the plan would be made
- * again, and its checks would fail because of what the run has done. `keep` writes it down, `forget` asks for a new plan.
+ * The run that was started from this entry of the browser's history, for users who press Back: the plan would be made
+ * again, and its checks would fail because of what the run has done. `keep` writes it down, `forget` asks for a new
+ * plan.
  */
 export function useStartedHere() {
   const entry = useLocation({ select: ({ state }) => state.__TSR_key ?? '' })

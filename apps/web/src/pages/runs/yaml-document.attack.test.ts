@@ -15,7 +15,7 @@ test('aliases that expand beyond the document are refused and never followed', (
   expect(keysOf('guests:\n  101: &x\n    <<: *x\n')).toContain('wanted.alias')
 })
 
-test('nesting without end, and texts without end, end with a sentence', () => {
+test('excessive nesting and oversized documents are refused with a message', () => {
   expect(keysOf('['.repeat(200_000)).length).toBeGreaterThan(0)
   expect(keysOf('{a: '.repeat(50_000)).length).toBeGreaterThan(0)
   expect(keysOf('a'.repeat(700_000))).toEqual(['wanted.long'])

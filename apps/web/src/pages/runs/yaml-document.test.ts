@@ -42,7 +42,7 @@ test('errors are reported with line and column', () => {
   expect(wrongIn('guests: {}')).toEqual(['1:1 wanted.no-guests'])
 })
 
-test('a place that the document does not have is the nearest one above it', () => {
+test('a missing path resolves to its nearest parent', () => {
   const { placeOf } = readDocument('guests:\n  101:\n    disks:\n      scsi0: {size: 1G}\n')
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'size'])).toMatchObject({ line: 4, column: 15 })
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'storage'])).toMatchObject({ line: 4 })

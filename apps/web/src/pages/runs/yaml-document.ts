@@ -2,20 +2,20 @@ import { mostGuests, problemsOf, type DesiredGuest, WantedGuests } from '@stewar
 import type { Said } from '@steward/contracts'
 import { Document, isAlias, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
 
-/** By the VMID of its guest. */
+/** The desired state of each guest, by VMID. */
 export type Guests = Readonly<Record<string, DesiredGuest>>
 /** Lines and columns begin at 1. */
 export type TextPosition = { offset: number; line: number; column: number }
 export type Wrong = TextPosition & { says: Said }
 export type Read = {
-  /** null while something is wrong. */
+  /** null while the document has errors. */
   guests: Guests | null
   wrong: readonly Wrong[]
   /** The position of a value or of its nearest parent; null if none of them exists. */
   placeOf: (path: readonly string[]) => TextPosition | null
 }
 
-/** Fifty guests with long notes. */
+/** The size limit: enough for fifty guests with long notes. */
 const mostCharacters = 600_000
 const inOneLine = new Set(['tags', 'boot'])
 
@@ -36,8 +36,8 @@ export function writeDocument(
 }
 
 /**
- * Reads a document that a user has edited or received. All values stay texts until the schema reads them. References
- * between parts are refused, as a few lines of them can expand to gigabytes.
+ * Parses a document that a user has edited or received. All values stay strings until the schema reads them. YAML
+ * aliases are refused, because a few lines of them can expand to gigabytes.
  */
 export function readDocument(text: string): Read {
   const lines = new LineCounter()
@@ -80,13 +80,13 @@ const syntax: Readonly<Record<string, string>> = {
   BAD_INDENT: 'wanted.indent',
 }
 
-/** One slip can break several rules of the language at the same place. */
+/** Keeps one error per position: a single typo can break several YAML rules there. */
 const onceEach = (wrong: readonly Wrong[]): Wrong[] =>
   wrong.filter(({ offset, says }, index) =>
     wrong.slice(0, index).every((other) => other.offset !== offset || other.says.key !== says.key),
   )
 
-/** null: nested so deep that no reader gets to its end. */
+/** Parses YAML; null if it is nested too deeply to parse. */
 function parse(text: string, lineCounter: LineCounter) {
   try {
     return parseDocument(text, { schema: 'failsafe', version: '1.2', lineCounter, prettyErrors: false })
@@ -96,7 +96,7 @@ function parse(text: string, lineCounter: LineCounter) {
   }
 }
 
-/** The position of its key, or of an entry of a list. */
+/** The offset of a path's key, or of its list entry. */
 function offsetOf(root: Node | null, path: readonly string[]): number | null {
   let at: unknown = root
   let found: number | null = null

@@ -72,7 +72,7 @@ const known = [
   'run-decided-give-up',
   'run-decided-take-over',
 ] as const
-/** A newer server may write actions that this page has no words for; they are shown as they are. */
+/** A newer server may log actions that this page has no label for; they are shown as they are. */
 const isKnown = (action: string): action is (typeof known)[number] => known.some((word) => word === action)
 
 function whatOf(t: T, { action, cluster, run }: AuditLine) {
@@ -200,7 +200,7 @@ export function AuditPage() {
   )
 }
 
-/** Everything that matches, not only what is on the screen. */
+/** Downloads all matching entries, not only those on screen. */
 function SaveButton({ text }: { text: string }) {
   const { t } = useSpeech()
   const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle')
@@ -264,7 +264,7 @@ function ChainSection() {
   )
 }
 
-/** Fetches every entry that holds the words and saves them as JSON, one entry a line, oldest first, with their hashes. */
+/** Fetches every entry that contains the search text and saves them as JSON lines, oldest first, with their hashes. */
 async function saveAudit(text: string): Promise<void> {
   const rows: AuditRow[] = []
   for (let before: number | undefined; ; before = rows.at(-1)?.seq) {

@@ -5,14 +5,14 @@ import { useT } from '../../messages/index.ts'
 import { Button, Dialog } from '../../ui/index.ts'
 
 type Props = {
-  /** The same on the button that asks and on the one that does it. */
+  /** The label of both the opening button and the confirming one. */
   label: string
   title: string
   lead: ReactNode
   act: () => Promise<void>
 }
 
-/** A button that does something after one question, with what it costs. */
+/** A button that asks for confirmation, stating the consequences, before it acts. */
 export function ConfirmDialog({ label, title, lead, act }: Props) {
   const t = useT()
   const [asks, setAsks] = useState(false)

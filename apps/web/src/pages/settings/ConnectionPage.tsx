@@ -236,7 +236,7 @@ function RenameForm({ connection, onChange }: RenameFormProps) {
   )
 }
 
-/** The way from a cluster's settings to its node channel. */
+/** A link from a cluster's settings to its SSH access page. */
 function ChannelLink({ cluster }: { cluster: string }) {
   return (
     <LateTexts load={loadChannelTexts} fallback={<Loading rows={2} />}>

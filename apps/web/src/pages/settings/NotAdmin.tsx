@@ -3,7 +3,9 @@ import { SignInLink } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Forbidden } from '../../ui/index.ts'
 
-/** Why settings cannot be changed. A session without its sign-in has unknown rights, so `reason` would be a guess. */
+/**
+ * Why settings cannot be changed. A session without its sign-in has unknown permissions, so `reason` would be a guess.
+ */
 export function NotAdmin({ reason }: { reason: string }) {
   const t = useT()
   const mode = useSession()?.session?.mode

@@ -14,7 +14,7 @@ const proofErrors = new Set([
   'terminal-code-wrong',
 ])
 
-/** The server wants more than the right to change settings before it trusts this address. */
+/** Whether the server needs more proof than the permission to change settings before it trusts this address. */
 export const wantsProof = (error: ApiError | null): error is ApiError => error !== null && proofErrors.has(error.code)
 
 /** Passwords are sent to this address from now on: root at the old address, or the code in Steward's log, confirms it. */

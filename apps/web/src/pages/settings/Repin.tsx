@@ -13,7 +13,7 @@ type Changed = NonNullable<ReturnType<typeof changedEndpoint>>
 type Props = { connection: Connection; onChange: (connection: Connection) => void }
 type PartProps = { changed: Changed; busy: boolean; error: ReactNode; onTrust: (fingerprint: string) => void }
 
-/** A certificate that changed is confirmed by a person who compared it, as on the first day. */
+/** Confirms a changed certificate after the user has compared its fingerprint, as during setup. */
 export function Repin({ connection, onChange }: Props) {
   const t = useT()
   const isTerminal = useIsTerminal()
@@ -54,7 +54,7 @@ function LookedAt({ changed, busy, error, onTrust }: PartProps) {
   const { certificate } = probe.data
   return (
     <CertificateConfirm
-      // Trusted by the system or not: a change is always compared by a person.
+      // Trusted by the system or not: a change is always compared by a user.
       probe={{ ...probe.data, certificate: { ...certificate, trusted: false } }}
       busy={busy}
       error={error}
@@ -63,7 +63,7 @@ function LookedAt({ changed, busy, error, onTrust }: PartProps) {
   )
 }
 
-/** A session from the terminal lets Steward call no address: the fingerprint is the one that stopped the reading. */
+/** A terminal session may not probe addresses, so this shows the fingerprint that stopped the polling. */
 function SeenPrint({ changed, busy, error, onTrust }: PartProps) {
   const t = useT()
   return (

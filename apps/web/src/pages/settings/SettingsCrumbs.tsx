@@ -4,7 +4,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Crumbs, Icon } from '../../ui/index.ts'
 
-/** The current place below the settings. */
+/** The breadcrumbs of a page below Settings. */
 export function SettingsCrumbs({ children }: { children?: ReactNode }) {
   const t = useT()
   return (

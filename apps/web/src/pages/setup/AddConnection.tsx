@@ -20,7 +20,7 @@ type Stage =
 
 type Finish = { words: string; lead: string; go: () => Promise<void> }
 type Props = {
-  /** Steps that came before, for "2 of 4". */
+  /** The number of preceding steps, for "2 of 4". */
   before: number
   /** The node that the installer has named. If it shows that certificate, address and certificate are not asked. */
   installed?: SetupNode | undefined
@@ -29,7 +29,10 @@ type Props = {
   finish: (connection: Connection) => Finish
 }
 
-/** Address, certificate, reading, done: the same for the first start and for another cluster. */
+/**
+ * The wizard that connects a cluster (address, certificate, reading account, done), used at first start and for further
+ * clusters.
+ */
 export function AddConnection({ before, installed, onSignedIn, finish }: Props) {
   const t = useT()
   const [stage, setStage] = useState<Stage>({ at: installed && !typedAddress() ? 'connecting' : 'address' })

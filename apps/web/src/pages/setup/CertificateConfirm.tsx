@@ -7,7 +7,7 @@ import { Button, CheckField, CodeLine, Fingerprint, KeyValues, Mark, Notice, Quo
 
 type Props = {
   probe: ProbeReply
-  /** The fingerprint that a person brought along. */
+  /** The expected fingerprint, if the user supplied one. */
   told?: string | null
   /** The fingerprint is from the installer, not from PVE's join information. */
   isInstalled?: boolean
@@ -74,7 +74,10 @@ export function CertificateConfirm({ probe, told = null, isInstalled = false, bu
 
 type TrustProps = Omit<Props, 'probe' | 'told' | 'isInstalled'> & { command: string; mustCompare: boolean }
 
-/** The command that shows the fingerprint on the node, the person's word that it is the same, and then the button. */
+/**
+ * Shows the command that prints the fingerprint on the node, a checkbox to confirm that it matches, and the Trust
+ * button.
+ */
 export function CompareAndTrust({ command, mustCompare, busy, error, onTrust, onOther }: TrustProps) {
   const t = useT()
   const [same, setSame] = useState(false)

@@ -15,7 +15,9 @@ export type ReadingProps = {
   onSignedIn?: (() => Promise<void>) | undefined
 }
 
-/** Takes one sign-in of an administrator. Lists every call before it is sent, and then its result. */
+/**
+ * Creates the reading account with one administrator sign-in. Lists every call before it is sent, and then its result.
+ */
 export function MakeReader({ cluster, onDone, onSignedIn }: ReadingProps) {
   const t = useT()
   const plan = useQuery(q('planReader', { params: { cluster } }))

@@ -8,7 +8,7 @@ const drawn = {
   off: { mark: 'off', tone: 'plain' },
 } as const satisfies Record<FeatureCheck['state'], { mark: MarkName; tone: Tone }>
 
-/** Part by part: on, partly or off, the rights that are missing, and the lines that grant them. */
+/** For each feature: whether it is on, partly on or off, the missing permissions, and the commands that grant them. */
 export function PermissionReport({ check }: { check: PermissionCheck }) {
   const t = useT()
   const nothingMissing = check.features.every(({ state }) => state === 'on')
@@ -34,7 +34,7 @@ export function PermissionReport({ check }: { check: PermissionCheck }) {
   )
 }
 
-/** Two features may want the same role, which can be added once only. */
+/** Removes duplicate commands: two features may need the same role, which can be added only once. */
 function eachOnce(features: readonly FeatureCheck[]): FeatureCheck[] {
   const told = new Set<string>()
   return features.map((feature) => {

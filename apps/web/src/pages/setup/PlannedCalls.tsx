@@ -11,7 +11,7 @@ const drawn = {
 
 type Props = { calls: readonly PlannedCall[]; results: readonly CallResult[] }
 
-/** Each call of PVE's API in words, as it is sent, and as a command for a node's shell; then what came of it. */
+/** Lists each PVE API call with its description, its request and the equivalent shell command, and then its result. */
 export function PlannedCalls({ calls, results }: Props) {
   const t = useT()
   const resultOf = (call: PlannedCall) => results.find((result) => result.call.command === call.command)

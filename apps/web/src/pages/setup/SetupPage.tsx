@@ -13,7 +13,7 @@ export function SetupPage() {
   const t = useT()
   const navigate = useNavigate()
   const session = useQuery(q('readSession'))
-  // The last page of the set-up stays when the session says that it is done.
+  // The last page of the setup stays when the session says that it is done.
   const [isOpen, setOpen] = useState(false)
   if (!isOpen && session.data?.setup === 'open') setOpen(true)
   return (

@@ -6,12 +6,12 @@ import { useT } from '../../messages/index.ts'
 import { AddressLine, Button, Notice } from '../../ui/index.ts'
 import { useRealms } from './use-realms.ts'
 
-/** Set while the user is at the provider: a return without an answer means that the provider refused. */
+/** Set while the user is at the provider: a return without a response means that the provider refused. */
 const awayMark = 'steward-openid'
 
 type ButtonsProps = { cluster: string; from: string | undefined }
 
-/** A button for each realm whose people sign in at an OpenID provider. */
+/** A button for each realm whose users sign in at an OpenID provider. */
 export function OpenIdButtons({ cluster, from }: ButtonsProps) {
   const t = useT()
   const { openId } = useRealms(cluster)
@@ -27,7 +27,7 @@ export function OpenIdButtons({ cluster, from }: ButtonsProps) {
       sessionStorage.removeItem(awayMark)
     }
     look()
-    // A page that the browser has kept is shown again as it was.
+    // Check again when the page is restored from the back/forward cache.
     addEventListener('pageshow', look)
     return () => removeEventListener('pageshow', look)
   }, [])
@@ -61,7 +61,7 @@ export function OpenIdAddress() {
 
 type ReturnProps = { answer: string; onDone: (reply: { cluster: string; from: string | null }) => Promise<void> }
 
-/** Passes on the provider's answer, which is in the address of this page. */
+/** Passes on the provider's response, which is in the address of this page. */
 export function OpenIdReturn({ answer, onDone }: ReturnProps) {
   const t = useT()
   const sent = useRef('')
@@ -70,7 +70,7 @@ export function OpenIdReturn({ answer, onDone }: ReturnProps) {
     await onDone(await api.finishOpenId({ body: { answer } }))
   })
   useEffect(() => {
-    // It counts once.
+    // The provider's response can be used only once.
     if (sent.current === answer) return
     sent.current = answer
     submit.run()

@@ -14,7 +14,7 @@ type Props = {
   clusters: readonly ClusterChoice[]
   cluster: string
   filled: Credentials | null
-  /** The page that was asked for. */
+  /** The page to open after signing in. */
   from: string | undefined
   onDone: (session: Session) => Promise<void>
   onChallenge: (challenge: Challenge) => void
@@ -83,7 +83,7 @@ function News({ of: news }: { of: ConnectionNews | null }) {
   return <Notice tone="warn">{t(newsTexts[news.what], values)}</Notice>
 }
 
-/** PVE makes a refusal wait; after a second that wants a word. */
+/** Whether a sign-in has been pending for a second. PVE delays refusals, so the wait needs an explanation. */
 function useLate(busy: boolean): boolean {
   const [late, setLate] = useState(false)
   useEffect(() => {

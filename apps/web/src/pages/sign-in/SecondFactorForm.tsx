@@ -42,7 +42,7 @@ export function SecondFactorForm({ challenge: { challenge, methods, unsupported 
         hint={t(`session:${method}Hint`)}
         name="otp"
         mono
-        // The question was just asked; the answer is the only thing to do here.
+        // Entering the code is the only thing to do here, so the field takes the focus.
         // oxlint-disable-next-line jsx-a11y/no-autofocus
         autoFocus
         autoComplete="one-time-code"

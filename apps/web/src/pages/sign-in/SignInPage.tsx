@@ -30,7 +30,7 @@ export function SignInPage() {
     // Earlier data belongs to another user, or to none.
     client.removeQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'readSession' })
     await refreshSession()
-    // The answer of a provider counts once: the way back must not lead to it.
+    // The provider's response can be used only once, so Back must not return to it.
     const replace = openid !== undefined
     if (isOwnAddress(to)) router.history[replace ? 'replace' : 'push'](`${ownPath}${to}`)
     else await router.navigate({ ...paths.overview(first), replace })

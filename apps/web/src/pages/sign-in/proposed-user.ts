@@ -2,7 +2,7 @@ type User = { username: string; realm: string | null }
 
 let proposed: (User & { cluster: string }) | null = null
 
-/** The set-up has asked for this name already. It is forgotten when the page is loaded again. */
+/** Remembers the user name entered during setup, to prefill the sign-in form. It is forgotten on reload. */
 export function proposeUser(cluster: string, { username, realm }: User): void {
   proposed = { cluster, username, realm }
 }

@@ -8,7 +8,7 @@ const always: readonly Realm[] = [
   { realm: 'pve', type: 'pve', comment: null, isDefault: false, usable: true },
 ]
 
-/** `realms`: with a password; `openId`: with a page of their own. */
+/** A cluster's realms. `realms` use a password; `openId` realms sign in at their provider's page. */
 export function useRealms(cluster: string) {
   const query = useQuery({ ...q('listRealms', { params: { cluster } }), enabled: cluster !== '' })
   const all = query.data ?? []

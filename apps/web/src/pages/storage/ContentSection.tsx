@@ -12,7 +12,10 @@ import { ContentTable } from './ContentTable.tsx'
 import { GuestTotals } from './GuestTotals.tsx'
 import { storageRight } from './StorageChart.tsx'
 
-/** On a share that does not answer, the call hangs and holds a worker of the node. So such a storage is read on request. */
+/**
+ * On a share that does not respond, the call hangs and holds a worker of the node. So such a storage is read on
+ * request.
+ */
 export function ContentSection({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()

@@ -50,7 +50,7 @@ const toColumns = (t: T, cluster: string, names: GuestNames): Column<GuestTotal>
     width: '20rem',
     cell: ({ id }) => {
       const name = names.now.get(id)
-      // A number that no guest carries has no page to go to.
+      // A VMID without a guest has no page to link to.
       if (name === undefined) return <span className="text-ink-2">{id}</span>
       return (
         <Link {...paths.guest(cluster, id)} preload={false}>

@@ -19,7 +19,7 @@ export const storageRight = (storage: string) => ({
 const bytes = (value: number) => formatSize(value)
 const tenMinutes = 600_000
 
-/** PVE's own record of how full it was. It reads a file of the node, not the storage. */
+/** PVE's own history of a storage's usage. It reads a file on the node, not the storage itself. */
 export function StorageChart({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()

@@ -83,7 +83,7 @@ function GroupHead({ group, count, grouping }: GroupHeadProps) {
 
 const told = ['full', 'unknown'] as const
 
-/** How many are shown, and which need a look; each is the way to only those. */
+/** The storage counts, including those that need attention. Each count is a filter. */
 function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
   const t = useT()
   if (all.length === 0) return null

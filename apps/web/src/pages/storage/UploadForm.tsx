@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { RunTexts, SelectField } from '../../ui/index.ts'
 import { contentWord, uploadable } from './words.ts'
 
-/** Puts a file of this device onto the storage. */
+/** Uploads a local file to the storage. */
 export function UploadForm({ row, onDone }: { row: StorageRow; onDone: () => void }) {
   const t = useT()
   // The form can also enable content that the storage does not accept yet.

@@ -6,7 +6,7 @@ import { Loading, Section } from '../../ui/index.ts'
 
 const UploadForm = lazy(() => import('./UploadForm.tsx').then((module) => ({ default: module.UploadForm })))
 
-/** The code for uploads is loaded when the button in the head is pressed. */
+/** The code for uploads is loaded when the button in the header is pressed. */
 export function UploadSection({ row }: { row: StorageRow }) {
   const t = useT()
   return (

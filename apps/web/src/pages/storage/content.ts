@@ -30,7 +30,7 @@ export function ownerOf(volume: StorageVolume, { node, shared, guests }: Content
   return { kind: 'guest', id, name: guest.name }
 }
 
-/** The last part of a volume's id says enough: the storage is in the headline. */
+/** A volume's id without the storage, which is already in the headline. */
 export const shortName = (volid: string): string => volid.slice(volid.indexOf(':') + 1)
 
 type Filter = {
@@ -58,7 +58,7 @@ const values: Readonly<Record<string, (volume: StorageVolume) => SortValue>> = {
 }
 export const isSortable = (column: string): boolean => column in values
 
-/** Without a wish: by guest, the newest first, which is how one looks for a backup. */
+/** Sorts volumes. The default is by guest and then newest first, which suits finding a backup. */
 export function arrangeVolumes(volumes: readonly StorageVolume[], sort: Sort | null): StorageVolume[] {
   const valueOf = sort === null ? undefined : values[sort.column]
   if (valueOf && sort) return sortRows(volumes, valueOf, sort.descending)

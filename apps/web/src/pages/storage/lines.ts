@@ -2,7 +2,7 @@ import type { StorageRow } from '@steward/contracts'
 import { type FoldedStorage, foldStorages, type OwnFindings } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
-/** A storage as people count them, with what each node says about it. */
+/** A storage as users count them, with what each node says about it. */
 export type StorageLine = FoldedStorage & {
   content: readonly string[]
   views: readonly StorageRow[]
@@ -12,7 +12,7 @@ export type StorageLine = FoldedStorage & {
 
 export function toLines(rows: readonly StorageRow[], findings: OwnFindings): StorageLine[] {
   const views = Map.groupBy(rows, (row) => (row.shared ? row.storage : row.id))
-  // A node without news must not hide that another node can use the same storage.
+  // A node without data must not hide that another node can use the same storage.
   const wellFirst = rows.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null))
   return foldStorages(wellFirst).map((folded) => {
     const own = views.get(folded.id) ?? []
@@ -40,7 +40,7 @@ type Filter = {
   readonly content?: string | undefined
 }
 
-/** `words` is the shown text of a storage, so that a search finds it in the user's language. */
+/** `textOf` returns the displayed text of a storage, so that a search finds it in the user's language. */
 export function filterLines(
   lines: readonly StorageLine[],
   { q = '', state, node, kind, content }: Filter,

@@ -8,7 +8,7 @@ import { contentWord, kindWord } from './words.ts'
 
 const byName = { column: 'storage', descending: false }
 
-/** The filtered and sorted storages as the address asks for them, and functions to change that. */
+/** The filtered and sorted storages as the URL asks for them, and functions to change that. */
 export function useStorageView() {
   const t = useT()
   const facts = useStorages()

@@ -93,7 +93,7 @@ function Marks({ volume }: { volume: StorageVolume }) {
   )
 }
 
-/** The guest, or with care what is not known about it: an orphan may only be out of sight. */
+/** A volume's owner. A missing guest is worded cautiously, because it may only be hidden from this user. */
 function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: ContentScope; cluster: string }) {
   const t = useT()
   const owner = ownerOf(volume, place)

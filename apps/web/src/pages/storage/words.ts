@@ -24,7 +24,7 @@ export const contentKinds = ['images', 'rootdir', 'backup', 'iso', 'vztmpl', 'sn
 /** PVE takes no other files from a browser. */
 export const uploadable = ['iso', 'vztmpl', 'import'] as const
 
-/** A kind that Steward does not know keeps PVE's own word. */
+/** The label of a storage type. An unknown type is shown as PVE's raw value. */
 export function kindWord(kind: string | null, t: T): string {
   if (kind === null) return t('overview:kindUnknown')
   const known = storageKinds.find((one) => one === kind)
@@ -36,7 +36,7 @@ export function contentWord(content: string, t: T): string {
   return known ? t(`storage:content-${known}`) : inSentence(content, 24)
 }
 
-/** In one order everywhere: PVE's own is accidental. */
+/** Sorts content types into a fixed order, because PVE's own is arbitrary. */
 export function inContentOrder(content: readonly string[]): string[] {
   const rank = (one: string) => {
     const at = contentKinds.findIndex((known) => known === one)

@@ -6,7 +6,7 @@ import { ButtonLink, KeyValues, Loading, RunTexts, Section } from '../../ui/inde
 import { Age, Clones, News, Origin } from './about.tsx'
 import { useTemplates } from './use-templates.ts'
 
-/** On a template's own page: the same as in the list of all of them, and the way there. */
+/** On a template's own page: the same details as in the template list, and a link to that list. */
 export function TemplateSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()

@@ -49,7 +49,9 @@ function Proof({ origin: { source, sum } }: { origin: TemplateOrigin }) {
 
 const notInNotes = { words: 'guessed', guest: 'fromGuest', address: 'noBuild', notes: 'noBuild' } as const
 
-/** Asks the vendor only where a row is looked at; the server remembers its answer. */
+/**
+ * Shows whether a newer image exists. The vendor is only queried for shown rows, and the server caches its response.
+ */
 export function News({ row: { origin } }: Props) {
   const t = useT()
   if (origin?.by === 'guest') return <span className="text-ink-3">{t('templates:news-guest')}</span>
@@ -115,7 +117,7 @@ export function Age({ row: { createdAt } }: Props) {
 
 const shownAtMost = 3
 
-/** Linked ones keep the template from being removed. */
+/** A template's clones. Linked clones prevent its removal. */
 export function Clones({ row: { clones }, unreadGuests }: Props & { unreadGuests: number }) {
   const t = useT()
   if (clones.length === 0 && unreadGuests > 0) return <Unknown why={t('templates:clonesUnread')} />

@@ -10,7 +10,10 @@ const forms = [
   { value: 'list', label: '.list' },
 ] as const
 
-/** Ready lines for a mirror nearby. PVE 8 comes with .list files, PVE 9 with .sources; both read either. */
+/**
+ * Ready-made repository entries for a nearby mirror. PVE 8 comes with .list files, PVE 9 with .sources; both read
+ * either.
+ */
 export function MirrorLines({ release, node }: { release: string; node: string }) {
   const t = useT()
   const [id, setId] = useState('official')

@@ -20,7 +20,7 @@ export function MirrorSpeeds({ node }: { node: string }) {
   const submit = useSubmit(async () => {
     setMeasured([])
     for (const { id, name } of packageMirrors) {
-      // One at a time: together they would share the line that is measured.
+      // Measure one at a time, or the requests would compete for the same connection.
       // oxlint-disable-next-line no-await-in-loop -- side by side they would share the line
       const speed = await api.measureMirror({ params: { cluster, node, mirror: id } })
       setMeasured((before) => [...before, { id, name, speed }].toSorted(byTime))

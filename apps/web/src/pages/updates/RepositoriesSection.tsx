@@ -17,7 +17,7 @@ const drawn: Readonly<Record<RepositoryIssue, { mark: MarkName; tone: Tone }>> =
   unread: { mark: 'unknown', tone: 'unknown' },
 }
 
-/** `named`: it stands among those of other nodes. */
+/** A node's repositories. `named`: show the node's name, for a page that lists several nodes. */
 export function RepositoriesSection({ node: { name, version }, named = false }: { node: NodeRow; named?: boolean }) {
   const t = useT()
   const cluster = useClusterId()

@@ -5,7 +5,7 @@ import type { Update } from './arrange.ts'
 
 type Props = { update: Update; news: News | null | undefined; everywhere: boolean }
 
-/** One package: which hole it closes, what else is new, and from which version to which. */
+/** One package update: the vulnerabilities it fixes, its other changes, and the old and new version. */
 export function UpdateItem({ update: { name, title, from, to, nodes, kernel }, news, everywhere }: Props) {
   const t = useT()
   const fixes = news?.fixes ?? []

@@ -1,6 +1,6 @@
 import type { News, PackageUpdate } from '@steward/pve-format'
 
-/** One package, whichever nodes wait for it. */
+/** One package update, merged across the nodes that need it. */
 export type Update = {
   name: string
   title: string
@@ -8,7 +8,7 @@ export type Update = {
   to: readonly string[]
   from: string | undefined
   nodes: readonly string[]
-  /** It wants a reboot. */
+  /** Whether this is a kernel update, which needs a reboot. */
   kernel: boolean
 }
 

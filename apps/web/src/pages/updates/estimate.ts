@@ -9,7 +9,7 @@ export type Estimate = { phases: readonly Phase[]; outages: readonly Outage[] }
 
 type Given = {
   running: readonly GuestRow[]
-  /** Whether it leaves the node before the update, and returns afterwards. */
+  /** Whether a guest is migrated away before the update, and back afterwards. */
   moves: (guest: GuestRow) => boolean
   packages: number
   reboots: boolean
@@ -27,7 +27,7 @@ export function estimateUpdate({ running, moves, packages, reboots }: Given): Es
   ]
   const outages: Outage[] = [
     { guests: reboots ? running.filter((guest) => !moves(guest)) : [], minutes: minutes.reboot },
-    // A container restarts on the way there and on the way back.
+    // A container restarts for each of its two migrations.
     { guests: moving.filter(({ kind }) => kind === 'lxc'), minutes: 2 * minutes.containerRestart },
   ]
   return {

@@ -13,7 +13,7 @@ export function judgeRepositories(
   subscription: string | undefined,
 ): RepositoryVerdict {
   const own = told['standard-repos'].filter(({ handle }) => !handle.startsWith('ceph'))
-  // PVE answers an empty list where it could not look, which must not read as "none is switched on".
+  // PVE returns an empty list if it could not read the repositories, which must not be shown as "none is enabled".
   if (own.length === 0) return { issues: ['unread'], enabled: [] }
   const enabled = own.filter(({ status }) => status === 1)
   const has = (handle: string) => enabled.some((one) => one.handle === handle)

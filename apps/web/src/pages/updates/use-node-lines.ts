@@ -9,13 +9,13 @@ export type GuestChoice = 'migrate' | 'shutdown'
 
 export type NodeLine = {
   node: NodeRow
-  /** pve-manager once it is updated; null while nothing is known. */
+  /** The pve-manager version after the update; null if unknown. */
   after: string | null
   count: number | null
   /** The packages with security fixes. */
   secure: readonly string[]
   isUnread: boolean
-  /** Its last refresh did not reach every repository. */
+  /** The node's last refresh did not reach every repository. */
   isOld: boolean
   /** PVE knows of no refresh. */
   isUnrefreshed: boolean

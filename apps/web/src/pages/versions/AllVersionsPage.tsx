@@ -37,7 +37,7 @@ function Loaded() {
   const { search, change } = useAddress()
   const group = versionGroupNames.find((name) => name === search.part)
   const found = useVersions(group)
-  // Reading everything again takes seconds while a node does not answer.
+  // Reading everything again takes seconds while a node does not respond.
   const stored = useQuery({
     ...q('listVersions', { params: { cluster }, query: group ? { group } : {} }),
     staleTime: 0,

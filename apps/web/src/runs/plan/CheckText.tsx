@@ -32,7 +32,7 @@ export function CheckText({ check }: Props) {
   )
 }
 
-/** The server names the rule by its id, because the texts of rules are only known here. */
+/** The server names the rule by its id, because the strings of rules are only known here. */
 function WithRule({ says, problem }: Required<Props['check']>) {
   const t = useT()
   return says.key === 'safety.unchecked'

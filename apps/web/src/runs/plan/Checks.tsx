@@ -13,7 +13,7 @@ const marks = { warning: 'warn', block: 'critical' } as const
 
 type Props = {
   checks: readonly RunCheck[]
-  /** In a run of many: the guests that are in it. */
+  /** In a bulk run: the guests that are included. */
   able?: ReadonlySet<string>
   small?: boolean
 }
@@ -72,7 +72,7 @@ const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' |
   ['qdevice-remove', 'remove-qdevice'],
 ])
 
-/** The run that does it where this one cannot; of many guests for all that this is said of. */
+/** Offers an alternative run where this one is blocked. In a bulk run, it covers all guests that failed this check. */
 function Instead({ wanted, of }: { wanted: RunRequest; of: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
@@ -96,7 +96,7 @@ function Instead({ wanted, of }: { wanted: RunRequest; of: readonly string[] }) 
 
 const shownAtMost = 8
 
-/** The guests that a line is said of. */
+/** The guests that a check line applies to. */
 function SaidOf({ ids }: { ids: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()

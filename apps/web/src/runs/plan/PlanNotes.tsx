@@ -6,7 +6,7 @@ import { paths } from '../../routes/index.ts'
 import { Card, CodeLine, Notice, Quote, State } from '../../ui/index.ts'
 import { runName, sayRun, sentences } from '../say-run.ts'
 
-/** The downtime and the data loss of a run, in words. */
+/** Describes the downtime and data loss of a run. */
 export function Impact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)

@@ -15,7 +15,7 @@ import type { PlanView } from './use-plan.ts'
 
 const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.LaterFields })))
 
-/** `mayWait`: it can be planned for later here, as it does not belong to the present moment. */
+/** `mayWait`: whether the run can be scheduled for later. */
 type Props = {
   plan: RunPlan
   view: PlanView
@@ -110,11 +110,14 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
   )
 }
 
-/** As the server judges it, too: what a person does or declares is of this moment. */
+/**
+ * Whether a plan needs the user present, for manual steps or declarations, and so cannot be scheduled. The server
+ * applies the same rule.
+ */
 const needsPresence = ({ steps, declares }: RunPlan): boolean =>
   declares !== null || steps.some(({ act }) => act.kind === 'person' || (act.kind === 'shell' && act.by === 'hand'))
 
-/** Several words would run into the sentence around them. */
+/** Quotes a multi-word phrase, which would otherwise blend into the surrounding sentence. */
 const quoted = (text: string) => (text.includes(' ') ? `“${text}”` : text)
 
 type Now = { typed: string; root: RootGiven; frozen: boolean; signedIn: boolean }

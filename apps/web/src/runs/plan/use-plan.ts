@@ -28,8 +28,8 @@ type Given = {
 }
 
 /**
- * The plan of a change, made again whenever it is opened, and the way to start exactly this plan. The key of a press
- * is kept while it is not known what became of it, so that pressing again makes no second run.
+ * Loads the plan of a change whenever it is opened, and starts exactly that plan. The idempotency key of a start is
+ * kept while its outcome is unknown, so that pressing again creates no second run.
  */
 export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
@@ -51,10 +51,10 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const [read, setRead] = useState<string | null>(null)
   if (isOutdated && read !== null) setRead(null)
   if (plan && read === null && !isOutdated) setRead(plan.hash)
-  /** A start in this time would be refused, if the plan that is still shown is outdated. */
+  /** Set while the plan is being refetched: starting the outdated one would be refused. */
   const [isAskedAgain, setAskedAgain] = useState(false)
   const key = useRef<string | null>(null)
-  /** The first press with this key, and the last one. */
+  /** The times of the first and the last press with this idempotency key. */
   const [pressed, setPressed] = useState({ first: 0, last: 0 })
   const submit = useSubmit(async (given: Given) => {
     if (!plan || isOutdated) return
@@ -77,7 +77,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
       onStarted(id)
     } catch (error) {
       const { code } = toApiError(error)
-      // Whether it began is not known after these; the same key then finds the run again.
+      // After these errors it is unknown whether the run started, so keep the key: a retry then finds the same run.
       if (code !== 'steward-away' && code !== 'internal') key.current = null
       if (code === 'run-plan-changed' || code === 'run-blocked' || code === 'run-busy') await query.refetch()
       throw error
@@ -98,9 +98,9 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
       setAskedAgain(true)
       void query.refetch().finally(() => setAskedAgain(false))
     },
-    /** It is another plan than the one that was opened. */
+    /** Whether the plan has changed since it was opened. */
     isOther: plan !== undefined && read !== null && plan.hash !== read,
-    /** Plans again without the blocks of these keys. */
+    /** Requests the plan again with these blocking checks overridden. */
     override(keys: string[]) {
       setOverride(keys)
       setRead(null)
@@ -108,12 +108,12 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     start: (given: Given) => submit.run(given),
     busy: submit.busy || isAskedAgain || isOutdated,
     startError: submit.error,
-    /** Steward was away when it was pressed, is back, and knows of no such run. */
+    /** Steward was unreachable at the press, is back, and has no such run. */
     nothingStarted: began === 'nothing',
   }
 }
 
-/** A plan reads from PVE, so it is not made for every key that is typed. */
+/** Debounces the input, because each plan reads from PVE. */
 function useSettled(latest: RunRequest): { wanted: RunRequest; isTyping: boolean } {
   const [wanted, setWanted] = useState(latest)
   const text = JSON.stringify(latest)
@@ -129,7 +129,7 @@ function useSettled(latest: RunRequest): { wanted: RunRequest; isTyping: boolean
 
 type Pressed = { plan: RunPlan | undefined; pressed: { first: number; last: number }; isAsked: boolean }
 
-/** Whether a press whose answer was lost has begun a run: its number, or that there is none. */
+/** Finds out whether a start whose response was lost created a run: its id, or 'nothing'. */
 function useBegun({ plan, pressed, isAsked }: Pressed): number | 'nothing' | null {
   const cluster = useClusterId()
   const user = useSession()?.session?.user

@@ -1,4 +1,4 @@
-/** The hatching that sparklines refer to; once in the document. */
+/** The SVG hatch pattern that sparklines refer to. Render it once per document. */
 export function HatchPattern() {
   return (
     <svg width="0" height="0" className="sr-only" aria-hidden="true">

@@ -1,5 +1,5 @@
-// Drawn by hand on a 16 px grid, stroke 1.5. They name actions and the household's things and never replace a label,
-// except search, close and more.
+// The icon paths, drawn on a 16 px grid with a stroke of 1.5. Icons never replace a label, except for search, close and
+// more.
 const paths = {
   search: 'M11.25 7a4.25 4.25 0 1 1-8.5 0 4.25 4.25 0 0 1 8.5 0M10.25 10.25l3.5 3.5',
   down: 'm4.5 6.5 3.5 3.5 3.5-3.5',

@@ -7,7 +7,7 @@ const bubbles = {
   unknown: 'rounded-full border-[1.5px] border-dashed border-unknown',
 }
 
-/** The heavy line under the headline: the bubble rests in the middle when all is well and drifts with the worst finding. */
+/** A spirit level under the headline: the bubble is centred when all is well, and drifts with the worst finding. */
 export function Level({ worst, label }: { worst: keyof typeof bubbles; label?: string }) {
   return (
     <div

@@ -49,7 +49,7 @@ export function Mark({ name, size = 12 }: { name: MarkName; size?: number }) {
 
 export type Tone = 'critical' | 'warn' | 'notice' | 'ok' | 'unknown' | 'frozen' | 'plain'
 
-/** Text in the colour of a state. Only with its mark beside it, or a number that says the same. */
+/** Text colour classes by state. Use them only beside the state's icon, or on a number that conveys the same. */
 export const toneText: Record<Tone, string> = {
   critical: 'text-critical',
   warn: 'text-warn',
@@ -62,7 +62,7 @@ export const toneText: Record<Tone, string> = {
 
 type StateProps = { mark: MarkName; tone?: Tone; wrap?: boolean; children: ReactNode }
 
-/** A mark and its word, never one without the other. `tone` colours the word only for what needs a hand. */
+/** A state's icon with its label. `tone` colours the label only for states that need attention. */
 export function State({ mark, tone = 'plain', wrap = false, children }: StateProps) {
   return (
     <span

@@ -3,7 +3,7 @@ import { cx } from '../cx.ts'
 import { toneText } from './Mark.tsx'
 
 type Props = {
-  /** 0..1; null is drawn as not read, never as zero. */
+  /** The fill level 0..1. Null is drawn as unknown, never as zero. */
   fraction: number | null
   tone?: 'warn' | 'critical' | undefined
   /** A tick at a threshold, 0..1. */
@@ -42,7 +42,7 @@ export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props)
   )
 }
 
-/** A figure with its unit set smaller; "?" when it is not known. */
+/** A value with its unit in smaller type; "?" if it is unknown. */
 export function FigureText({ figure, tone }: { figure: { value: string; unit: string } | null; tone?: Props['tone'] }) {
   if (!figure) return <span className="text-ink-3">?</span>
   return (
@@ -53,7 +53,7 @@ export function FigureText({ figure, tone }: { figure: { value: string; unit: st
   )
 }
 
-/** Meter and per cent side by side. */
+/** A meter with its percentage beside it. */
 export function MeterPair(props: Props) {
   return (
     <span className="flex items-center gap-3">
@@ -70,7 +70,7 @@ export function MeterPair(props: Props) {
   )
 }
 
-/** Something that is under way: how much of it is done, or only that it goes on. */
+/** A progress bar; indeterminate if `fraction` is null. */
 export function Progress({ fraction, label }: { fraction: number | null; label: string }) {
   return (
     <span

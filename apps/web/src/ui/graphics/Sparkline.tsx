@@ -2,7 +2,10 @@ import { sparkShape } from './spark-path.ts'
 
 type Props = { values: readonly (number | null)[]; label: string; width?: number; height?: number; wide?: boolean }
 
-/** Load 0..1 over time. The scale is always 0..100 %, so that quiet looks quiet. `wide` fills its place. */
+/**
+ * A small chart of load over time. The scale is always 0..100 %, so that a low load looks low. `wide` fills the
+ * container.
+ */
 export function Sparkline({ values, label, width = 150, height = 24, wide = false }: Props) {
   const { lines, area, gaps, tip } = sparkShape(values, width, height)
   return (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Where the page lies, above its headline. */
+/** Breadcrumbs above a page's headline. */
 export function Crumbs({ label, children }: { label: string; children: ReactNode }) {
   return (
     <nav

@@ -6,7 +6,7 @@ import { Quote } from '../Quote.tsx'
 
 type Props = { title?: string; children?: ReactNode; call?: string; said?: string | null; onAgain?: () => void }
 
-/** An error of PVE, with the next step, the call and PVE's own words. */
+/** Shows a PVE error with the next step, the call and PVE's own message. */
 export function Failed({ title, children, call, said, onAgain }: Props) {
   const t = useT()
   return (

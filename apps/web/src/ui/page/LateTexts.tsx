@@ -5,7 +5,7 @@ import { Loading } from './Loading.tsx'
 
 type Props = { load: (locale: Locale) => Promise<void>; fallback: ReactNode; children: ReactNode }
 
-/** Shows its children once texts that are fetched by themselves are there. */
+/** Renders its children once lazily loaded strings have arrived. */
 export function LateTexts({ load, fallback, children }: Props) {
   return (
     <Suspense fallback={fallback}>
@@ -19,21 +19,21 @@ function Loaded({ load, children }: Pick<Props, 'load' | 'children'>) {
   return children
 }
 
-/** For the words of the rules; `rows` are the lines of the placeholder. */
+/** Waits for the rules' strings. `rows` is the number of placeholder lines. */
 export const RuleTexts = ({ rows, children }: { rows: number; children: ReactNode }) => (
   <LateTexts load={loadRuleTexts} fallback={<Loading rows={rows} />}>
     {children}
   </LateTexts>
 )
 
-/** For guides, and for what holds up a guest. */
+/** Waits for the strings of the guides and the stuck diagnosis. */
 export const HelpTexts = ({ rows, children }: { rows: number; children: ReactNode }) => (
   <LateTexts load={loadHelpTexts} fallback={<Loading rows={rows} />}>
     {children}
   </LateTexts>
 )
 
-/** For the words of runs. */
+/** Waits for the strings of runs. */
 export const RunTexts = ({ fallback = null, children }: { fallback?: ReactNode; children: ReactNode }) => (
   <LateTexts load={loadRunTexts} fallback={fallback}>
     {children}

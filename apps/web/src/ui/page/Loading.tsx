@@ -4,7 +4,10 @@ import { cx } from '../cx.ts'
 
 const widths = ['w-[55%]', 'w-4/5', 'w-[30%]']
 
-/** Nothing for 300 ms, so that it does not blink; then the outline of the answer; after a second what is being asked. */
+/**
+ * A loading placeholder: empty for 300 ms to avoid flicker, then a skeleton, and after a second a note of what is being
+ * loaded.
+ */
 export function Loading({ what, rows = 3 }: { what?: string; rows?: number }) {
   const t = useT()
   const [phase, setPhase] = useState<'nothing' | 'outline' | 'word'>('nothing')

@@ -7,7 +7,7 @@ import { useWindowTitle } from './PageHead.tsx'
 export type HeadValue = {
   label: string
   value: ReactNode
-  /** Phones have room for two facts. */
+  /** Also shown on phones, which have room for two values. */
   onPhone?: boolean
 }
 
@@ -16,11 +16,11 @@ type Props = {
   state: ReactNode
   /** Up to three buttons and the menu. */
   actions: ReactNode
-  /** Up to six. */
+  /** Up to six key values. */
   facts: readonly HeadValue[]
 }
 
-/** The head of a guest, node or storage. It stays in place while the tabs below it change. */
+/** The header of a guest, node or storage. It stays in place while the tabs below it change. */
 export function ObjectHead({ name, state, actions, facts }: Props) {
   useWindowTitle(inSentence(name, 63))
   return (

@@ -5,7 +5,7 @@ const sizes = {
   title: 'text-2xl leading-tight tracking-snug',
   /** A sentence about the current state. */
   headline: 'text-3xl leading-tight tracking-tight',
-  /** The same in three words. */
+  /** A very short sentence about the current state. */
   display: 'text-4xl leading-tight tracking-tight',
 }
 

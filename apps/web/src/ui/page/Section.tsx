@@ -20,7 +20,7 @@ export function Section({ label, small, action, heavy = false, bare = false, chi
       className={cx(
         'grid grid-cols-1 content-start gap-x-6 side-labels:grid-cols-[var(--spacing-label)_minmax(0,1fr)]',
         bare ? 'pb-5.5' : cx('gap-y-1 pt-3 pb-7 max-sm:pb-6', heavy ? 'border-t-2 border-ink' : 'border-t border-line'),
-        // All that it would show needs a sign-in.
+        // Hide the section if all its content needs a sign-in.
         'has-[>div>[data-signed-out]:only-child]:hidden',
         '[[data-level]+&]:border-t-0 [[data-level]+*>&:first-child]:border-t-0',
       )}
@@ -48,13 +48,16 @@ export function Section({ label, small, action, heavy = false, bare = false, chi
 const cards = {
   /** Something that is locked or forbidden. */
   plain: 'border border-line px-6 py-5',
-  /** Nothing is there. */
+  /** An empty state. */
   empty: 'border border-dashed border-line-2 px-6 py-5',
   /** The one safe next step. */
   next: 'border border-ink bg-sheet px-6 pt-4 pb-6 max-sm:px-4',
 }
 
-/** Boxes exist for the next safe step, for what is locked, and for what is empty; all else is parted by lines. */
+/**
+ * A bordered box. Use it only for the next safe step, for locked content and for empty states; separate everything else
+ * with lines.
+ */
 export function Card({ look = 'plain', children }: { look?: keyof typeof cards; children: ReactNode }) {
   return <div className={cx('grid justify-items-start gap-2 rounded-md', cards[look])}>{children}</div>
 }

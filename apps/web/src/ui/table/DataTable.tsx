@@ -30,12 +30,12 @@ export type Column<Row> = {
   /** Shown instead of `head`, which then only names the column. */
   headCell?: ReactNode
   cell: (row: Row) => ReactNode
-  /** From which width on it is seen beside the others: what matters least goes first. */
+  /** The breakpoint from which the column is shown. Give the least important columns the widest one. */
   from?: keyof typeof widths
   /**
-   * Its place on a phone, where a row is a card: none = the card's name, `beside` = at the right of the name, `below` =
-   * a line of its own, `actions` = buttons at the right, above the card's link, `never` = waits for the page of details, `pick` = a tick, while one selects. Heads vanish there, so
-   * values `below` must make sense without it.
+   * The column's position on a phone, where a row is a card: unset = the card's title, `beside` = right of the title,
+   * `below` = its own line, `actions` = buttons on the right, above the card's link, `never` = hidden, `pick` = a
+   * checkbox in selection mode. Column headers are hidden there, so values `below` must make sense without one.
    */
   onPhone?: keyof typeof places
   align?: 'end'
@@ -52,7 +52,7 @@ export type DataTableProps<Row> = {
   dense?: boolean
   /** Columns keep their `width` whatever the rows contain, and those without one share the rest. Not with `from`. */
   fixed?: boolean
-  /** Kept by the page (in the address); without it the table keeps its own. */
+  /** The sort order, if the page controls it (in the URL); otherwise the table keeps its own. */
   sort?: Sort | undefined
   onSort?: (sort: Sort) => void
   /** The rows are already in their final order: the page sorts them itself. */
@@ -60,7 +60,7 @@ export type DataTableProps<Row> = {
   /** Rows with old values are drawn in a lighter colour. */
   isOld?: (row: Row) => boolean
   isPicked?: (row: Row) => boolean
-  /** On a phone ticks are seen only while one selects. */
+  /** Selection mode. On a phone, checkboxes are only shown while it is on. */
   picking?: boolean
   /** Rows must come in the order of their groups; sorting happens inside a group. */
   groupOf?: (row: Row) => string
@@ -80,7 +80,7 @@ function toLines<Row>(rows: readonly Row[], props: DataTableProps<Row>): Line<Ro
   return lines
 }
 
-/** Between a figure at the end of its column and the words of the next there must be room. */
+/** Adds spacing between a permission-aligned number and the text of the next column. */
 const roomAfter = (before: { align?: 'end' } | undefined, { align }: { align?: 'end' }) =>
   before?.align === 'end' && align !== 'end' && 'sm:ps-4'
 

@@ -15,7 +15,7 @@ export function FilterBar({ children }: { children: ReactNode }) {
   )
 }
 
-/** The frame of the field with words, for those that hold more than the field. */
+/** The classes of the search field's frame, for variants that contain more than the input. */
 export const searchFrame = cx(inputBox, 'min-w-0 flex-[1_1_16rem] text-sm max-sm:basis-full')
 export const searchInput = cx(inputInside, 'min-w-32 flex-1 [&::-webkit-search-cancel-button]:appearance-none')
 
@@ -74,7 +74,9 @@ export function SearchBox({ words: given, onWords, placeholder, label }: SearchP
   )
 }
 
-/** The field is its own while one types; the address follows at each key, and leads when it changes by itself. */
+/**
+ * Local state for a search field. The URL follows each keystroke, and overrides the field when it changes by itself.
+ */
 export function useTyped(given: string) {
   const [words, setWords] = useState(given)
   const [followed, setFollowed] = useState(given)
@@ -88,7 +90,7 @@ export function useTyped(given: string) {
 type PickProps = {
   label: string
   value: string | undefined
-  /** Texts of others must have been cleaned: an option shows plain text only. */
+  /** Untrusted labels must be sanitised first: an option can only show plain text. */
   options: readonly { value: string; label: string }[]
   /** The text for "no choice". Without it, one of the options is always chosen. */
   any?: string

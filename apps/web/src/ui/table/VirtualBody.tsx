@@ -8,7 +8,7 @@ type Props = {
   render: (index: number, measure: (element: Element | null) => void) => ReactNode
 }
 
-/** Only the rows that can be seen, with room kept above and below. Rows of cards differ in height, so they are measured. */
+/** A virtualised table body that renders only the visible rows. Card rows differ in height, so they are measured. */
 export function VirtualBody({ count, columns, dense, render }: Props) {
   const body = useRef<HTMLTableSectionElement>(null)
   const [top, setTop] = useState(0)

@@ -54,7 +54,7 @@ function Known({ guest }: { guest: GuestRow }) {
   )
 }
 
-/** Only a guest that runs can answer; one that is paused or broken has its memory, but does nothing. */
+/** Why a guest cannot report its addresses. Only a running guest can; a paused or crashed one does not respond. */
 function whyNot({ state }: GuestRow, t: T): string | null {
   if (state === 'running') return null
   return t(state === 'stopped' || state === 'suspended' ? 'guest:agentNo-guestOff' : 'guest:agentNo-standing')

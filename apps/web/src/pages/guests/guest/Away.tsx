@@ -2,7 +2,7 @@ import type { GuestRow } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { inSentence, Unknown } from '../../../ui/index.ts'
 
-/** In place of all that only the guest's own node can answer. */
+/** Shown instead of the sections that need the guest's node, while that node is unreachable. */
 export function Away({ guest }: { guest: GuestRow }) {
   const t = useT()
   return (

@@ -12,7 +12,7 @@ import { useMayRun } from './use-guest.ts'
 
 const shownAtFirst = 14
 
-/** Every backup that can be seen, wherever it lies, with the two ways back. */
+/** All visible backups of a guest, on any storage, with the two ways to restore them. */
 export function BackupsSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
@@ -52,7 +52,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
         )}
         {list(rows.slice(0, shownAtFirst))}
         {rows.length > shownAtFirst && (
-          // Beyond the reach of a finger that is meant for the link above.
+          // Extra spacing, so that a finger aimed at the link above does not hit this one.
           <div className="touch:pt-4">
             <Disclosure summary={t('guest:backupsMore', { count: rows.length - shownAtFirst })}>
               {list(rows.slice(shownAtFirst))}
@@ -107,7 +107,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
   )
 }
 
-/** Beside it, which costs nothing, or in its place. */
+/** The restore options: as a copy, which loses nothing, or in place of the guest. */
 function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()

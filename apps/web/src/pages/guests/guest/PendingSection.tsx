@@ -6,7 +6,9 @@ import { type Column, DataTable, Quote } from '../../../ui/index.ts'
 import { GroupFrame } from './SettingGroup.tsx'
 import { usePending } from './use-guest.ts'
 
-/** Changes that wait for a stop and start. Without any, and without the right to see them, there is nothing to say. */
+/**
+ * The changes that wait for the next stop and start. Renders nothing if there are none, or the user may not see them.
+ */
 export function PendingSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const waiting = usePending(guest)

@@ -25,7 +25,7 @@ import { useMayRun } from './use-guest.ts'
 
 type Props = { guest: GuestRow; config: ConfigValues; edit: Edit; value: string | undefined; onClose: () => void }
 
-/** The inside of an open row: its fields, and beside them the plan of what they say. */
+/** The content of an open settings row: its fields, and beside them the resulting plan. */
 export function RowEditor(props: Props) {
   const { guest, config, edit, value = '' } = props
   const { runbook, fields, given, first = {} } = edit

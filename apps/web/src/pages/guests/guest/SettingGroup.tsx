@@ -10,7 +10,7 @@ import { toSearch } from '../../../runs/index.ts'
 import { cx, Loading, Menu, Quote, RunTexts } from '../../../ui/index.ts'
 import { useMayRun } from './use-guest.ts'
 
-/** It brings all forms, so it is loaded after the rows are shown. */
+/** The editor includes all forms, so it is loaded after the rows are shown. */
 export const loadEditor = () => import('./RowEditor.tsx')
 const RowEditor = lazy(async () => ({ default: (await loadEditor()).RowEditor }))
 
@@ -204,7 +204,7 @@ function OpenRow({
   )
 }
 
-/** The row's link only exists again once the address has changed. */
+/** The row's link only exists again once the URL has changed. */
 function focusWhenClosed(id: string, frames = 30): void {
   requestAnimationFrame(() => {
     const link = document.querySelector<HTMLElement>(`[data-edit~="${id}"]`)

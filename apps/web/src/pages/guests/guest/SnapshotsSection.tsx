@@ -83,7 +83,7 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine;
   )
 }
 
-/** Back to it, or away with it: each opens its plan. */
+/** The Roll back and Delete buttons of a snapshot. Each opens its plan. */
 function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMemory: boolean }) {
   const t = useT()
   const cluster = useClusterId()

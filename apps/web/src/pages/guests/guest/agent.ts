@@ -3,7 +3,8 @@ import type { ApiError } from '../../../api/index.ts'
 
 export type AgentRefusal = 'notConfigured' | 'notRunning' | 'guestOff' | 'timeout' | 'blocked'
 
-// The words of qemu-server (PVE/QemuServer/Agent.pm); "VM 100 is not running" must not be taken for the agent's.
+// The agent errors of qemu-server (PVE/QemuServer/Agent.pm). "VM 100 is not running" must not be mistaken for the agent
+// not running.
 const refusals: readonly [RegExp, AgentRefusal][] = [
   [/No QEMU guest agent configured/i, 'notConfigured'],
   [/guest agent is not running/i, 'notRunning'],
@@ -21,7 +22,7 @@ export function refusalOf(error: ApiError): AgentRefusal | null {
 
 export type Told = { name: string; mac: string | null; addresses: string[] }
 
-/** The agent's own refusal arrives as a success. */
+/** Parses the interfaces that a guest reports. An agent's own error arrives as a successful reply. */
 export function readAgent(reply: AgentInterfaces | readonly GuestInterface[]): Told[] | 'blocked' {
   const list = 'result' in reply ? reply.result : reply
   if ('error' in list) return 'blocked'

@@ -2,7 +2,7 @@ import type { Snapshot } from '@steward/pve-format'
 
 export type TreeLine = { snapshot: Snapshot; depth: number; isNow: boolean }
 
-/** PVE's pseudo-snapshot for the present state. */
+/** PVE's pseudo-snapshot for the current state. */
 const nowName = 'current'
 
 /** Snapshots below their parents, oldest first. Those without their parent are at the root, and loops are cut. */

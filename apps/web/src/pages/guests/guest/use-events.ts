@@ -16,15 +16,15 @@ import { useRecentBackups } from './use-recent-backups.ts'
 export type GuestEvent = {
   key: string
   time: number
-  /** Untrusted. */
+  /** The event's description, which is untrusted. */
   text: string
   user: string | null
-  /** Its label in a chart; without one it is not drawn. */
+  /** The event's label in a chart; without one it is not drawn. */
   label?: string
   task?: PveTask
   /** A change of settings that has no version. */
   run?: RunRow
-  /** For a change of settings: the run that puts the former ones back, or null if there is none. */
+  /** For a change of settings: the run that reverts it, or null if there is none. */
   undo?: RunRequest | null
 }
 
@@ -36,7 +36,10 @@ export function stateOf({ status, endtime }: PveTask): TaskRow['state'] {
   return status.startsWith('WARNINGS: ') ? 'warnings' : 'failed'
 }
 
-/** A backup and a change of settings have their own events, and a running shutdown is in the head. */
+/**
+ * Whether a task is listed as an event. Backups and setting changes have their own events, and a running shutdown is
+ * shown in the header.
+ */
 function isNews(task: PveTask): boolean {
   const state = stateOf(task)
   if (task.type === 'vzdump' || task.type === 'qmconfig') return state !== 'ok'
@@ -48,7 +51,7 @@ const withoutVersion = /^guest-(pool|ha)$/
 const ofSettings =
   /^guest-(pool|ha|config|cpu-limit|features|folder|container-device|disk-options|network|cloudinit-settings)$/
 
-/** The stored versions of its settings, which cost no call to PVE. */
+/** The stored versions of a guest's settings, which cost no call to PVE. */
 function useVersions(guest: GuestRow) {
   const cluster = useClusterId()
   return useQuery({
@@ -59,7 +62,7 @@ function useVersions(guest: GuestRow) {
   })
 }
 
-/** Its tasks, backups and changes, newest first. */
+/** A guest's tasks, backups and changes, newest first. */
 export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: boolean; isComplete: boolean } {
   const t = useT()
   const tasks = useQuery({

@@ -7,7 +7,7 @@ import type { Span } from '../../../charts/index.ts'
 import { isAway, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { useOffered, useRuns } from '../../../runs/index.ts'
 
-/** The guest in the address, from the live list. */
+/** The guest in the URL, from the live list. */
 export function useGuest() {
   const params = useParams({ strict: false })
   const vmid = 'vmid' in params ? params.vmid : undefined
@@ -19,7 +19,7 @@ export const addressOf = ({ node, kind, vmid }: GuestRow) => ({ node, kind, vmid
 
 const minute = 60_000
 
-/** A node that is gone would only be waited for. */
+/** Query options that disable a request while the guest's node is unreachable, when it would only hang. */
 const whileReachable = (guest: GuestRow) => ({ enabled: !isAway(guest), refetchInterval: minute })
 
 export const historyQuery = (cluster: string, guest: GuestRow, span: Span) =>
@@ -57,7 +57,10 @@ export function useMayRun(): (runbook: RunbookId) => boolean {
   return (runbook) => isSignedIn && offered.has(runbook)
 }
 
-/** For a link that is pointed at. It asks little, because a pointer crosses many rows of a list. */
+/**
+ * Prefetches a guest's page when its link is hovered. It requests little, because a pointer crosses many rows of a
+ * list.
+ */
 export function readGuestAhead(cluster: string, vmid: string, tab: string | undefined): void {
   const guests = queryClient.getQueryData(q('listGuests', { params: { cluster } }).queryKey)
   const guest = guests?.rows.find(({ id }) => id === vmid)

@@ -8,11 +8,11 @@ export type RecentBackups = {
   storages: readonly string[]
   /** Newest first; null: not known. Backups that failed verification are left out. */
   backups: readonly { time: number; storage: string }[] | null
-  /** The number of its backups, if all storages of its node were asked. */
+  /** The number of the guest's backups, if all storages of its node were queried. */
   count: number | null
 }
 
-/** Each takes a call to PVE, and in a cluster every node may have its own. */
+/** The most storages to query. Each takes a call to PVE, and in a cluster every node may have its own. */
 const askedAtMost = 2
 
 /** Every installation has "local", so any other storage is more likely to be in use for backups. */

@@ -27,7 +27,10 @@ const looks: Record<Station['state'], Look> = {
   },
 }
 
-/** The walk as a line of stations: circles are fine, squares hold up, the one filled square is the cause, dashed is not checked. */
+/**
+ * Draws the checks of a stuck diagnosis as a chain: a circle passed, a square is blocking, the filled square is the
+ * cause, and dashed was not checked.
+ */
 export function StuckChain({ stations }: { stations: readonly Station[] }) {
   const { t, locale } = useSpeech()
   return (

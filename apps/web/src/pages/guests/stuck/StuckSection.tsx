@@ -18,7 +18,10 @@ import { ChangedBefore } from '../../../versions/index.ts'
 import { failingSince } from './failing-since.ts'
 import { StuckChain } from './StuckChain.tsx'
 
-/** "Why is it stuck?" `isLive`: something holds the guest, so the answer is read again and again. */
+/**
+ * The "Why is it stuck?" section. `isLive`: something is blocking the guest, so the diagnosis is refreshed
+ * periodically.
+ */
 export function StuckSection({ guest, isLive }: { guest: GuestRow; isLive: boolean }) {
   const t = useT()
   const cluster = useClusterId()
@@ -86,7 +89,7 @@ function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
   )
 }
 
-/** In the words of PVE's own tools for this kind of guest. */
+/** The command names of PVE's own tools for this kind of guest. */
 const commandNames = (guest: GuestRow, { params }: StuckReply) => ({
   PID: String(params['pid'] ?? 'PID'),
   HAID: `${guest.kind === 'qemu' ? 'vm' : 'ct'}:${guest.id}`,

@@ -9,7 +9,7 @@ import { StuckSection } from './StuckSection.tsx'
 
 const odd = new Set<GuestRow['state']>(['io-error', 'internal-error', 'guest-panicked', 'prelaunch'])
 
-/** The guest's problems, and the diagnosis if something holds it or the user has asked for it. */
+/** The guest's problems, and the stuck diagnosis if something blocks it or the user has requested it. */
 export function Trouble({ guest }: { guest: GuestRow }) {
   const isAsked = useAddress().search.do === 'diagnose'
   const findings = useOwnFindings().guest(guest)

@@ -24,7 +24,7 @@ const drawn = {
   unknown: { mark: 'unknown', tone: 'unknown' },
 } as const satisfies Record<BoardAccess['state'], { mark: MarkName; tone: Tone }>
 
-/** With what a board starts and shuts down guests: a token of its own in each cluster, which can do nothing else. */
+/** Manages the tokens with which a board starts and shuts down guests: one per cluster, with no other permissions. */
 export function Access({ board }: { board: Board }) {
   const t = useT()
   const query = useQuery(q('listBoardAccess', { params: { board: board.id } }))

@@ -24,7 +24,7 @@ export function AddAddress({ pages, onAdd }: Props) {
     setTyped('')
     setFound(null)
   }
-  // People type "192.168.1.20:8096".
+  // Users type "192.168.1.20:8096".
   const url = /^https?:\/\//.test(typed.trim()) ? typed.trim() : `http://${typed.trim()}`
   return (
     <div className="grid gap-2">

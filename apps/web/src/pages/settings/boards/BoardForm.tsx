@@ -20,7 +20,7 @@ export function NewBoard() {
   return isLoading ? <Loading rows={6} /> : <BoardForm saved={null} first={() => suggestTiles(running, newKey)} />
 }
 
-/** A token that cannot be made is no reason to stop: the board's page says so, and offers other ways. */
+/** Creates the board's tokens. A failure is ignored here: the board's page reports it and offers alternatives. */
 async function makeTokens(board: string): Promise<void> {
   const missing = (await api.listBoardAccess({ params: { board } })).filter(({ state }) => state !== 'ready')
   await Promise.allSettled(missing.map(({ cluster }) => api.makeBoardAccess({ params: { board, cluster } })))
@@ -149,7 +149,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
 type OwnFieldsProps = {
   board: Board
   onChange: (part: Partial<Board>) => void
-  /** null: no tile allows an action, so none is needed. */
+  /** null: no tile allows an action, so no PIN is needed. */
   pin: string | null
   onPin: (pin: string) => void
 }

@@ -66,7 +66,7 @@ export function Embeds({ board: { id } }: { board: Board }) {
   )
 }
 
-/** As the two kinds of pages want it: one frames the board, the other asks for its figures. */
+/** An embed's two URLs: one for a frame that shows the board, and one for pages that request its data. */
 function Addresses({ embed: { id, key } }: { embed: Made }) {
   const t = useT()
   const own = useOwnAddress()
@@ -114,7 +114,7 @@ function AddEmbed({ board, onMade }: { board: string; onMade: (made: Made) => vo
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
     const places = typed.split(/[\s,]+/).filter(Boolean)
-    // People copy the whole address of their dashboard.
+    // Users copy the whole address of their dashboard.
     const origins = places.map((text) => URL.parse(text)?.origin ?? '')
     const wrong = places.find((_, at) => !/^https?:/.test(origins[at] ?? ''))
     setOdd(wrong === undefined ? null : t('boards:embedOdd', { text: cleanText(wrong, 60).plain }))

@@ -3,14 +3,14 @@ import { formatSize } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, cleanText } from '../../../ui/index.ts'
 
-/** A phone's photo has five; more is no picture for a tile, and decoding it may end the tab. */
+/** The file size limit. A phone photo is about 5 MB, and decoding a much larger image may crash the tab. */
 const mostBytes = 15 * 1024 * 1024
-/** Shown at 96 px at most, on screens with two pixels for one. */
+/** The stored size in pixels. Photos are shown at 96 px at most, on screens with double pixel density. */
 const side = 160
 
 type Props = { photo: string | null; onChange: (photo: string | null) => void }
 
-/** A picture of the household's own. It is made small here, so that nothing large is sent or kept. */
+/** Uploads a custom photo for a tile. It is downscaled in the browser, so that nothing large is sent or stored. */
 export function PhotoField({ photo, onChange }: Props) {
   const t = useT()
   const input = useRef<HTMLInputElement>(null)
@@ -54,7 +54,7 @@ export function PhotoField({ photo, onChange }: Props) {
   )
 }
 
-/** The middle of the picture, as a square. */
+/** Crops an image to its central square and downscales it. */
 async function shrink(file: File): Promise<string> {
   const picture = await createImageBitmap(file)
   const cut = Math.min(picture.width, picture.height)
@@ -64,7 +64,7 @@ async function shrink(file: File): Promise<string> {
   const [x, y] = [(picture.width - cut) / 2, (picture.height - cut) / 2]
   canvas.getContext('2d')?.drawImage(picture, x, y, cut, cut, 0, 0, side, side)
   picture.close()
-  // Safari knows no WebP here and answers PNG, which is too large for a photo.
+  // Safari cannot encode WebP and returns PNG, which is too large for a photo.
   const small = canvas.toDataURL('image/webp', 0.8)
   return small.startsWith('data:image/webp') ? small : canvas.toDataURL('image/jpeg', 0.8)
 }

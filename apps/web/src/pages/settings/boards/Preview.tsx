@@ -10,7 +10,7 @@ const screens = { tablet: 'aspect-16/10 max-w-180', upright: 'aspect-10/16 max-w
 type Screen = keyof typeof screens
 const all: readonly Screen[] = ['tablet', 'upright', 'phone']
 
-/** As a device shows it now, with what is typed. */
+/** A live preview of the board with its unsaved changes. */
 export function Preview({ board, isWhole }: { board: Board; isWhole: boolean }) {
   const t = useT()
   const [screen, setScreen] = useState<Screen>('tablet')
@@ -19,7 +19,7 @@ export function Preview({ board, isWhole }: { board: Board; isWhole: boolean }) 
     name,
     locale,
     notices: notices.filter(({ text }) => text.trim() !== ''),
-    // Pictures stay here: they change nothing of what is asked.
+    // Photos are not sent: they do not affect the tiles' states.
     tiles: tiles.map((tile) => ({ ...tile, photo: null })),
   }
   const photos = Object.fromEntries(tiles.flatMap(({ id, photo }) => (photo === null ? [] : [[id, photo]])))

@@ -15,13 +15,13 @@ const known: readonly [RegExp, TilePicture][] = [
   [/cloud|nas|file|samba|share|sync/, 'files'],
 ]
 
-/** "home-assistant" becomes "Home assistant": a first word for it, which the household's own replaces. */
+/** Turns "home-assistant" into "Home assistant", as an initial tile name. */
 function friendly(name: string): string {
   const words = name.replaceAll(/[-_.]+/g, ' ').trim()
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}`.slice(0, 40)
 }
 
-/** The things that a household asks about first. Tools are everything that it hardly knows, such as a database. */
+/** The tile kinds that matter most to a household, first. "Tools" covers what it rarely notices, such as a database. */
 const usefulFirst: readonly TilePicture[] = [
   'internet',
   'home',
@@ -36,7 +36,7 @@ const usefulFirst: readonly TilePicture[] = [
   'games',
   'tools',
 ]
-/** As many as a tablet shows in large letters. */
+/** The number of suggested tiles: as many as fit a tablet in large type. */
 const firstTiles = 8
 
 /** A board that can be seen at all shows that Steward works, so its own guest needs no tile. */

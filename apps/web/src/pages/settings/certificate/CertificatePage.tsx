@@ -13,7 +13,7 @@ import { InstallSteps } from './InstallSteps.tsx'
 import { ReplaceRoot } from './ReplaceRoot.tsx'
 import { systemHere, systems } from './systems.ts'
 
-/** How a device learns to trust this server. A phone that knows nothing of it yet comes here without a sign-in. */
+/** Explains how to make a device trust this server. It needs no sign-in, because a new phone comes here first. */
 export function CertificatePage() {
   const t = useT()
   const query = useQuery(q('readCertificate'))

@@ -4,7 +4,7 @@ import { useT } from '../../../messages/index.ts'
 import { buttonClass, CodeLine, Step, Steps } from '../../../ui/index.ts'
 import type { System } from './systems.ts'
 
-/** The steps for one system, in the words of its own menus. */
+/** The installation steps for one operating system, using the labels of its own menus. */
 export function InstallSteps({ system, root }: { system: System; root: RootCertificate }) {
   const t = useT()
   const { id, file, steps } = system

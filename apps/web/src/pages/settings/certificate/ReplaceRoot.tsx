@@ -3,7 +3,7 @@ import { api, fullAddress } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
 
-/** `file`: as this device wants the new one. */
+/** Replaces the root certificate. `file`: the format in which this device needs the new one. */
 export function ReplaceRoot({ file }: { file: RootFile }) {
   const t = useT()
   return (
@@ -13,7 +13,8 @@ export function ReplaceRoot({ file }: { file: RootFile }) {
       lead={t('certificate:replaceLead')}
       act={async () => {
         await api.replaceRoot()
-        // The browser warns of the new one. An address of the API is no page that the service worker would show instead.
+        // The browser will warn about the new certificate. Open an API URL, which the service worker does not serve
+        // from its cache.
         location.assign(fullAddress(rootFilePath(file)))
       }}
     />

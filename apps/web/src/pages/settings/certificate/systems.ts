@@ -1,6 +1,6 @@
 import type { RootFile } from '@steward/contracts'
 
-/** How each system learns to trust a root: what it wants, and the command of the step that has one. */
+/** How an operating system installs a root certificate: the file format, and the command if a step has one. */
 export type System = {
   id: 'ios' | 'android' | 'windows' | 'macos' | 'linux' | 'pve'
   file: RootFile | null
@@ -36,7 +36,7 @@ export const systems: readonly System[] = [
   { id: 'pve', file: null, steps: ['pve-1'] },
 ]
 
-/** An iPad says that it is a Mac, but no Mac is touched. */
+/** Detects this device's operating system. An iPad claims to be a Mac, but no Mac has a touch screen. */
 export function systemHere({ userAgent, maxTouchPoints }: Navigator): System['id'] {
   if (/iPhone|iPad/.test(userAgent) || (/Mac OS X/.test(userAgent) && maxTouchPoints > 1)) return 'ios'
   if (/Android/.test(userAgent)) return 'android'

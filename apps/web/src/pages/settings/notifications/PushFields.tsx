@@ -7,12 +7,12 @@ import { type PushRefusal, subscribe, type Subscription, whyNoPush } from './pus
 
 type Props = {
   isKept: boolean
-  /** The browser has withdrawn what it had allowed. */
+  /** The browser has revoked the subscription. */
   isExpired: boolean
   onAllowed: (subscription: Subscription, device: string) => void
 }
 
-/** Replaces typed fields: this browser creates their values. */
+/** The fields of a web push target. The browser's subscription supplies the values, so nothing is typed. */
 export function PushFields({ isKept, isExpired, onAllowed }: Props) {
   const t = useT()
   const user = useSession()?.session?.user ?? ''

@@ -10,13 +10,13 @@ import { CheckField, SelectField, TextField } from '../../../ui/index.ts'
 import { PushFields } from './PushFields.tsx'
 import { fieldsOf, valueOf } from './target-choices.ts'
 
-/** Words for a field or a choice of `targetFields`; a test of the texts holds that each is there. */
+/** The label of a field or choice of `targetFields`. A test checks that each exists. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the keys are made from data that `t` cannot list
 const sayer = (t: T) => t as unknown as (key: string) => string
 
 type Secrets = Readonly<Record<string, string>>
 type Props = {
-  /** null while it is not saved yet. */
+  /** null until the target is saved. */
   target: NotificationTarget | null
   choices: TargetChoices
   onChange: (part: Partial<TargetChoices>) => void

@@ -12,7 +12,7 @@ import { TargetForm } from './TargetForm.tsx'
 
 const route = getRouteApi('/inside/settings/notifications/$target')
 
-/** One place that notifications go to, or a new one. */
+/** The page of one notification target, or of a new one. */
 export function TargetPage() {
   const t = useT()
   const { target: id } = route.useParams()

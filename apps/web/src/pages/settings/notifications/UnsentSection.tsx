@@ -22,7 +22,7 @@ import {
 
 type Props = {
   targets: readonly Pick<NotificationTarget, 'id' | 'name'>[]
-  /** By their ids. */
+  /** The cluster names, by id. */
   clusters: ReadonlyMap<string, string>
   when: (at: number) => string
 }
@@ -78,7 +78,7 @@ export function UnsentSection({ targets, clusters, when }: Props) {
 
 type HeldProps = {
   cluster: { id: string; name: string }
-  /** One for each target; none when they are sent. */
+  /** The held problems, one group per target; empty once they are sent. */
   groups: readonly ProblemGroup[]
   when: Props['when']
   onSent: () => void

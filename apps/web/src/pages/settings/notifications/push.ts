@@ -2,19 +2,22 @@
 export type Subscription = { endpoint: string; p256dh: string; auth: string }
 export type PushRefusal = 'insecure' | 'missing' | 'blocked' | 'failed'
 
-/** Why this browser cannot be asked at all; null when it can. */
+/** Why this browser cannot subscribe to push messages; null if it can. */
 export function whyNoPush(): PushRefusal | null {
   if (!isSecureContext) return 'insecure'
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'missing'
   return Notification.permission === 'denied' ? 'blocked' : null
 }
 
-/** Asks the person, then the browser's push service. Only ever after a press: browsers want it so. */
+/**
+ * Asks the user for permission, then subscribes with the browser's push service. Browsers only allow this after a
+ * click.
+ */
 export async function subscribe(publicKey: string): Promise<Subscription | PushRefusal> {
   if ((await Notification.requestPermission()) !== 'granted') return 'blocked'
   const { pushManager } = await navigator.serviceWorker.ready
   try {
-    // One that was made with another key takes nothing from this Steward.
+    // A subscription made with another key would not accept messages from this Steward.
     await (await pushManager.getSubscription())?.unsubscribe()
     const made = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: publicKey })
     const { endpoint, keys } = made.toJSON()

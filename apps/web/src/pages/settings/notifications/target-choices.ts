@@ -1,6 +1,6 @@
 import { targetFields, type QuietHours, type TargetChoices, type TargetField } from '@steward/contracts'
 
-/** In the time zone of the person who chooses it. */
+/** The default quiet hours, in the user's time zone. */
 export const night = (): QuietHours => ({
   from: '22:00',
   to: '07:00',
@@ -32,7 +32,7 @@ export const fieldsOf = (choices: TargetChoices) =>
 
 export const valueOf = ({ settings }: TargetChoices, { name, first = '' }: TargetField) => settings[name] ?? first
 
-/** As the server takes it: only the settings that the chosen service has. */
+/** The request body for a target, with only the settings that the chosen service has. */
 export const bodyOf = (choices: TargetChoices, secrets: Readonly<Record<string, string>>, usualName: string) => {
   const { name, kind, isPrivate, locale, severity, route, quiet, repeatHours, monthly, enabled } = choices
   return {

@@ -47,7 +47,7 @@ function Page() {
 
 function Nodes({ cluster }: { cluster: string }) {
   const t = useT()
-  // Not on the live stream: another person's change, or a run's failed try, is seen after a while.
+  // Polled, because the live stream does not report another user's change or a run's failed attempt.
   const query = useQuery({ ...q('readChannel', { params: { cluster } }), refetchInterval: 15_000 })
   const { data } = query
   const facts = {
@@ -68,7 +68,7 @@ function Nodes({ cluster }: { cluster: string }) {
 const can = ['unlock', 'move', 'services', 'pvecm', 'files', 'ghost', 'packages', 'snippets', 'look'] as const
 const cannot = ['shell', 'kill', 'self', 'root', 'proof'] as const
 
-/** The purpose of the channel, its fixed list of commands, and its limits. */
+/** Explains the purpose of SSH access, its fixed list of commands, and its limits. */
 function AboutChannel({ admin }: { admin: boolean }) {
   const t = useT()
   const user = useSession()?.session?.user

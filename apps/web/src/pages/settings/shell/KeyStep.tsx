@@ -6,7 +6,9 @@ import { Button, CheckField, CodeLine, KeyValues, Notice, Quote } from '../../..
 import type { StepProps } from './step-props.ts'
 import { useChannelAct } from './use-channel-act.ts'
 
-/** The server's key: compared on the node by a person before anybody signs in, and again when it is another one. */
+/**
+ * The host key step: the user compares the key on the node before the first connection, and again whenever it changes.
+ */
 export function KeyStep(props: StepProps) {
   const t = useT()
   const { hostKey, seenHostKey, state } = props.node

@@ -30,7 +30,7 @@ const parts: Record<Step, (props: StepProps) => ReactNode> = {
   prove: ProveStep,
 }
 
-/** One node: its state, the four steps of the set-up, and the removal. */
+/** One node: its state, the four steps of the setup, and the removal. */
 export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow' | 'onDone'>) {
   const t = useT()
   const verdict = useRef<HTMLHeadingElement>(null)
@@ -93,7 +93,7 @@ function Proven({ at }: { at: number | null }) {
   return <p className="text-sm text-ink-2">{t('channel:provenAt', { time: formatMoment(at, locale) })}</p>
 }
 
-/** Why the last try came to nothing, in words and in the other end's own, and what to look at. */
+/** Why the last attempt failed, with the node's own message and what to check. */
 function LastTry({ node }: { node: ChannelNode }) {
   const t = useT()
   const problem = problemOf(node)
@@ -170,7 +170,10 @@ function ProveStep({ cluster, node, isNow, onDone }: StepProps) {
   )
 }
 
-/** The way back: what a person runs on the node, and then Steward's own entry. The commands stay when the entry is gone. */
+/**
+ * Removes SSH access: the commands to run on the node, and then Steward's own entry. The commands stay visible after
+ * the entry is gone.
+ */
 function RemovePart({ cluster, node, commands, onDone }: Omit<StepProps, 'isNow'>) {
   const t = useT()
   const act = useChannelAct(cluster, onDone)

@@ -15,13 +15,16 @@ const named = [
 ] as const
 const isNamed = (what: string): what is (typeof named)[number] => named.some((name) => name === what)
 
-/** Another script, or a command that runs and must not, ends the proof at once; the doors are all tried. */
+/**
+ * Whether verification was aborted. A different script, or a forbidden command that runs, ends it at once; all other
+ * probes are always tried.
+ */
 function hasStopped(probes: readonly ChannelProbe[]): boolean {
   const last = probes.at(-1)
   return last !== undefined && !last.ok && (last.what === 'dispatcher' || !isNamed(last.what))
 }
 
-/** The tests of the last check. Failed ones are shown with the node's own words, the others are folded away. */
+/** The probes of the last verification. Failed ones are shown with the node's message; the others are collapsed. */
 export function ProbeList({ probes }: { probes: readonly ChannelProbe[] }) {
   const t = useT()
   if (probes.length === 0) return null

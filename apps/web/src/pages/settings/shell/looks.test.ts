@@ -10,7 +10,7 @@ test('a node that cannot be reached is not shown as merely unproven', () => {
   expect(lookOf({ ...node, state: 'unconfirmed', problem: 'timeout: no sign-in' })).toBe('away')
 })
 
-test('a try without an answer does not take a proof away, nor hide a changed key', () => {
+test('a try without a response does not take a proof away, nor hide a changed key', () => {
   expect(lookOf({ ...node, state: 'proven', problem: 'unreachable: connect ECONNREFUSED' })).toBe('proven')
   const changed = {
     ...node,

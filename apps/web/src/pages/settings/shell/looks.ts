@@ -1,7 +1,7 @@
 import type { ChannelNode, ChannelState } from '@steward/contracts'
 import type { MarkName, Tone } from '../../../ui/index.ts'
 
-/** The shown state of a node: its own state, or the reason why the set-up cannot continue. */
+/** The shown state of a node: its own state, or the reason why the setup cannot continue. */
 export type Look = ChannelState | 'away' | 'key-refused'
 
 export const drawn = {
@@ -19,14 +19,17 @@ export const drawn = {
 const kinds = ['unreachable', 'refused-address', 'key-refused', 'lost', 'timeout'] as const
 export type Problem = { kind: (typeof kinds)[number] | null; words: string }
 
-/** The server says "kind: words"; the words are the other end's and hostile input. A changed key is a state of its own. */
+/**
+ * Parses the server's "kind: message". The message comes from the node and is untrusted. A changed host key is a
+ * separate state.
+ */
 export function problemOf({ problem, state }: Pick<ChannelNode, 'problem' | 'state'>): Problem | null {
   if (problem === null || state === 'host-key-changed') return null
   const kind = kinds.find((word) => problem.startsWith(`${word}: `)) ?? null
   return { kind, words: kind === null ? problem : problem.slice(kind.length + 2) }
 }
 
-/** A node that is proven stays so when one try got no answer: the next may. */
+/** The display state of a node's SSH access. A verified node stays verified after one attempt without a response. */
 export function lookOf(node: Pick<ChannelNode, 'state' | 'problem' | 'seenHostKey'>): Look {
   const problem = problemOf(node)
   const waits = node.state === 'unproven' || (node.state === 'unconfirmed' && node.seenHostKey === null)
@@ -37,7 +40,7 @@ export function lookOf(node: Pick<ChannelNode, 'state' | 'problem' | 'seenHostKe
 export type Step = 'address' | 'key' | 'install' | 'prove'
 export const steps: readonly Step[] = ['address', 'key', 'install', 'prove']
 
-/** The steps that wait for a person now; those before them are done, those after them cannot be taken yet. */
+/** The steps that the user must act on now. Earlier ones are done, and later ones are not possible yet. */
 export function currentSteps({ state, seenHostKey }: Pick<ChannelNode, 'state' | 'seenHostKey'>): readonly Step[] {
   switch (state) {
     case 'off':

@@ -1,6 +1,6 @@
 import type { ChannelNode, ChannelReply } from '@steward/contracts'
 
-/** Shared by all steps of setting up a node's channel. */
+/** The props shared by all steps of setting up a node's SSH access. */
 export type StepProps = {
   cluster: string
   node: ChannelNode

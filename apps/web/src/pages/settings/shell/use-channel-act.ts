@@ -1,7 +1,7 @@
 import type { ChannelReply } from '@steward/contracts'
 import { invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
 
-/** One change of the channel. Its reply is the new picture; what a failed try has left behind is read again. */
+/** Runs one change to SSH access. Its reply replaces the cached state; after a failure the state is refetched. */
 export function useChannelAct(cluster: string, onDone: () => void) {
   return useSubmit(async (change: () => Promise<ChannelReply>) => {
     try {
