@@ -25,7 +25,7 @@ export function ${Name}Page() {
   return (
     <>
       <PageHead title={t('cluster:${name}Title')} />
-      <ClusterFrame facts={nodes}>
+      <ClusterFrame source={nodes}>
         <Section label={t('cluster:${name}Title')} heavy>
           <DataTable label={t('cluster:${name}Title')} columns={columnsOf(t, cluster)} rows={nodes.rows} keyOf={(node) => node.id} />
         </Section>

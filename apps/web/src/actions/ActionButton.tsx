@@ -4,22 +4,22 @@ import { Button, ButtonLink } from '../ui/index.ts'
 import type { Action } from './action.ts'
 import type { usePerform } from './use-perform.ts'
 
-type Props = Pick<ComponentProps<typeof Button>, 'size' | 'look' | 'tile' | 'offBy' | 'aria-label'> &
+type Props = Pick<ComponentProps<typeof Button>, 'size' | 'variant' | 'tile' | 'offBy' | 'aria-label'> &
   ReturnType<typeof usePerform> & { action: Action }
 
-export function ActionButton({ action, perform, busy, offBy, ...look }: Props) {
+export function ActionButton({ action, perform, busy, offBy, ...variant }: Props) {
   const { locale } = useSpeech()
   const { label, off, target } = action
-  const icon = look.size === 'small' ? {} : { icon: action.icon }
+  const icon = variant.size === 'small' ? {} : { icon: action.icon }
   if ('link' in target && off === null)
     return (
-      <ButtonLink {...target.link} {...look} {...icon}>
+      <ButtonLink {...target.link} {...variant} {...icon}>
         {label}
       </ButtonLink>
     )
   return (
     <Button
-      {...look}
+      {...variant}
       {...icon}
       {...(offBy !== undefined && { offBy })}
       off={off}

@@ -4,7 +4,7 @@ import { Menu, type MenuItem, type MenuGroup } from '../ui/index.ts'
 import type { Action, Target } from './action.ts'
 import type { Perform } from './use-perform.ts'
 
-type Props = Omit<ComponentProps<typeof Menu>, 'parts' | 'onNear'> & {
+type Props = Omit<ComponentProps<typeof Menu>, 'groups' | 'onNear'> & {
   actions: () => readonly Action[]
   perform: Perform
 }
@@ -18,7 +18,7 @@ export function ActionMenu({ actions, perform, ...menu }: Props) {
     'choices' in target && off === null
       ? { label, items: target.choices.map(toItem) }
       : { label, hint, off, onChoose: () => perform({ label, target }) }
-  const parts = (): MenuGroup[] => {
+  const buildGroups = (): MenuGroup[] => {
     const groups = Map.groupBy(actions(), ({ group }) => group)
     const itemsOf = (group: Action['group']) => (groups.get(group) ?? []).map(toItem)
     return [
@@ -26,5 +26,5 @@ export function ActionMenu({ actions, perform, ...menu }: Props) {
       { items: itemsOf('rare') },
     ]
   }
-  return <Menu {...menu} parts={parts} onNear={() => void loadRunTexts(locale)} />
+  return <Menu {...menu} groups={buildGroups} onNear={() => void loadRunTexts(locale)} />
 }

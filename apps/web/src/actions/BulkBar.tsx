@@ -33,7 +33,7 @@ export function BulkBar({ chosen, hidden, onClear }: Props) {
           .map((action) => (
             <Button
               key={action.id}
-              look="onInk"
+              variant="onInk"
               icon={action.icon}
               aria-disabled={action.off !== null || undefined}
               onClick={() => action.off === null && perform(action)}
@@ -42,14 +42,14 @@ export function BulkBar({ chosen, hidden, onClear }: Props) {
             </Button>
           ))}
         <ActionMenu
-          look="onInk"
+          variant="onInk"
           label={t('run:moreActions')}
           text={t('more')}
           actions={() => actions}
           perform={perform}
         />
       </span>
-      <IconButton look="onInk" icon="x" label={t('run:selectNone')} onClick={onClear} />
+      <IconButton variant="onInk" icon="x" label={t('run:selectNone')} onClick={onClear} />
     </div>
   )
 }

@@ -6,10 +6,10 @@ import { usePerform } from './use-perform.ts'
 
 /** The menu of all ways to create a guest. `short`: show only the plus sign, for phones. */
 export function CreateMenu({
-  look = 'plain',
+  variant = 'plain',
   short = false,
 }: {
-  look?: 'plain' | 'primary' | 'quiet'
+  variant?: 'plain' | 'primary' | 'quiet'
   short?: boolean
 }) {
   const t = useT()
@@ -21,7 +21,7 @@ export function CreateMenu({
       label={label}
       {...(!short && { text: label })}
       icon="plus"
-      look={look}
+      variant={variant}
       actions={() => (context ? createActions(context) : [])}
       perform={perform}
     />

@@ -28,7 +28,7 @@ function HeadActions({ name, list }: { name: string; list: (context: ActionConte
           <ActionButton
             key={action.id}
             action={action}
-            look={action.head === 'fix' ? 'primary' : 'plain'}
+            variant={action.head === 'fix' ? 'primary' : 'plain'}
             tile
             {...(action.off !== null && { offBy: `${id}${reasons.indexOf(action.off)}` })}
             {...performer}

@@ -44,7 +44,7 @@ export function useActionContext(): ActionContext | null {
 function usePvePage(cluster: string): ActionContext['pvePage'] {
   const t = useT()
   const nodes = useNodes().rows
-  const { facts } = useCluster()
+  const { clusterStatus } = useCluster()
   const connections = useQuery({ ...q('listConnections'), enabled: useAdministers(cluster), staleTime: 60_000 })
   return (node, id) => {
     const endpoints = connections.data?.find((one) => one.id === cluster)?.endpoints ?? []
@@ -53,7 +53,11 @@ function usePvePage(cluster: string): ActionContext['pvePage'] {
     const reported = (online.find(({ name }) => name === node) ?? online[0])?.address
     const endpoint = known ?? (reported ? { host: reported, port: pvePort } : undefined)
     if (!endpoint)
-      return { off: t(facts && seesOwnTasksOnly(facts) ? 'actions:off-no-address-right' : 'actions:off-no-address') }
+      return {
+        off: t(
+          clusterStatus && seesOwnTasksOnly(clusterStatus) ? 'actions:off-no-address-right' : 'actions:off-no-address',
+        ),
+      }
     const { host, port } = endpoint
     const bracketed = host.includes(':') && !host.startsWith('[') ? `[${host}]` : host
     return { url: `https://${bracketed}:${port}/#v1:0:=${encodeURIComponent(id)}` }

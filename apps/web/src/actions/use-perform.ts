@@ -11,9 +11,9 @@ export function usePerform(): { perform: Perform; busy: string | null } {
   const cluster = useClusterId()
   const router = useRouter()
   const [busy, setBusy] = useState<string | null>(null)
-  const start = async (label: string, { start: wanted }: Extract<Target, { start: unknown }>) => {
+  const start = async (label: string, { start: runRequest }: Extract<Target, { start: unknown }>) => {
     setBusy(label)
-    await startOrConfirm(cluster, wanted, label)
+    await startOrConfirm(cluster, runRequest, label)
     setBusy(null)
   }
   const perform: Perform = ({ label, target }) => {

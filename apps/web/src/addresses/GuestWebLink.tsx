@@ -5,17 +5,17 @@ import { cx, Icon } from '../ui/index.ts'
 /** The server sends links in their standard form, in which the host is ASCII and ends at the first slash. */
 export const hostOf = (link: string): string => link.split('/')[2] ?? link
 
-const looks = {
+const variants = {
   plain: 'gap-1.5 text-ink-2 hover:text-accent hover:underline',
   accent: 'link-action gap-1.5',
   /** Shows only the arrow icon. */
   icon: 'size-control justify-center rounded-md hover:bg-hover',
 }
 
-type Props = { guest: Pick<GuestRow, 'webPage'>; look?: keyof typeof looks }
+type Props = { guest: Pick<GuestRow, 'webPage'>; variant?: keyof typeof variants }
 
 /** The confirmed link to a guest's web page, or nothing. */
-export function GuestWebLink({ guest: { webPage }, look = 'plain' }: Props) {
+export function GuestWebLink({ guest: { webPage }, variant = 'plain' }: Props) {
   const t = useT()
   if (webPage === null) return null
   const host = hostOf(webPage)
@@ -27,11 +27,11 @@ export function GuestWebLink({ guest: { webPage }, look = 'plain' }: Props) {
       title={webPage}
       aria-label={t('addresses:open', { host })}
       data-apart
-      className={cx('tap relative inline-flex max-w-full min-w-0 items-center align-middle', looks[look])}
+      className={cx('tap relative inline-flex max-w-full min-w-0 items-center align-middle', variants[variant])}
     >
-      {look !== 'icon' && <span className="truncate">{host}</span>}
+      {variant !== 'icon' && <span className="truncate">{host}</span>}
       <span className="shrink-0 text-accent">
-        <Icon name="web" size={look === 'icon' ? 20 : 14} />
+        <Icon name="web" size={variant === 'icon' ? 20 : 14} />
       </span>
     </a>
   )

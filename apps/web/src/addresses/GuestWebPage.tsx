@@ -18,13 +18,13 @@ export function GuestWebPage({ guest }: { guest: GuestRow }) {
   const mayEdit = useOffered().has('guest-web-page') && isSignedIn && !guest.template
   const { webPage, proposedWebPage } = guest
   if (!mayEdit)
-    return webPage === null ? <span className="text-ink-3">–</span> : <GuestWebLink guest={guest} look="accent" />
+    return webPage === null ? <span className="text-ink-3">–</span> : <GuestWebLink guest={guest} variant="accent" />
   const open = () => setOpen(true)
   return (
     <span className="inline-flex max-w-full items-center gap-x-1.5">
       {webPage !== null ? (
         <>
-          <GuestWebLink guest={guest} look="accent" />
+          <GuestWebLink guest={guest} variant="accent" />
           <IconButton size="small" icon="pencil" label={t('webPage:edit')} onClick={open} />
         </>
       ) : (

@@ -20,10 +20,10 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
   const [isInvalid, setInvalid] = useState(false)
   const title = t('webPage:title', { name: inSentence(guest.name ?? guest.id, 63) })
   const submit = useSubmit(async (url: string | null) => {
-    const wanted = { runbook: 'guest-web-page', input: { vmid: guest.vmid, url } } as const
-    const id = await startIfHarmless(cluster, wanted)
+    const runRequest = { runbook: 'guest-web-page', input: { vmid: guest.vmid, url } } as const
+    const id = await startIfHarmless(cluster, runRequest)
     onClose()
-    if (id === null) confirmRun(cluster, wanted, title)
+    if (id === null) confirmRun(cluster, runRequest, title)
     else followRun(cluster, id)
   })
   const save = (event: SyntheticEvent) => {
@@ -48,13 +48,13 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
         />
         <FormError error={submit.error} />
         <div className="flex flex-wrap gap-2">
-          <Button type="submit" look="primary" busy={submit.busy}>
+          <Button type="submit" variant="primary" busy={submit.busy}>
             {t(typed === proposal ? 'webPage:confirm' : 'save')}
           </Button>
           <Button onClick={onClose}>{t('cancel')}</Button>
           {guest.webPage !== null && (
             <span className="ms-auto">
-              <Button look="quiet" onClick={() => !submit.busy && submit.run(null)}>
+              <Button variant="quiet" onClick={() => !submit.busy && submit.run(null)}>
                 {t('webPage:remove')}
               </Button>
             </span>

@@ -89,29 +89,29 @@ test('a list that was under way when its patch came is read again', () => {
 
 test('after a pause the quorum and the connection are read again', () => {
   const client = new QueryClient()
-  const facts = ['readCluster', { params: { cluster: 'home' } }]
-  client.setQueryData(facts, { id: 'home' })
+  const statusKey = ['readCluster', { params: { cluster: 'home' } }]
+  client.setQueryData(statusKey, { id: 'home' })
   applyLive(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
-  expect(client.getQueryState(facts)?.isInvalidated).toBe(true)
+  expect(client.getQueryState(statusKey)?.isInvalidated).toBe(true)
 })
 
 test('a slow response does not replace newer data from the stream', async () => {
   const client = new QueryClient()
   keepNewestStatus(client)
   const queryKey = ['readCluster', { params: { cluster: 'home' } }]
-  const facts = (at: number, version: string) => ({ id: 'home', at, version }) as ClusterStatus
+  const statusKey = (at: number, version: string) => ({ id: 'home', at, version }) as ClusterStatus
   const read = (answer: ClusterStatus) => client.fetchQuery({ queryKey, queryFn: async () => answer })
   const slow = Promise.withResolvers<ClusterStatus>()
   const reading = client.fetchQuery({ queryKey, queryFn: () => slow.promise })
-  applyLive(client, 'home', { type: 'cluster', cluster: facts(2000, 'told') })
-  slow.resolve(facts(1000, 'read before'))
+  applyLive(client, 'home', { type: 'cluster', cluster: statusKey(2000, 'told') })
+  slow.resolve(statusKey(1000, 'read before'))
   await reading
-  expect(client.getQueryData(queryKey)).toEqual(facts(2000, 'told'))
-  await read(facts(3000, 'read after'))
-  expect(client.getQueryData(queryKey)).toEqual(facts(3000, 'read after'))
+  expect(client.getQueryData(queryKey)).toEqual(statusKey(2000, 'told'))
+  await read(statusKey(3000, 'read after'))
+  expect(client.getQueryData(queryKey)).toEqual(statusKey(3000, 'read after'))
   // The server's clock was set back by an hour, and its new status must be accepted.
-  await read(facts(3000 - 3_600_000, 'clock set back'))
-  expect(client.getQueryData(queryKey)).toEqual(facts(3000 - 3_600_000, 'clock set back'))
+  await read(statusKey(3000 - 3_600_000, 'clock set back'))
+  expect(client.getQueryData(queryKey)).toEqual(statusKey(3000 - 3_600_000, 'clock set back'))
 })
 
 test('a first response that was under way when a run ended is asked for again', async () => {

@@ -28,7 +28,7 @@ export function BoardFace({
   isPreview = false,
 }: Props) {
   const Sentence = isPreview ? 'h2' : 'h1'
-  const words = wordsOf(locale)
+  const strings = wordsOf(locale)
   const shown = staleSince === null ? tiles : tiles.map(forgotten)
   const [place, columns] = useColumns(tiles.length)
   const [opened, setOpened] = useState<string | null>(null)
@@ -37,10 +37,10 @@ export function BoardFace({
     <div className="flex h-full min-h-0 flex-col gap-[2vmin]" lang={locale}>
       <header className="flex flex-wrap items-baseline justify-between gap-x-6">
         <Sentence className="text-[clamp(1.5rem,6cqmin,4.5rem)] leading-tight font-semibold tracking-tight">
-          {staleSince === null ? headline(shown, words) : words.offline}
+          {staleSince === null ? headline(shown, strings) : strings.offline}
         </Sentence>
         <p className="ms-auto flex items-baseline gap-x-6 text-ink-2">
-          {staleSince !== null && words.asOf(moment(staleSince, locale))}
+          {staleSince !== null && strings.asOf(moment(staleSince, locale))}
           {clock !== undefined && (
             <time className="text-[clamp(1.25rem,5cqmin,3.5rem)] leading-tight tabular-nums">
               {moment(clock / 1000, locale)}
@@ -48,7 +48,7 @@ export function BoardFace({
           )}
         </p>
       </header>
-      <Notices notices={notices} isMaintained={isMaintained} locale={locale} words={words} />
+      <Notices notices={notices} isMaintained={isMaintained} locale={locale} strings={strings} />
       <ul
         ref={place}
         className="grid min-h-0 flex-1 auto-rows-fr grid-cols-[repeat(var(--columns),minmax(0,1fr))] gap-[1.5vmin]"
@@ -59,15 +59,15 @@ export function BoardFace({
             key={tile.id}
             tile={tile}
             photo={photos?.[tile.id]}
-            words={words}
+            strings={strings}
             locale={locale}
             onOpen={press && (() => setOpened(tile.id))}
           />
         ))}
       </ul>
-      {tiles.length === 0 && <p className="text-lg text-ink-2">{words.nothing}</p>}
+      {tiles.length === 0 && <p className="text-lg text-ink-2">{strings.nothing}</p>}
       {press && openTile && (
-        <TileDialog tile={openTile} words={words} locale={locale} press={press} onClose={() => setOpened(null)} />
+        <TileDialog tile={openTile} strings={strings} locale={locale} press={press} onClose={() => setOpened(null)} />
       )}
     </div>
   )
@@ -84,7 +84,7 @@ const forgotten = (tile: TileView): TileView => ({
 })
 
 /** Tile styles by state. Colour is never the only signal: each state also has a label and a distinct icon. */
-const looks: Readonly<Record<TileState, string>> = {
+const variants: Readonly<Record<TileState, string>> = {
   works: 'border-line',
   'cared-for': 'border-warn bg-warn-wash',
   off: 'border-line bg-sunk',
@@ -102,22 +102,22 @@ const marks: Readonly<Record<TileState, { sign: string; tone: string }>> = {
 type TileProps = {
   tile: TileView
   photo: string | undefined
-  words: BoardWords
+  strings: BoardWords
   locale: BoardView['locale']
   onOpen: (() => void) | undefined
 }
 
-function Tile({ tile, photo, words, locale, onOpen }: TileProps) {
+function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
   const { name, picture, since, help, backupAt, actions, pressed } = tile
   const state = pressed?.state === 'running' ? 'cared-for' : tile.state
   const { sign, tone } = marks[state]
   const isTold = state !== 'works' && state !== 'unknown'
-  const says = pressed?.state === 'running' ? words.doing[pressed.action] : words[state]
+  const says = pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state]
   const isSince = isTold && !pressed && since !== null
   const isHelped = state !== 'works' && help !== ''
   // The name is largest and "works" is plain, so that the one failure stands out.
   return (
-    <li className={`@container-[size] relative min-h-20 overflow-hidden rounded-lg border-2 ${looks[state]}`}>
+    <li className={`@container-[size] relative min-h-20 overflow-hidden rounded-lg border-2 ${variants[state]}`}>
       <div className="flex h-full flex-col justify-center-safe gap-[3cqh] px-[6cqw] text-[clamp(0.9375rem,min(18cqh,10cqw),5rem)] leading-tight">
         <p className="flex min-w-0 items-center gap-[0.4em] font-semibold">
           <TilePicture name={picture} photo={photo} />
@@ -130,17 +130,17 @@ function Tile({ tile, photo, words, locale, onOpen }: TileProps) {
           <span>{says}</span>
         </p>
         <div className="text-[max(0.5em,0.875rem)] text-ink-2 empty:hidden">
-          {pressed?.state === 'failed' && <p>{words.failed[pressed.action]}</p>}
-          {isSince && <p>{words.since(moment(since, locale))}</p>}
+          {pressed?.state === 'failed' && <p>{strings.failed[pressed.action]}</p>}
+          {isSince && <p>{strings.since(moment(since, locale))}</p>}
           {isHelped && <p className="line-clamp-2">{help}</p>}
-          {!isHelped && backupAt !== null && <p>{words.backup(dayOf(backupAt, locale))}</p>}
+          {!isHelped && backupAt !== null && <p>{strings.backup(dayOf(backupAt, locale))}</p>}
         </div>
       </div>
       {onOpen && actions.length > 0 && (
         <button
           type="button"
           className="absolute inset-0 grid place-content-start justify-end p-[0.4em] text-[clamp(1rem,12cqh,2.5rem)] leading-none text-ink-3 active:bg-selected/50"
-          aria-label={words.openTile(name)}
+          aria-label={strings.openTile(name)}
           onClick={onOpen}
         >
           ⋯

@@ -1,28 +1,28 @@
 import type { BoardNotice, BoardView } from '@steward/contracts'
 import { moment, type BoardWords } from './words.ts'
 
-type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { words: BoardWords }
+type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { strings: BoardWords }
 
 /** Notices for the household: announcements, and a running change. */
-export function Notices({ notices, isMaintained, locale, words }: Props) {
+export function Notices({ notices, isMaintained, locale, strings }: Props) {
   if (notices.length === 0 && !isMaintained) return null
   return (
     <ul className="grid gap-1 border-s-4 border-notice ps-3 text-[clamp(1rem,3cqmin,2rem)] leading-snug">
       {notices.map((notice) => (
         <li key={`${notice.text} ${notice.from}`}>
           {notice.text}
-          <span className="text-ink-2"> {whenOf(notice, { locale, words })}</span>
+          <span className="text-ink-2"> {whenOf(notice, { locale, strings })}</span>
         </li>
       ))}
-      {isMaintained && <li>{words.maintained}</li>}
+      {isMaintained && <li>{strings.maintained}</li>}
     </ul>
   )
 }
 
 /** Formats a notice's period. The date is omitted for today, and the start once it has passed. */
-function whenOf({ from, until }: BoardNotice, { locale, words }: Pick<Props, 'locale' | 'words'>): string {
+function whenOf({ from, until }: BoardNotice, { locale, strings }: Pick<Props, 'locale' | 'strings'>): string {
   const hasBegun = from === null || from <= Date.now() / 1000
-  if (hasBegun) return until === null ? '' : words.until(moment(until, locale))
+  if (hasBegun) return until === null ? '' : strings.until(moment(until, locale))
   const start = moment(from, locale)
   if (until === null) return start
   const isSameDay = new Date(from * 1000).toDateString() === new Date(until * 1000).toDateString()

@@ -5,7 +5,15 @@ const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9']
 const key = 'grid min-h-16 place-content-center rounded-lg border border-line-control text-2xl active:bg-selected'
 
 /** A PIN pad with large keys for a wall tablet, and a field for a physical keyboard. */
-export function PinPad({ words, isBusy, onPin }: { words: BoardWords; isBusy: boolean; onPin: (pin: string) => void }) {
+export function PinPad({
+  strings,
+  isBusy,
+  onPin,
+}: {
+  strings: BoardWords
+  isBusy: boolean
+  onPin: (pin: string) => void
+}) {
   const [pin, setPin] = useState('')
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
@@ -22,8 +30,8 @@ export function PinPad({ words, isBusy, onPin }: { words: BoardWords; isBusy: bo
         // Browsers must not save the PIN, and no keyboard may cover the keys.
         autoComplete="one-time-code"
         inputMode="none"
-        aria-label={words.pin}
-        placeholder={words.pin}
+        aria-label={strings.pin}
+        placeholder={strings.pin}
         value={pin}
         onChange={(event) => setPin(event.target.value.replaceAll(/\D/g, '').slice(0, 12))}
       />
@@ -33,7 +41,7 @@ export function PinPad({ words, isBusy, onPin }: { words: BoardWords; isBusy: bo
             {digit}
           </button>
         ))}
-        <button type="button" className={key} aria-label={words.digitBack} onClick={() => setPin(pin.slice(0, -1))}>
+        <button type="button" className={key} aria-label={strings.digitBack} onClick={() => setPin(pin.slice(0, -1))}>
           ⌫
         </button>
         <button type="button" className={key} onClick={() => add('0')}>

@@ -7,14 +7,14 @@ import { moment, type BoardWords } from './words.ts'
 export type Press = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
 type Props = {
   tile: TileView
-  words: BoardWords
+  strings: BoardWords
   locale: BoardView['locale']
   press: Press
   onClose: () => void
 }
 
 /** The actions of a tile: one press, and the PIN unless it was typed recently. */
-export function TileDialog({ tile, words, locale, press, onClose }: Props) {
+export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const [chosen, setChosen] = useState<TileAction | null>(null)
   const [isBusy, setBusy] = useState(false)
@@ -29,13 +29,13 @@ export function TileDialog({ tile, words, locale, press, onClose }: Props) {
     if (reply?.result === 'started') return onClose()
     const needsPin = reply === null || reply.result === 'wrong-pin'
     setChosen(needsPin ? action : null)
-    if (reply) setTold(sayReply(reply, { words, locale }))
+    if (reply) setTold(sayReply(reply, { strings, locale }))
   }
   return (
     <dialog
       ref={dialog}
       className="m-auto w-[min(24rem,92vw)] rounded-lg bg-sheet p-5 text-ink shadow-pop backdrop:bg-scrim"
-      aria-label={words.openTile(tile.name)}
+      aria-label={strings.openTile(tile.name)}
       onClose={onClose}
     >
       <div className="grid gap-4">
@@ -53,14 +53,14 @@ export function TileDialog({ tile, words, locale, press, onClose }: Props) {
               className="min-h-16 rounded-lg border border-line-control text-xl font-medium active:bg-selected"
               onClick={() => void ask(action, null)}
             >
-              {words.actions[action]}
+              {strings.actions[action]}
             </button>
           ))
         ) : (
-          <PinPad words={words} isBusy={isBusy} onPin={(pin) => void ask(chosen, pin)} />
+          <PinPad strings={strings} isBusy={isBusy} onPin={(pin) => void ask(chosen, pin)} />
         )}
         <button type="button" className="min-h-touch text-lg text-ink-2" onClick={onClose}>
-          {words.close}
+          {strings.close}
         </button>
       </div>
     </dialog>
@@ -69,17 +69,17 @@ export function TileDialog({ tile, words, locale, press, onClose }: Props) {
 
 type Told = PressReply | { result: 'no-answer' }
 
-function sayReply(reply: Told, { words, locale }: Pick<Props, 'words' | 'locale'>): string {
+function sayReply(reply: Told, { strings, locale }: Pick<Props, 'strings' | 'locale'>): string {
   switch (reply.result) {
     case 'wrong-pin':
-      return words.wrongPin(reply.triesLeft)
+      return strings.wrongPin(reply.triesLeft)
     case 'pin-locked':
-      return words.pinLocked(moment(reply.until, locale))
+      return strings.pinLocked(moment(reply.until, locale))
     case 'paused':
-      return words.paused
+      return strings.paused
     case 'no-answer':
-      return words.noAnswer
+      return strings.noAnswer
     default:
-      return words.notNow
+      return strings.notNow
   }
 }

@@ -25,8 +25,8 @@ const own = wordsOf(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')
 const wasPaired = memory.kept() !== null
 
 function BoardPage({ begin }: { begin: Heard }) {
-  const { reply, heardAt, isFromMemory, isGone, look } = useBoard(begin)
-  const press = usePress(look)
+  const { reply, heardAt, isFromMemory, isGone, poll } = useBoard(begin)
+  const press = usePress(poll)
   const now = useTicks(everyMs)
   useAwake()
   useNight(now)
@@ -42,7 +42,7 @@ function BoardPage({ begin }: { begin: Heard }) {
         ) : isGone || reply?.state === 'locked' ? (
           <Stopped isLocked={reply?.state === 'locked'} wasPaired={reply?.state === 'shown'} />
         ) : reply?.state === 'waiting' ? (
-          <Pairing code={reply.code} words={own} wasPaired={wasPaired} />
+          <Pairing code={reply.code} strings={own} wasPaired={wasPaired} />
         ) : (
           reply && (
             <BoardFace
@@ -76,7 +76,7 @@ const Stopped = ({ isLocked, wasPaired }: { isLocked: boolean; wasPaired: boolea
 )
 
 type Heard = { reply: BoardReply | null; heardAt: number | null; isFromMemory: boolean; isGone: boolean }
-type Hearing = Heard & { look: () => void }
+type Hearing = Heard & { poll: () => void }
 
 /** Opens the board once, which rotates the device's key, and then polls it. */
 function useBoard(begin: Heard): Hearing {
@@ -84,7 +84,7 @@ function useBoard(begin: Heard): Hearing {
   const build = useRef<string | null>(null)
   const hasFailed = useRef(false)
   const photos = useRef<{ version: number; all: Record<string, string> } | null>(null)
-  const look = useCallback(async (end?: AbortSignal) => {
+  const poll = useCallback(async (end?: AbortSignal) => {
     const signal = AbortSignal.any([AbortSignal.timeout(patienceMs), ...(end ? [end] : [])])
     try {
       const known = photos.current
@@ -118,7 +118,7 @@ function useBoard(begin: Heard): Hearing {
     let end = new AbortController()
     let timer: ReturnType<typeof setTimeout> | undefined
     const follow = async ({ signal }: AbortController) => {
-      await look(signal)
+      await poll(signal)
       if (!signal.aborted) timer = setTimeout(() => void follow(end), everyMs)
     }
     const begin = () => {
@@ -135,8 +135,8 @@ function useBoard(begin: Heard): Hearing {
       stopFollowing()
       rest()
     }
-  }, [look])
-  return { ...heard, look: () => void look() }
+  }, [poll])
+  return { ...heard, poll: () => void poll() }
 }
 
 async function readEmbed(id: string, query: { photos?: number }, signal?: AbortSignal): Promise<BoardReply> {

@@ -19,7 +19,7 @@ type Props = {
 
 /** An event's label needs this share of the width. */
 const labelRoom = 0.25
-const timeLooks = [
+const timeClasses = [
   '',
   '-translate-x-1/2 @max-[15rem]:hidden',
   '-translate-x-1/2 @max-[15rem]:hidden',
@@ -48,15 +48,15 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
   const endsNow = serverNow() - to < (to - from) / 12
   return (
     <div className="@container pointer-events-none absolute inset-0 text-2xs whitespace-nowrap text-ink-3">
-      {[1, 0.5, 0].map((part) => (
+      {[1, 0.5, 0].map((fraction) => (
         <div
-          key={part}
+          key={fraction}
           aria-hidden="true"
-          className={cx('absolute inset-x-0 border-dotted border-line-2', part > 0 && 'border-t')}
-          style={{ top: `${(1 - part) * 100}%` }}
+          className={cx('absolute inset-x-0 border-dotted border-line-2', fraction > 0 && 'border-t')}
+          style={{ top: `${(1 - fraction) * 100}%` }}
         >
           <span className="absolute -top-2.25 right-full pe-1.75">
-            {part === 0 ? '0' : top !== null && format(top * part).replace(/\.0+(?!\d)|(\.\d)0(?!\d)/, '$1')}
+            {fraction === 0 ? '0' : top !== null && format(top * fraction).replace(/\.0+(?!\d)|(\.\d)0(?!\d)/, '$1')}
           </span>
         </div>
       ))}
@@ -65,7 +65,7 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
           <span
             key={time}
             aria-hidden="true"
-            className={cx('absolute top-full mt-1', timeLooks[index])}
+            className={cx('absolute top-full mt-1', timeClasses[index])}
             style={at(time)}
           >
             {time === from && isDay && `${new Date(from * 1000).toLocaleDateString(locale, { weekday: 'short' })} `}

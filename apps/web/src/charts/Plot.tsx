@@ -24,8 +24,8 @@ export function Plot({ table, top }: { table: Table; top: number }) {
       className="absolute inset-0 overflow-hidden [&_canvas]:absolute [&_canvas]:inset-0 [&_canvas]:size-full"
       ref={box}
     >
-      {Object.entries(colours).map(([name, look]) => (
-        <i key={name} hidden data-colour={name} className={look} />
+      {Object.entries(colours).map(([name, style]) => (
+        <i key={name} hidden data-colour={name} className={style} />
       ))}
     </div>
   )

@@ -51,13 +51,13 @@ type Shown = {
 }
 
 /** Renders the loading, error and stale states of a cluster list, and the children once there is data. */
-export function ClusterFrame({ facts, children }: { facts: Shown; children: ReactNode }) {
-  if (facts.error) return <ErrorNotice error={facts.error} onAgain={facts.again} />
-  if (facts.isLoading) return <Loading />
-  if (!facts.isStale || !facts.readAt) return children
+export function ClusterFrame({ source, children }: { source: Shown; children: ReactNode }) {
+  if (source.error) return <ErrorNotice error={source.error} onAgain={source.again} />
+  if (source.isLoading) return <Loading />
+  if (!source.isStale || !source.readAt) return children
   return (
     <>
-      <StaleNote readAt={facts.readAt} />
+      <StaleNote readAt={source.readAt} />
       <div className="text-ink-3">{children}</div>
     </>
   )

@@ -5,7 +5,7 @@ import { useCluster } from './use-rows.ts'
 /** A note that the user only sees their own tasks. Shown wherever tasks are listed or counted. */
 export function OwnTasksNote() {
   const t = useT()
-  const { facts } = useCluster()
-  if (!facts || !seesOwnTasksOnly(facts)) return null
+  const { clusterStatus } = useCluster()
+  if (!clusterStatus || !seesOwnTasksOnly(clusterStatus)) return null
   return <p className="text-xs text-ink-3">{t('overview:tasksOwnOnly')}</p>
 }

@@ -13,7 +13,7 @@ export function Resting({ node, onAgain }: { node: string; onAgain: () => void }
     onAgain()
   })
   return (
-    <Card look="empty">
+    <Card variant="empty">
       <Unknown why={t('restingTitle')} />
       <p className="text-sm text-ink-2 max-w-[68ch]">{t('resting', { node: inSentence(node) })}</p>
       <FormError error={again.error} />

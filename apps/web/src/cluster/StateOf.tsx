@@ -8,14 +8,14 @@ import { useGuestState } from './shutdown.ts'
 import { taskState } from './task-state.ts'
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 
-function Words({ words, withReason }: { words: StateWords; withReason: boolean }) {
+function StateLabel({ display, withReason }: { display: StateWords; withReason: boolean }) {
   return (
-    <State mark={words.mark} tone={words.tone}>
-      <Quote text={words.word} max={60} />
-      {withReason && words.reason !== null && (
+    <State mark={display.mark} tone={display.tone}>
+      <Quote text={display.word} max={60} />
+      {withReason && display.reason !== null && (
         <span className="text-ink-3">
           {' · '}
-          <Quote text={words.reason} max={160} />
+          <Quote text={display.reason} max={160} />
         </span>
       )}
     </State>
@@ -23,15 +23,15 @@ function Words({ words, withReason }: { words: StateWords; withReason: boolean }
 }
 
 export function GuestStateText({ guest, withReason = false }: { guest: GuestRow; withReason?: boolean }) {
-  return <Words words={useGuestState(guest)} withReason={withReason} />
+  return <StateLabel display={useGuestState(guest)} withReason={withReason} />
 }
 
 export function NodeStateText({ node, withReason = false }: { node: NodeRow; withReason?: boolean }) {
-  return <Words words={nodeState(node, useT())} withReason={withReason} />
+  return <StateLabel display={nodeState(node, useT())} withReason={withReason} />
 }
 
 export function TaskStateText({ task, withReason = false }: { task: TaskRow; withReason?: boolean }) {
-  return <Words words={taskState(task, useT())} withReason={withReason} />
+  return <StateLabel display={taskState(task, useT())} withReason={withReason} />
 }
 
 export function UpFor({ since }: { since: number | null }) {

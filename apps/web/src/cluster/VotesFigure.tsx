@@ -6,12 +6,12 @@ const namedUpTo = 8
 
 type Props = { quorum: QuorumStatus; large?: boolean; note?: (node: string) => string }
 
-const looks = {
+const variants = {
   here: 'bg-ink text-on-ink',
   gone: 'border-[1.5px] border-dashed border-critical text-critical',
   unknown: 'border-[1.5px] border-dashed border-line-control bg-hatch text-ink-2',
 }
-const lookOf = (present: boolean | null) => looks[present === null ? 'unknown' : present ? 'here' : 'gone']
+const variantOf = (present: boolean | null) => variants[present === null ? 'unknown' : present ? 'here' : 'gone']
 
 /**
  * Draws one block per vote, with a bracket over the number needed for quorum. With many votes, names are omitted and
@@ -31,9 +31,9 @@ export function VotesFigure({ quorum, large = false, note }: Props) {
     return (
       <span className="flex max-w-66 flex-wrap gap-0.75" role="img" aria-label={label}>
         {sorted.map((vote) => (
-          <span key={vote.node} className={cx('h-3.5 w-2.5 rounded-[1px]', lookOf(vote.present))} />
+          <span key={vote.node} className={cx('h-3.5 w-2.5 rounded-[1px]', variantOf(vote.present))} />
         ))}
-        {device && <span className={cx('h-3.5 w-2.5 rounded-[1px]', lookOf(device.here))} />}
+        {device && <span className={cx('h-3.5 w-2.5 rounded-[1px]', variantOf(device.here))} />}
       </span>
     )
   const blocks = votes.length + (device ? 1 : 0)
@@ -53,7 +53,7 @@ export function VotesFigure({ quorum, large = false, note }: Props) {
     >
       {needed !== null && <Needed needed={needed} blocks={blocks} />}
       {sorted.map((vote) => (
-        <span key={vote.node} className={cx(block, lookOf(vote.present))}>
+        <span key={vote.node} className={cx(block, variantOf(vote.present))}>
           <span className="max-w-full truncate">
             <Quote text={vote.node} max={24} />
             {vote.votes !== 1 && ` ×${vote.votes}`}
@@ -62,7 +62,7 @@ export function VotesFigure({ quorum, large = false, note }: Props) {
         </span>
       ))}
       {device && (
-        <span className={cx(block, lookOf(device.here))}>
+        <span className={cx(block, variantOf(device.here))}>
           <span className="max-w-full truncate">QDevice{device.times}</span>
         </span>
       )}

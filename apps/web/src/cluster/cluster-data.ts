@@ -25,4 +25,4 @@ export function mayHideGuests(node: NodeRow, { guests, nodes }: Pick<ClusterData
 }
 
 export const sectionOf = (cluster: ClusterStatus, name: ClusterStatus['parts'][number]['part']) =>
-  cluster.parts.find(({ part }) => part === name)
+  cluster.parts.find(({ part: section }) => section === name)

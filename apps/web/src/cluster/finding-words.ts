@@ -4,14 +4,14 @@ import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { shortened } from '../ui/index.ts'
 
-type Part = 'title' | 'says' | 'detail' | 'cost'
+type RuleStringKind = 'title' | 'says' | 'detail' | 'cost'
 /** Translates a key that is built from data. The rules' tests check that every such key exists. */
 type Saying = (key: string, params: Record<string, string | number>) => string
 
 /**
  * One of a rule's strings with the finding's values. Names and PVE messages in them are untrusted, and are sanitised.
  */
-export function sayRule(t: T, rule: string, part: Part, params: FindingRow['params'] = {}): string {
+export function sayRule(t: T, rule: string, part: RuleStringKind, params: FindingRow['params'] = {}): string {
   return sayer(t)(`rules:${rule}.${part}`, clean(params, localeOf(t)))
 }
 

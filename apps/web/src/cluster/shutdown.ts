@@ -39,12 +39,12 @@ export function stateDuringShutdown(
   { task, isStuck }: { task: TaskRow | undefined; isStuck: boolean },
   t: T,
 ): TimedState {
-  const words = guestState(guest, t)
-  if (guest.unknown !== null || guest.state !== 'running') return { ...words, since: null }
+  const display = guestState(guest, t)
+  if (guest.unknown !== null || guest.state !== 'running') return { ...display, since: null }
   const since = task?.startedAt ?? null
   if (isStuck)
     return {
-      ...words,
+      ...display,
       mark: 'warn',
       tone: 'warn',
       word: t(
@@ -52,7 +52,7 @@ export function stateDuringShutdown(
       ),
       since,
     }
-  if (!task) return { ...words, since: guest.startedAt }
+  if (!task) return { ...display, since: guest.startedAt }
   const word = t(task.type.endsWith('reboot') ? 'facts:guestRebooting' : 'facts:guestShuttingDown')
-  return { ...words, mark: 'busy', word, since }
+  return { ...display, mark: 'busy', word, since }
 }

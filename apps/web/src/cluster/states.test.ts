@@ -11,9 +11,9 @@ beforeAll(async () => {
   for (const locale of ['en', 'zh-CN'] as const) speak.set(locale, await loadTexts(locale))
 })
 const t = (locale: Locale) => {
-  const words = speak.get(locale)
-  if (!words) throw new Error('texts are not loaded')
-  return words
+  const strings = speak.get(locale)
+  if (!strings) throw new Error('texts are not loaded')
+  return strings
 }
 const guest = {
   state: 'running',

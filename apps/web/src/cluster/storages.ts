@@ -55,23 +55,23 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
 }
 
 /** Local storages that have the same name on every node, merged into one line with the usage of the fullest. */
-export type StorageLine = FoldedStorage & { parts: readonly FoldedStorage[] }
+export type StorageLine = FoldedStorage & { members: readonly FoldedStorage[] }
 
 export function foldByName(storages: readonly FoldedStorage[]): StorageLine[] {
   const groups = Map.groupBy(storages, ({ id, shared, storage, kind }) => (shared ? id : `${storage} ${kind ?? ''}`))
-  return [...groups.values()].flatMap((parts) => {
-    const [fullest] = parts.toSorted((a, b) => (b.fraction ?? -1) - (a.fraction ?? -1))
+  return [...groups.values()].flatMap((members) => {
+    const [fullest] = members.toSorted((a, b) => (b.fraction ?? -1) - (a.fraction ?? -1))
     if (!fullest) return []
-    const known = parts.filter((part) => part.used !== null)
+    const known = members.filter((member) => member.used !== null)
     return [
       {
         ...fullest,
-        parts,
-        isExact: parts.every((part) => part.isExact),
-        nodes: parts.flatMap((part) => part.nodes),
-        reserved: known.reduce((sum, part) => sum + part.reserved, 0),
-        used: known.length === 0 ? null : known.reduce((sum, part) => sum + (part.used ?? 0), 0),
-        max: known.length === 0 ? fullest.max : known.reduce((sum, part) => sum + (part.max ?? 0), 0),
+        members,
+        isExact: members.every((member) => member.isExact),
+        nodes: members.flatMap((member) => member.nodes),
+        reserved: known.reduce((sum, member) => sum + member.reserved, 0),
+        used: known.length === 0 ? null : known.reduce((sum, member) => sum + (member.used ?? 0), 0),
+        max: known.length === 0 ? fullest.max : known.reduce((sum, member) => sum + (member.max ?? 0), 0),
       },
     ]
   })

@@ -32,7 +32,8 @@ const none: readonly never[] = []
 const params = (cluster: string) => ({ params: { cluster } })
 /** Whether Steward is still waiting for PVE's first response, so that empty lists mean nothing yet. */
 const isConnecting = ({ connection }: ClusterStatus): boolean => connection.state === 'connecting'
-const whenRead = ({ parts }: ClusterStatus): number => parts.find(({ part }) => part === 'resources')?.readAt ?? 0
+const whenRead = ({ parts: sections }: ClusterStatus): number =>
+  sections.find(({ part: section }) => section === 'resources')?.readAt ?? 0
 
 function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<Row> {
   const cluster = useClusterId()
@@ -61,8 +62,8 @@ export const useFindings = (): ClusterRows<FindingRow> => useRows(useQuery(q('li
 
 /** When anything of this cluster was read last (Unix seconds). */
 export function useLastRead(): number | null {
-  const { facts } = useCluster()
-  return Math.max(facts ? whenRead(facts) : 0, lastReadOf(useClusterId())) || null
+  const { clusterStatus } = useCluster()
+  return Math.max(clusterStatus ? whenRead(clusterStatus) : 0, lastReadOf(useClusterId())) || null
 }
 
 /**
@@ -70,14 +71,14 @@ export function useLastRead(): number | null {
  * `againMs`.
  */
 export function useCluster({ againMs = false }: { againMs?: number | false } = {}): {
-  facts: ClusterStatus | null
+  clusterStatus: ClusterStatus | null
   error: ApiError | null
   isLoading: boolean
   again: () => void
 } {
   const query = useQuery({ ...q('readCluster', params(useClusterId())), refetchInterval: againMs })
   return {
-    facts: query.data ?? null,
+    clusterStatus: query.data ?? null,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     isLoading: query.isPending,
     again: () => void query.refetch(),

@@ -1,6 +1,6 @@
 import type { Locale } from '@steward/messages'
 
-const words = {
+const unitNames = {
   en: { day: 'd', hour: 'h', minute: 'min', second: 's', between: ' ' },
   'zh-CN': { day: '天', hour: '小时', minute: '分钟', second: '秒', between: ' ' },
 } as const
@@ -19,20 +19,20 @@ export function formatDuration(seconds: number, locale: Locale, precise = false)
   const first = lengths.findIndex(([, length]) => whole >= length)
   const [unit, length] = lengths[first === -1 ? 3 : first] ?? ['second', 1]
   const count = Math.floor(whole / length)
-  const main = `${count}\u00a0${words[locale][unit]}`
+  const main = `${count}\u00a0${unitNames[locale][unit]}`
   const next = lengths[first + 1]
   // "47 d" and "34 min" are precise enough; hours and a few days need the next unit too.
   const wantsNext = precise || (unit === 'day' && count < 10) || (unit === 'hour' && count < 10)
   if (first === -1 || !next || !wantsNext) return main
   const rest = Math.floor((whole % length) / next[1])
-  return rest === 0 ? main : `${main} ${rest}\u00a0${words[locale][next[0]]}`
+  return rest === 0 ? main : `${main} ${rest}\u00a0${unitNames[locale][next[0]]}`
 }
 
 /** Formats an age in its largest unit only, because it updates constantly. */
 export function formatAge(seconds: number, locale: Locale): string {
   const whole = Math.max(0, Math.floor(seconds))
   const [unit, length] = lengths.find(([, size]) => whole >= size) ?? ['second', 1]
-  return `${Math.floor(whole / length)}\u00a0${words[locale][unit]}`
+  return `${Math.floor(whole / length)}\u00a0${unitNames[locale][unit]}`
 }
 
 const clock = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const

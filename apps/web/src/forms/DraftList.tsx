@@ -45,7 +45,7 @@ export function DraftList({ runbook, guest, onOpen }: Props) {
             <Button size="small" onClick={() => onOpen(draft.id)}>
               {t('run:draftOpen')}
             </Button>
-            <Button size="small" look="quiet" onClick={() => void remove(draft)}>
+            <Button size="small" variant="quiet" onClick={() => void remove(draft)}>
               {t('run:draftRemove')}
             </Button>
           </li>

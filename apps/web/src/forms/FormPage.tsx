@@ -18,7 +18,7 @@ import { planStep, useWay } from './use-way.ts'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
-  Plan: ComponentType<{ wanted: RunRequest; onStarted: () => void; onBack: () => void }>
+  Plan: ComponentType<{ runRequest: RunRequest; onStarted: () => void; onBack: () => void }>
   /** Replaces this form by another draft. */
   onOpen: (draft: string) => void
   lead?: string
@@ -35,13 +35,13 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const [showsAll, setShowsAll] = useState(false)
   const [isTypingText, setTypingText] = useState(false)
   const id = useId()
-  const { step, submit, wanted } = steps
+  const { step, submit, runRequest } = steps
   const resting = submit.error?.body?.node
   const failed =
     resting === undefined ? <FormError error={submit.error} /> : <Resting node={resting} onAgain={() => submit.run()} />
   if (way.at === planStep)
-    return wanted ? (
-      <Plan wanted={wanted} onStarted={() => void keeper.drop()} onBack={() => way.go(form.steps.length - 1)} />
+    return runRequest ? (
+      <Plan runRequest={runRequest} onStarted={() => void keeper.drop()} onBack={() => way.go(form.steps.length - 1)} />
     ) : (
       <>
         <Loading rows={5} what={t('run:planReading')} />
@@ -117,7 +117,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
           <Button
-            look={mayFinish ? 'plain' : 'primary'}
+            variant={mayFinish ? 'plain' : 'primary'}
             type="submit"
             busy={steps.isBusy}
             off={whole ? sayRun(t, whole) : null}
@@ -127,7 +127,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}
           {/* Last, so that no button moves when it appears. */}
           {mayFinish && (
-            <Button look="primary" busy={steps.isBusy} onClick={steps.finish}>
+            <Button variant="primary" busy={steps.isBusy} onClick={steps.finish}>
               {t('run:askPlan')}
             </Button>
           )}
@@ -160,7 +160,7 @@ function Cancel() {
   const t = useT()
   const place = useRunNavItem()
   return (
-    <ButtonLink look="quiet" {...place.link}>
+    <ButtonLink variant="quiet" {...place.link}>
       {t('cancel')}
     </ButtonLink>
   )

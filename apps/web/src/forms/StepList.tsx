@@ -50,7 +50,7 @@ const Title = ({ isNow, children }: { isNow: boolean; children: string }) => (
   <span className={isNow ? 'font-semibold' : 'font-medium max-md:sr-only'}>{children}</span>
 )
 
-const looks = {
+const variants = {
   done: 'border-ink bg-ink text-on-ink',
   now: 'border-2 border-accent font-semibold text-accent',
   later: 'border-line-control text-ink-3',
@@ -69,7 +69,7 @@ function Item({ number, state, values, children }: ItemProps) {
     >
       <span
         aria-hidden="true"
-        className={cx('grid size-5.5 flex-none place-items-center rounded-md border text-xs', looks[state])}
+        className={cx('grid size-5.5 flex-none place-items-center rounded-md border text-xs', variants[state])}
       >
         {state === 'done' ? <Icon name="check" size={12} /> : number}
       </span>

@@ -21,7 +21,7 @@ export type ListedStep = {
 /** The steps of a form, one after another, and the plan at their end. */
 export function useFormSteps({ form, vmid, way, state }: Options) {
   const { about, fromAddress, keeper, trigger } = state
-  const { wanted, submit } = useAskedPlan({ form, way, state })
+  const { runRequest, submit } = useAskedPlan({ form, way, state })
   const at = way.at === planStep ? form.steps.length : way.at
   const guestName = guestField(form)
   const askedIn = (index: number) =>
@@ -55,7 +55,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
       : [],
   )
   return {
-    wanted,
+    runRequest,
     submit,
     /** The current step; undefined on the plan step. */
     step: form.steps[at],
@@ -83,9 +83,9 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
 function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   const cluster = useClusterId()
   const { about, known, keeper, getValues, setError, trigger, watch } = state
-  const [wanted, setWanted] = useState<RunRequest | null>(null)
+  const [runRequest, setRunRequest] = useState<RunRequest | null>(null)
   useEffect(() => {
-    const subscription = watch(() => setWanted(null))
+    const subscription = watch(() => setRunRequest(null))
     return () => subscription.unsubscribe()
   }, [watch])
   const stepOf = (name: string) => form.steps.findIndex(({ fields }) => fields.some((field) => field.name === name))
@@ -101,7 +101,7 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
       const next = uncheckedRequest(made)
       queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, made)
       await keeper.flush()
-      setWanted(next)
+      setRunRequest(next)
       way.go(planStep)
     } catch (error) {
       const says = Object.entries(toApiError(error).body?.says ?? {}).map(
@@ -114,7 +114,7 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
     }
   })
   // The page was opened directly at the plan step, on another day or device, so the plan must be requested again.
-  const isMissing = way.at === planStep && wanted === null
+  const isMissing = way.at === planStep && runRequest === null
   const ask = useEffectEvent(() => {
     // A draft has no passwords: without this step, the plan would silently do without one that was typed before.
     const untyped = fieldsOf(form).find(
@@ -126,5 +126,5 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   useEffect(() => {
     if (isMissing) ask()
   }, [isMissing])
-  return { wanted, submit }
+  return { runRequest, submit }
 }

@@ -120,9 +120,9 @@ afterEach(() => {
 })
 
 /** Reads its plan as the page of a plan does. */
-function Plan({ wanted }: { wanted: RunRequest }) {
-  usePlan(wanted, () => undefined)
-  return <output>{JSON.stringify(wanted.input)}</output>
+function Plan({ runRequest }: { runRequest: RunRequest }) {
+  usePlan(runRequest, () => undefined)
+  return <output>{JSON.stringify(runRequest.input)}</output>
 }
 
 /** The page at an address, as after a reload. */

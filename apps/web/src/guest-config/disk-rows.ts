@@ -37,13 +37,13 @@ function diskRow(disk: Disk, source: RowSource): SettingRow {
   const { t, guest } = source
   const { slot, role, path, options, volume } = disk
   const isData = role === 'disk' || role === 'root' || role === 'mount'
-  const words = options.map((option) => t(`guest:disk-${option}`))
+  const labels = options.map((option) => t(`guest:disk-${option}`))
   const edits = editsOf(disk, source)
   return {
     id: slot,
     label: slot,
     value: isData ? sayDisk(disk, t) : role === 'cdrom' ? (volume.split('/').at(-1) ?? '') : t(`guest:role-${role}`),
-    detail: joined(isData ? [path && t('guestSettings:mountedAt', { path }), ...words] : [disk.storage], t),
+    detail: joined(isData ? [path && t('guestSettings:mountedAt', { path }), ...labels] : [disk.storage], t),
     isRisky: options.includes('unsafeCache'),
     keys: [slot],
     // A template's disks are the base of its linked clones.

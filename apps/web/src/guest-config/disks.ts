@@ -54,11 +54,11 @@ const describeDisk = (disk: ConfigDisk, raw: string, kind: GuestKind): Disk => (
   volume: disk.volume,
   size: disk.size,
   path: kind === 'lxc' ? (disk.role === 'root' ? '/' : (disk.options['mp'] ?? null)) : null,
-  options: [...words(disk.options), ...(disk.volume.startsWith('/') ? (['passedThrough'] as const) : [])],
+  options: [...notableOptions(disk.options), ...(disk.volume.startsWith('/') ? (['passedThrough'] as const) : [])],
   raw: `${disk.key}: ${raw}`,
 })
 
-function words(options: Readonly<Record<string, string>>): DiskOption[] {
+function notableOptions(options: Readonly<Record<string, string>>): DiskOption[] {
   const found: DiskOption[] = []
   if (options['discard'] === 'on') found.push('discard')
   if (isOn(options['ssd'])) found.push('ssd')

@@ -65,8 +65,8 @@ export function settingRow(t: T, id: SettingId, plain: Plain): SettingRow {
 }
 
 /** Joins phrases with the language's list separator. */
-export const joined = (parts: readonly (string | null | undefined | false)[], t: T): string =>
-  parts.filter(Boolean).join(t('comma'))
+export const joined = (phrases: readonly (string | null | undefined | false)[], t: T): string =>
+  phrases.filter(Boolean).join(t('comma'))
 
 export const mebi = 1024 ** 2
 

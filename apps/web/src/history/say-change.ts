@@ -5,7 +5,7 @@ import { stateWord } from './state-word.ts'
 
 /** Describes a change, without the name of its object. */
 export function sayChange({ what, from, to, times }: HistoryEvent, t: T): string {
-  const words = (state: string | null) => stateWord(state ?? 'unknown', t)
+  const statusText = (state: string | null) => stateWord(state ?? 'unknown', t)
   switch (what) {
     case 'new':
       return t('history:what-new')
@@ -14,10 +14,10 @@ export function sayChange({ what, from, to, times }: HistoryEvent, t: T): string
     case 'moved':
       return t('history:what-moved', { from: inSentence(from ?? '?'), to: inSentence(to ?? '?') })
     case 'state':
-      return t('history:what-state', { from: words(from), to: words(to) })
+      return t('history:what-state', { from: statusText(from), to: statusText(to) })
     case 'restarted':
       return t('history:what-restarted', { count: times })
     case 'away':
-      return t('history:what-away', { from: words(from), to: words(to), count: times })
+      return t('history:what-away', { from: statusText(from), to: statusText(to), count: times })
   }
 }

@@ -28,5 +28,5 @@ export function uptimeWords(
     pauses > 0 && t('history:pauses', { count: pauses }),
     downSec > 0 && t('history:downFor', { age: formatDuration(downSec, locale) }),
     unknownSec > 0 && known > 0 && t('history:unknownFor', { age: formatDuration(unknownSec, locale) }),
-  ].filter((part) => part !== false)
+  ].filter((phrase) => phrase !== false)
 }

@@ -11,11 +11,11 @@ import { sayCell, sayFrame } from './say.ts'
 import { cellOrigin, type MapShape, type Spot, spotAt } from './shape.ts'
 import { Tank } from './Tank.tsx'
 
-type Props = { picture: ClusterData; busy: ReadonlySet<string>; width: number }
+type Props = { clusterData: ClusterData; busy: ReadonlySet<string>; width: number }
 
-export function ClusterMap({ picture, busy, width }: Props) {
+export function ClusterMap({ clusterData, busy, width }: Props) {
   const t = useT()
-  const { nodes, guests, storages, cluster } = picture
+  const { nodes, guests, storages, cluster } = clusterData
   const { quorum } = cluster
   const shape = useMemo(
     () => layOut({ nodes, guests, storages, quorum, busy, width }),
@@ -149,7 +149,7 @@ function useSpots(shape: MapShape) {
 }
 
 /** The cell styles, in drawing order. */
-const looks = [
+const variants = [
   ['low', 'fill-ink/40'],
   ['mid', 'fill-ink/68'],
   ['high', 'fill-ink'],
@@ -175,7 +175,9 @@ const CellLayer = memo(function CellLayer({ shape }: { shape: MapShape }) {
   const tiny = (shape.frames[0]?.grid.size ?? 0) < 9
   return (
     <g className="group/cells pointer-events-none fill-none" data-tiny={tiny || undefined} aria-hidden="true">
-      {looks.map(([look, paint]) => drawn[look] !== '' && <path key={look} className={paint} d={drawn[look]} />)}
+      {variants.map(
+        ([variant, paint]) => drawn[variant] !== '' && <path key={variant} className={paint} d={drawn[variant]} />,
+      )}
     </g>
   )
 })

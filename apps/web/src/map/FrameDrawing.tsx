@@ -26,11 +26,11 @@ export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
   const cluster = useClusterId()
   const { node, x, y, width, height } = frame
   const gone = isGone(frame)
-  const look = gone ? 'gone' : node.state !== 'online' ? 'away' : node.maintenance ? 'maintained' : 'well'
+  const variant = gone ? 'gone' : node.state !== 'online' ? 'away' : node.maintenance ? 'maintained' : 'well'
   return (
     <>
       <g aria-hidden="true">
-        <path className={cx('fill-none', walls[look])} d={`M${x} ${y + height}V${y}H${x + width}V${y + height}`} />
+        <path className={cx('fill-none', walls[variant])} d={`M${x} ${y + height}V${y}H${x + width}V${y + height}`} />
         {gone && <rect className="fill-[url(#hatch)] opacity-60" x={x} y={y} width={width} height={height} />}
         {!gone && (
           <>
@@ -99,14 +99,14 @@ function Votes({ frame }: { frame: Frame }) {
   if (frame.votes === 0) return null
   const count = Math.min(3, frame.votes)
   const radius = frame.width > 200 ? 4.5 : 3.25
-  const look = frame.present
+  const variant = frame.present
     ? 'stroke-ground'
     : cx('fill-ground [stroke-dasharray:2_1.6]', frame.present === null ? 'stroke-unknown' : 'stroke-critical')
   const first = frame.x + frame.width / 2 - ((count - 1) * radius * 2.6) / 2
   return Array.from({ length: count }, (_, index) => (
     <circle
       key={index}
-      className={cx('stroke-[1.5]', look)}
+      className={cx('stroke-[1.5]', variant)}
       cx={first + index * radius * 2.6}
       cy={frame.y}
       r={radius}
@@ -116,10 +116,10 @@ function Votes({ frame }: { frame: Frame }) {
 
 function useHeadMark(frame: Frame) {
   const t = useT()
-  const words = nodeState(frame.node, t)
-  const looks = new Set(frame.cells.map((cell) => cell.look))
-  if (words.mark !== 'ok') return words.mark
-  const mark = looks.has('critical') ? ('critical' as const) : looks.has('warn') ? ('warn' as const) : null
+  const display = nodeState(frame.node, t)
+  const variants = new Set(frame.cells.map((cell) => cell.variant))
+  if (display.mark !== 'ok') return display.mark
+  const mark = variants.has('critical') ? ('critical' as const) : variants.has('warn') ? ('warn' as const) : null
   return mark
 }
 
@@ -128,7 +128,7 @@ function NamedHead({ frame }: { frame: Frame }) {
   const { node, x, y, width, wall } = frame
   const mark = useHeadMark(frame)
   const left = x + wall + 12
-  const fact =
+  const caption =
     node.state === 'online'
       ? t('overview:frameLoad', {
           cpu: percentOrUnknown(node.cpu, t),
@@ -137,7 +137,7 @@ function NamedHead({ frame }: { frame: Frame }) {
       : sayNode(frame, t)
   const room = width - wall * 2 - 24
   const name = fitText(inSentence(node.name, 40), room * 0.45, 15)
-  const roomForFact = room - (mark ? 18 : 0) - textWidth(name, 15) - 8
+  const roomForCaption = room - (mark ? 18 : 0) - textWidth(name, 15) - 8
   return (
     <>
       {mark && (
@@ -149,7 +149,7 @@ function NamedHead({ frame }: { frame: Frame }) {
         {name}
       </text>
       <text className="fill-ink-3" x={x + width - wall - 12} y={y + 26} textAnchor="end">
-        {fitText(fact, roomForFact, 12)}
+        {fitText(caption, roomForCaption, 12)}
       </text>
     </>
   )
@@ -182,7 +182,7 @@ function FootLabel({ frame }: { frame: Frame }) {
   )
 }
 
-const facts = { critical: 'fill-critical', warn: 'fill-warn', other: 'fill-ink-3' }
+const captionClasses = { critical: 'fill-critical', warn: 'fill-warn', other: 'fill-ink-3' }
 
 /** Draws a name and one value beside each cell, where there is room. */
 function NamedCells({ frame }: { frame: Frame }) {
@@ -194,14 +194,17 @@ function NamedCells({ frame }: { frame: Frame }) {
     if (!guest) return null
     const { x, y } = cellOrigin(grid, index)
     const left = x + grid.size + 9
-    const quiet = cell.look === 'off' || cell.look === 'stopped' || cell.look === 'unknown'
+    const quiet = cell.variant === 'off' || cell.variant === 'stopped' || cell.variant === 'unknown'
     return (
       <g key={guest.id} aria-hidden="true">
         <text className={cx('text-[13px] normal-nums', quiet ? 'fill-ink-2' : 'font-medium')} x={left} y={y + 7}>
           {fitText(guestName(guest), room, 13)}
         </text>
         <text
-          className={cx('text-[11.5px]', facts[cell.look === 'critical' || cell.look === 'warn' ? cell.look : 'other'])}
+          className={cx(
+            'text-[11.5px]',
+            captionClasses[cell.variant === 'critical' || cell.variant === 'warn' ? cell.variant : 'other'],
+          )}
           x={left}
           y={y + 21}
         >
@@ -213,7 +216,7 @@ function NamedCells({ frame }: { frame: Frame }) {
 }
 
 function factOf(guest: GuestRow, t: T): string {
-  const words = guestState(guest, t)
+  const display = guestState(guest, t)
   const runs = guest.state === 'running' && guest.unknown === null && guest.cpu !== null
-  return `${guest.id} · ${runs && guest.cpu !== null ? formatPercent(guest.cpu) : words.word}`
+  return `${guest.id} · ${runs && guest.cpu !== null ? formatPercent(guest.cpu) : display.word}`
 }

@@ -6,14 +6,16 @@ import { ClusterMap } from './ClusterMap.tsx'
 import { MapTable } from './MapTable.tsx'
 
 /** The cluster as a map, or as an equivalent table. */
-export function MapSection({ picture }: { picture: ClusterData }) {
+export function MapSection({ clusterData }: { clusterData: ClusterData }) {
   const t = useT()
   const [view, setView] = useState<'map' | 'table'>('map')
   const { ref, width } = useWidth()
   const busy = useMemo(
     () =>
-      new Set(picture.tasks.flatMap((task) => (task.state === 'running' && !task.unconfirmed ? [task.subject] : []))),
-    [picture.tasks],
+      new Set(
+        clusterData.tasks.flatMap((task) => (task.state === 'running' && !task.unconfirmed ? [task.subject] : [])),
+      ),
+    [clusterData.tasks],
   )
   const options = [
     { value: 'map', label: t('overview:mapMap') },
@@ -25,10 +27,10 @@ export function MapSection({ picture }: { picture: ClusterData }) {
       action={<Segmented label={t('overview:mapSwitch')} value={view} options={options} onChange={setView} />}
     >
       <div ref={ref} className="min-h-32">
-        {picture.nodes.length === 0 && <Empty title={t('overview:mapNone')} />}
-        {picture.nodes.length > 0 && view === 'table' && <MapTable picture={picture} />}
-        {picture.nodes.length > 0 && view === 'map' && width > 0 && (
-          <ClusterMap picture={picture} busy={busy} width={width} />
+        {clusterData.nodes.length === 0 && <Empty title={t('overview:mapNone')} />}
+        {clusterData.nodes.length > 0 && view === 'table' && <MapTable clusterData={clusterData} />}
+        {clusterData.nodes.length > 0 && view === 'map' && width > 0 && (
+          <ClusterMap clusterData={clusterData} busy={busy} width={width} />
         )}
       </div>
     </Section>

@@ -18,19 +18,19 @@ import type { NodeRow } from '@steward/contracts'
 /** `hidden`: guests may be there that this user may not see. */
 type Line = { node: NodeRow; counts: GuestCounts; hidden: boolean; votes: number | null }
 
-export function MapTable({ picture }: { picture: ClusterData }) {
+export function MapTable({ clusterData }: { clusterData: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const lines = useMemo(() => {
-    const own = Map.groupBy(picture.guests, (guest) => guest.node)
-    const votes = new Map(picture.cluster.quorum.votes.map((vote) => [vote.node, vote.votes]))
-    return picture.nodes.map((node) => ({
+    const own = Map.groupBy(clusterData.guests, (guest) => guest.node)
+    const votes = new Map(clusterData.cluster.quorum.votes.map((vote) => [vote.node, vote.votes]))
+    return clusterData.nodes.map((node) => ({
       node,
       counts: countGuests(own.get(node.name) ?? []),
-      hidden: mayHideGuests(node, picture),
+      hidden: mayHideGuests(node, clusterData),
       votes: votes.get(node.name) ?? node.votes,
     }))
-  }, [picture])
+  }, [clusterData])
   const columns = useMemo(() => toColumns(t, cluster), [t, cluster])
   return (
     <DataTable
@@ -43,7 +43,7 @@ export function MapTable({ picture }: { picture: ClusterData }) {
   )
 }
 
-const figures = [
+const countColumns = [
   ['running', 'runningWord'],
   ['trouble', 'troubleWord'],
   ['stopped', 'stoppedWord'],
@@ -79,7 +79,7 @@ function toColumns(t: T, cluster: string): Column<Line>[] {
         </>
       ),
     },
-    ...figures.map(([bucket, head]): Column<Line> => ({
+    ...countColumns.map(([bucket, head]): Column<Line> => ({
       id: bucket,
       head: t(`overview:${head}`),
       onPhone: 'never',
@@ -116,6 +116,6 @@ const load = (id: string, head: string, of: (line: Line) => number | null): Colu
   sortBy: of,
   cell: (line) => {
     const fraction = of(line)
-    return <FigureText figure={fraction === null ? null : percentFigure(fraction)} />
+    return <FigureText quantity={fraction === null ? null : percentFigure(fraction)} />
   },
 })

@@ -5,7 +5,7 @@ import { isInError } from '../cluster/index.ts'
 export type CellLook = 'low' | 'mid' | 'high' | 'busy' | 'stopped' | 'off' | 'paused' | 'unknown' | 'warn' | 'critical'
 
 /** One guest, or several when there is no room for each. */
-export type Cell = { guests: readonly GuestRow[]; look: CellLook; lock: boolean; task: boolean }
+export type Cell = { guests: readonly GuestRow[]; variant: CellLook; lock: boolean; task: boolean }
 
 const someLoad = 0.12
 const muchLoad = 0.6
@@ -32,11 +32,11 @@ export function lookOf(guest: GuestRow): CellLook {
   }
 }
 
-const isTrouble = (look: CellLook) => look === 'critical' || look === 'warn'
+const isTrouble = (variant: CellLook) => variant === 'critical' || variant === 'warn'
 
 const toCell = (guest: GuestRow, busy: ReadonlySet<string>): Cell => ({
   guests: [guest],
-  look: lookOf(guest),
+  variant: lookOf(guest),
   lock: guest.lock !== null,
   task: busy.has(guest.id),
 })
@@ -53,7 +53,7 @@ export function toCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, 
     const group: Cell[] = []
     for (const guest of guests.slice(from, from + perCell)) {
       const cell = toCell(guest, busy)
-      ;(isTrouble(cell.look) ? apart : group).push(cell)
+      ;(isTrouble(cell.variant) ? apart : group).push(cell)
     }
     if (group.length > 0) cells.push(together(group))
   }
@@ -62,11 +62,11 @@ export function toCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, 
 
 function together(group: readonly Cell[]): Cell {
   const counts = new Map<CellLook, number>()
-  for (const { look } of group) counts.set(look, (counts.get(look) ?? 0) + 1)
-  const look = [...counts].reduce((most, next) => (next[1] > most[1] ? next : most))[0]
+  for (const { variant } of group) counts.set(variant, (counts.get(variant) ?? 0) + 1)
+  const variant = [...counts].reduce((most, next) => (next[1] > most[1] ? next : most))[0]
   return {
     guests: group.flatMap((cell) => cell.guests),
-    look,
+    variant,
     lock: group.some((cell) => cell.lock),
     task: group.some((cell) => cell.task),
   }

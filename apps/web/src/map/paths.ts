@@ -29,9 +29,9 @@ export function drawCells(shape: MapShape): CellPaths {
     const { size } = frame.grid
     for (const [index, cell] of frame.cells.entries()) {
       const { x, y } = cellOrigin(frame.grid, index)
-      paths[cell.look] += outlineOf(cell.look, x, y, size)
-      if (cell.look === 'paused') paths.half += `M${r(x)} ${r(y + size / 2)}h${r(size)}v${r(size / 2)}h${r(-size)}z`
-      if (cell.look === 'critical' && size >= 8)
+      paths[cell.variant] += outlineOf(cell.variant, x, y, size)
+      if (cell.variant === 'paused') paths.half += `M${r(x)} ${r(y + size / 2)}h${r(size)}v${r(size / 2)}h${r(-size)}z`
+      if (cell.variant === 'critical' && size >= 8)
         paths.slit += `M${r(x + size * 0.22)} ${r(y + size / 2)}h${r(size * 0.56)}`
       if (cell.lock) paths.lock += boltOf(x, y, size)
       if (cell.task) paths.task += box(x - 1.5, y - 1.5, size + 3)
@@ -42,8 +42,8 @@ export function drawCells(shape: MapShape): CellPaths {
 
 const box = (x: number, y: number, size: number) => `M${r(x)} ${r(y)}h${r(size)}v${r(size)}h${r(-size)}z`
 
-function outlineOf(look: CellLook, x: number, y: number, size: number): string {
-  switch (look) {
+function outlineOf(variant: CellLook, x: number, y: number, size: number): string {
+  switch (variant) {
     case 'off':
       return `M${r(x + size * 0.15)} ${r(y + size / 2)}h${r(size * 0.7)}`
     case 'stopped':

@@ -23,17 +23,17 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
   const [isOther, setOther] = useState(false)
   const submit = useSubmit(async () => {
     const edit = { notes: text, before }
-    const wanted: RunRequest =
+    const runRequest: RunRequest =
       of.runbook === 'guest-notes'
         ? { runbook: of.runbook, input: { vmid: of.vmid, ...edit } }
         : { runbook: of.runbook, input: { node: of.node, ...edit } }
-    const plan = await api.planRun({ params: { cluster }, body: wanted })
+    const plan = await api.planRun({ params: { cluster }, body: runRequest })
     if (plan.checks.some(({ id, level }) => id === 'notes' && level === 'block')) {
       setOther(true)
       return onChanged()
     }
-    if (!isHarmless(plan)) return router.navigate(paths.planRun(cluster, toSearch(wanted)))
-    const { id } = await api.startRun({ params: { cluster }, body: { ...wanted, hash: plan.hash, key: newKey() } })
+    if (!isHarmless(plan)) return router.navigate(paths.planRun(cluster, toSearch(runRequest)))
+    const { id } = await api.startRun({ params: { cluster }, body: { ...runRequest, hash: plan.hash, key: newKey() } })
     for (;;) {
       const run = await api.readRun({ params: { cluster, run: String(id) } })
       if (run.state === 'succeeded') break
@@ -82,7 +82,7 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
       )}
       <FormError error={submit.error} />
       <div className="flex flex-wrap gap-2">
-        <Button look="primary" type="submit" busy={submit.busy}>
+        <Button variant="primary" type="submit" busy={submit.busy}>
           {t('save')}
         </Button>
         <Button onClick={onClose}>{t('cancel')}</Button>

@@ -115,7 +115,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
                   key={result.key}
                   id={`${id}${index}`}
                   result={result}
-                  words={wordsOf(typed)}
+                  terms={wordsOf(typed)}
                   isChosen={index === chosen}
                   onPoint={() => setAt(index)}
                   onGo={() => go(result)}

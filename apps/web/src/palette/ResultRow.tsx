@@ -4,7 +4,7 @@ import type { Result } from './result.ts'
 type Props = {
   id: string
   result: Result
-  words: readonly string[]
+  terms: readonly string[]
   isChosen: boolean
   onPoint: () => void
   onGo: () => void
@@ -13,7 +13,7 @@ type Props = {
 export function ResultRow({
   id,
   result: { icon, name, about, note, off = null },
-  words,
+  terms,
   isChosen,
   onPoint,
   onGo,
@@ -35,7 +35,7 @@ export function ResultRow({
     >
       <Icon name={icon} />
       <span className="min-w-0 truncate">
-        <Marked text={cleanText(name, 120).plain} words={words} />
+        <Marked text={cleanText(name, 120).plain} terms={terms} />
         {about !== undefined && <small className="ms-1 text-xs text-ink-3"> {cleanText(about, 120).plain}</small>}
       </span>
       <span className="ms-auto max-w-2/5 flex-none truncate text-xs text-ink-3">
@@ -51,16 +51,16 @@ export function ResultRow({
   )
 }
 
-function Marked({ text, words }: { text: string; words: readonly string[] }) {
-  if (words.length === 0) return text
-  const pattern = words.map((word) => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
-  return text.split(new RegExp(`(${pattern})`, 'i')).map((part, index) =>
+function Marked({ text, terms }: { text: string; terms: readonly string[] }) {
+  if (terms.length === 0) return text
+  const pattern = terms.map((word) => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
+  return text.split(new RegExp(`(${pattern})`, 'i')).map((segment, index) =>
     index % 2 === 0 ? (
-      part
+      segment
     ) : (
       // oxlint-disable-next-line react/no-array-index-key -- parts of a text have no identity but their place
       <b key={index} className="font-semibold">
-        {part}
+        {segment}
       </b>
     ),
   )

@@ -41,10 +41,10 @@ export function match({ name, subject = '', also }: Searchable, word: string): n
 
 /** The best results for all search terms: each must match the name or a secondary field. */
 export function rank<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
-  const words = wordsOf(typed)
-  if (words.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)
+  const terms = wordsOf(typed)
+  if (terms.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)
   const scored = items.flatMap((item) => {
-    const points = words.map((word) => match(item, word))
+    const points = terms.map((word) => match(item, word))
     if (points.includes(0)) return []
     return [{ item, points: points.reduce((sum, one) => sum + one) + kindBonus[item.kind] - item.name.length / 100 }]
   })

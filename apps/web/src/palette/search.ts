@@ -8,10 +8,10 @@ const namesThing = 40
 
 /** Searches for an action, an object or both, and groups the results by kind, best first. */
 export function search(typed: string, things: readonly Thing[], others: readonly Result[]): Result[] {
-  const words = wordsOf(typed)
-  const named = (words.length > 1 ? things.filter(({ more }) => more) : [])
+  const terms = wordsOf(typed)
+  const named = (terms.length > 1 ? things.filter(({ more }) => more) : [])
     .map((thing) => {
-      const points = words.map((word) => match({ ...thing, also: thing.also.slice(0, 1) }, word))
+      const points = terms.map((word) => match({ ...thing, also: thing.also.slice(0, 1) }, word))
       return { thing, points: points.filter((one) => one >= namesThing).reduce((sum, one) => sum + one, 0) }
     })
     .filter(({ points }) => points > 0)

@@ -19,7 +19,7 @@ export function useSearch(isActive: boolean): (typed: string, verb: string | nul
   const guests = useGuests().rows
   const other = useOtherLanguage(locale) ?? t
   const elsewhere = useOtherClusters(isActive)
-  const user = { administers: useAdministers(cluster), isFrozen: (useCluster().facts?.freeze ?? null) !== null }
+  const user = { administers: useAdministers(cluster), isFrozen: (useCluster().clusterStatus?.freeze ?? null) !== null }
   if (!context) return () => []
   const source = { context, other }
   return (typed, verb) => {

@@ -12,7 +12,7 @@ type Props = {
   fixes: readonly [guide: string, rule?: string]
   vmid: number
   snapshot?: string
-  look?: 'primary' | 'plain'
+  variant?: 'primary' | 'plain'
 }
 
 /** A link beside a guide to the plan that automates it. Renders nothing if the server has none. */
@@ -25,23 +25,23 @@ export function FixLink(props: Props) {
 }
 
 function Way(props: Props) {
-  const { fixes, vmid, snapshot, look = 'plain' } = props
+  const { fixes, vmid, snapshot, variant = 'plain' } = props
   const t = useT()
   const cluster = useClusterId()
   const offered = useOffered()
-  const wanted = fixes
+  const runRequest = fixes
     .flatMap((fix) => fix ?? [])
     .map((fix) => fixFor(fix, vmid, offered))
     .find((found) => found !== null)
-  if (!wanted)
+  if (!runRequest)
     return <OfferLinks fixes={fixes} about={{ vmid: String(vmid) }} {...(snapshot !== undefined && { snapshot })} />
   return (
     <div className="flex flex-wrap items-center gap-2">
-      <ButtonLink {...paths.planRun(cluster, toSearch(wanted))} look={look}>
-        {t(`actions:${wanted.act}`)}
+      <ButtonLink {...paths.planRun(cluster, toSearch(runRequest))} variant={variant}>
+        {t(`actions:${runRequest.act}`)}
         <Icon name="arrow" size={14} />
       </ButtonLink>
-      {wanted.act === 'rescue' && (
+      {runRequest.act === 'rescue' && (
         <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: 'guest-rescue', input: { vmid, after: 'start' } }))}>
           {t('actions:rescue-start')}
           <Icon name="arrow" size={14} />

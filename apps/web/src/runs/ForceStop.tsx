@@ -14,10 +14,10 @@ export function ForceStop({ guest }: { guest: string }) {
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const offered = useOffered()
   if (!task || !signedIn || !offered.has('guest-rescue')) return null
-  const wanted = { runbook: 'guest-rescue', input: { vmid: Number(guest), after: 'off' } } as const
+  const runRequest = { runbook: 'guest-rescue', input: { vmid: Number(guest), after: 'off' } } as const
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
-      <Button look="primary" icon="stop" onClick={() => confirmRun(cluster, wanted, t('actions:rescue'))}>
+      <Button variant="primary" icon="stop" onClick={() => confirmRun(cluster, runRequest, t('actions:rescue'))}>
         {t('actions:rescue')}
       </Button>
       <RunTexts>

@@ -21,7 +21,7 @@ export function RunHost() {
         <RunTexts>
           <ClusterContext value={asked.cluster}>
             <AskedPlan
-              wanted={asked.request}
+              runRequest={asked.request}
               title={asked.title}
               onClose={closeConfirmation}
               onStarted={(id) => followRun(asked.cluster, id)}

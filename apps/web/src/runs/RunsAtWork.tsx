@@ -33,7 +33,7 @@ function Line({ run }: { run: RunRow }) {
   const now = useNow()
   const { mark, tone } = drawnAs(run)
   const title = sayRun(t, run.title)
-  const words =
+  const statusText =
     run.planned && run.pausedFor === 'time'
       ? t('run:atWorkPlanned', { title, time: formatMoment(run.planned.from, locale) })
       : run.state === 'running'
@@ -46,7 +46,7 @@ function Line({ run }: { run: RunRow }) {
   return (
     <Link {...paths.run(cluster, run.id)}>
       <State mark={mark} tone={tone} wrap>
-        {words}
+        {statusText}
       </State>
     </Link>
   )

@@ -103,21 +103,21 @@ function SavePoint({ row }: { row: SavePointRow }) {
       )}
       {missing.length > 0 && (
         <State mark="warn" wrap>
-          <Named words={t('run:savePointMissing')} guests={missing} />
+          <Named prefix={t('run:savePointMissing')} guests={missing} />
         </State>
       )}
       {unread.length > 0 && (
         <State mark="unknown" wrap>
-          <Named words={t('run:savePointUnread')} guests={unread} />
+          <Named prefix={t('run:savePointUnread')} guests={unread} />
         </State>
       )}
     </Entry>
   )
 }
 
-const Named = ({ words, guests }: { words: string; guests: readonly SavedGuest[] }) => (
+const Named = ({ prefix, guests }: { prefix: string; guests: readonly SavedGuest[] }) => (
   <>
-    {words} <Quote text={guests.map(({ name }) => name).join(', ')} max={300} />
+    {prefix} <Quote text={guests.map(({ name }) => name).join(', ')} max={300} />
   </>
 )
 

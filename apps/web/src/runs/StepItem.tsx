@@ -6,7 +6,7 @@ import { CodeLine, Quote, Step, type StepLook } from '../ui/index.ts'
 import { sayRun, sentences } from './say-run.ts'
 import { StepCall } from './StepCall.tsx'
 
-type Props = { step: PlannedStep; number: number; look?: StepLook; aside?: ReactNode; children?: ReactNode }
+type Props = { step: PlannedStep; number: number; variant?: StepLook; aside?: ReactNode; children?: ReactNode }
 
 /** One step: its title, call and changes, and whether it can be undone. */
 export function StepItem({ step, children, ...place }: Props) {

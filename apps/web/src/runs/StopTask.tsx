@@ -30,7 +30,7 @@ function Stop({ task: { upid }, guest }: Props) {
   const [asked, setAsked] = useState(false)
   // A run that then needs a decision opens its page by itself.
   const here = useRunHere()
-  const wanted: RunRequest =
+  const runRequest: RunRequest =
     guest === null
       ? { runbook: 'node-end-task', input: { upid } }
       : { runbook: 'guest-end-task', input: { vmid: Number(guest), upid } }
@@ -41,7 +41,7 @@ function Stop({ task: { upid }, guest }: Props) {
       </Button>
       {asked && (
         <AskedPlan
-          wanted={wanted}
+          runRequest={runRequest}
           title={t('actions:stop')}
           onClose={() => setAsked(false)}
           onStarted={(id) => {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { manySearch, newKey, toSearch, toRunRequest } from './run-request.ts'
 
 test('a requested change survives the round trip through the URL', () => {
-  const wanted = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } } as const
-  expect(toRunRequest(toSearch(wanted))).toEqual(wanted)
+  const runRequest = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } } as const
+  expect(toRunRequest(toSearch(runRequest))).toEqual(runRequest)
 })
 
 test('many guests make a short address and the whole input', () => {

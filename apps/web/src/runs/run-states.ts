@@ -10,10 +10,10 @@ export const isOver = ({ state }: Pick<RunRow, 'state'>): boolean => over.has(st
 export const shownState = ({ state, told }: Pick<RunRow, 'state' | 'told'>): RunState =>
   state === 'partly' && told?.key === 'many.all-failed' ? 'failed' : state
 
-const byAPerson = new Set<RunRow['pausedFor']>(['person', 'confirmation', 'root-sign-in', 'sign-in'])
+const userPauseReasons = new Set<RunRow['pausedFor']>(['person', 'confirmation', 'root-sign-in', 'sign-in'])
 /** The run only continues after a user has decided, signed in or run a command. */
 export const needsUser = ({ state, pausedFor }: Held): boolean =>
-  state === 'needs-attention' || (state === 'paused' && byAPerson.has(pausedFor))
+  state === 'needs-attention' || (state === 'paused' && userPauseReasons.has(pausedFor))
 
 export type Pile = 'needsYou' | 'underWay' | 'waiting' | 'finished'
 export function pileOf(run: Held): Pile {

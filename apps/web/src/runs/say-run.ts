@@ -11,11 +11,11 @@ type Saying = (key: string, params: Record<string, string | number>) => string
 const sayer = (t: T): Saying => t as unknown as Saying
 
 /** PVE's messages inside a sentence are truncated to this many characters. */
-const longestWords = 300
+const maxPveMessageLength = 300
 
 /** The sentence already quotes PVE's whole message, so it is not repeated below. */
-export const repeatsWords = ({ problem, words }: { problem: Said | null; words: string | null }): boolean =>
-  words !== null && words.length <= longestWords && problem?.params?.['words'] === words.trim()
+export const repeatsWords = ({ problem, words: pveMessage }: { problem: Said | null; words: string | null }): boolean =>
+  pveMessage !== null && pveMessage.length <= maxPveMessageLength && problem?.params?.['words'] === pveMessage.trim()
 
 /** The server names moments in UTC, because it does not know the user's time zone. null for any other text. */
 function ownTime(value: string, locale: Locale): string | null {
@@ -31,7 +31,8 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
     Object.entries(params).map(([name, value]) => [
       name,
       typeof value === 'string'
-        ? (ownTime(value, locale) ?? separateNames(shortened(value, name === 'words' ? longestWords : 80), locale))
+        ? (ownTime(value, locale) ??
+          separateNames(shortened(value, name === 'words' ? maxPveMessageLength : 80), locale))
         : value,
     ]),
   )
@@ -40,7 +41,9 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
 
 /** Formats a call's text, naming the placeholders for values that are not known yet. */
 export const sayText = (t: T, text: PlannedText): string =>
-  typeof text === 'string' ? text : text.map((part) => (typeof part === 'string' ? part : sayBlank(t, part))).join('')
+  typeof text === 'string'
+    ? text
+    : text.map((phrase) => (typeof phrase === 'string' ? phrase : sayBlank(t, phrase))).join('')
 
 function sayBlank(t: T, blank: Blank): string {
   if ('secret' in blank) return sayRun(t, { key: 'output.secret', params: { name: blank.secret } })
@@ -53,7 +56,7 @@ function sayBlank(t: T, blank: Blank): string {
 export const runName = (id: number): string => `R-${id}`
 
 /** Joins sentences. Single strings have no full stop, so they get one here. */
-export const sentences = (parts: readonly string[]): string =>
-  parts.length < 2 ? parts.join('') : parts.map(withStop).join(' ').replaceAll('。 ', '。')
+export const sentences = (phrases: readonly string[]): string =>
+  phrases.length < 2 ? phrases.join('') : phrases.map(withStop).join(' ').replaceAll('。 ', '。')
 const withStop = (text: string) =>
   /[.!?。！？]$/u.test(text) ? text : `${text}${/\p{Script=Han}/u.test(text) ? '。' : '.'}`

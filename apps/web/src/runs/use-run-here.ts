@@ -38,10 +38,10 @@ export function useRunHere() {
   const router = useRouter()
   const { rows } = useRuns()
   const [mine, setMine] = useState<number | null>(null)
-  const submit = useSubmit(async (wanted: RunRequest) => {
+  const submit = useSubmit(async (runRequest: RunRequest) => {
     setMine(null)
-    const id = await startIfHarmless(cluster, wanted)
-    if (id === null) await router.navigate(paths.planRun(cluster, toSearch(wanted)))
+    const id = await startIfHarmless(cluster, runRequest)
+    if (id === null) await router.navigate(paths.planRun(cluster, toSearch(runRequest)))
     else follow(id)
   })
   const follow = (id: number) => setMine(id)

@@ -71,18 +71,20 @@ function StewardBanner() {
 
 function StalledBanner() {
   const t = useT()
-  return useCluster().facts?.isStalled ? <Banner kind="critical">{t('shell:bannerStalled')}</Banner> : null
+  return useCluster().clusterStatus?.isStalled ? <Banner kind="critical">{t('shell:bannerStalled')}</Banner> : null
 }
 
 function SaveBanner() {
   const t = useT()
-  return useCluster().facts?.judgement.saveFailed ? <Banner kind="critical">{t('shell:bannerSave')}</Banner> : null
+  return useCluster().clusterStatus?.judgement.saveFailed ? (
+    <Banner kind="critical">{t('shell:bannerSave')}</Banner>
+  ) : null
 }
 
 function ConnectionBanner({ cluster }: { cluster: string }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const connection = useCluster().facts?.connection
+  const connection = useCluster().clusterStatus?.connection
   const admin = useAdministers(cluster)
   if (!connection) return null
   switch (connection.state) {
@@ -149,7 +151,7 @@ function ChangedCertificate({ cluster, endpoint, kind }: Changed) {
 function FreezeBanner({ cluster }: { cluster: string }) {
   const { t, locale } = useSpeech()
   const administers = useAdministers(cluster)
-  const freeze = useCluster().facts?.freeze ?? null
+  const freeze = useCluster().clusterStatus?.freeze ?? null
   const until = freeze?.until ?? null
   const isPast = useAsTimeGoes((now) => until !== null && until <= now)
   if (!freeze || isPast) return null
@@ -164,9 +166,9 @@ function FreezeBanner({ cluster }: { cluster: string }) {
   )
 }
 
-type Props = { kind: keyof typeof bannerLooks; mark?: MarkName; end?: ReactNode; children: ReactNode }
+type Props = { kind: keyof typeof bannerClasses; mark?: MarkName; end?: ReactNode; children: ReactNode }
 
-const bannerLooks = {
+const bannerClasses = {
   critical: 'bg-critical-fill text-on-critical',
   stale: 'bg-unknown-wash text-ink',
   // The icon takes the text colour, because its own colour is the background here.
@@ -178,7 +180,7 @@ function Banner({ kind, mark = 'unknown', end, children }: Props) {
     <div
       className={cx(
         'flex flex-wrap items-center gap-3 px-gutter py-2 text-sm font-medium *:min-w-0 [&_a]:underline [&_a]:underline-offset-[0.2em]',
-        bannerLooks[kind],
+        bannerClasses[kind],
       )}
       role="status"
     >

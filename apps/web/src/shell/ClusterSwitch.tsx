@@ -5,13 +5,13 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Icon, Logo, Mark, Popover, popoverItem, Quote } from '../ui/index.ts'
 
-const look =
+const classes =
   'flex h-9 min-w-0 flex-none items-center gap-2.5 pe-4 ps-gutter font-semibold max-lg:h-touch max-lg:shrink lg:ps-5'
 
 export function ClusterSwitch({ cluster }: { cluster: string | null }) {
   if (cluster !== null) return <Switch cluster={cluster} />
   return (
-    <Link to="/" className={look}>
+    <Link to="/" className={classes}>
       <Logo />
       Steward
     </Link>
@@ -22,13 +22,13 @@ function Switch({ cluster }: { cluster: string }) {
   const t = useT()
   const session = useSession()
   const administers = useAdministers(cluster)
-  const frozen = (useCluster().facts?.freeze ?? null) !== null
+  const frozen = (useCluster().clusterStatus?.freeze ?? null) !== null
   const known = session?.clusters ?? []
   const name = known.find(({ id }) => id === cluster)?.name ?? cluster
   return (
     <Popover
       side="start"
-      className={`${look} cursor-pointer focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent`}
+      className={`${classes} cursor-pointer focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent`}
       label={t('shell:clusterSwitch', { name })}
       trigger={
         <>

@@ -11,7 +11,7 @@ export function DataAge() {
   const stream = useStreamState()
   const readAt = useLastRead()
   const age = readAt === null ? null : now - readAt
-  const words = () => {
+  const statusText = () => {
     if (stream.state === 'lost') return t('shell:lost', { age: formatAge(now - stream.since, locale) })
     if (stream.state === 'paused') return t('shell:paused')
     if (age === null) return stream.state === 'connecting' ? t('shell:connecting') : t('shell:readNever')
@@ -26,7 +26,7 @@ export function DataAge() {
       <i
         className={cx('size-1.5 flex-none rounded-full', isOld ? 'border border-dashed border-unknown' : 'bg-accent')}
       />
-      {words()}
+      {statusText()}
     </span>
   )
 }

@@ -8,10 +8,10 @@ import { PlaceCount } from './PlaceCount.tsx'
 import { PlaceLink } from './PlaceLink.tsx'
 import { useNavigation } from './use-navigation.ts'
 
-const placeLook =
+const navItemClass =
   'relative grid h-14.5 cursor-pointer content-center justify-items-center gap-0.5 text-2xs text-ink-3 before:absolute before:-top-px before:w-8'
-const currentLook = 'font-semibold text-ink before:border-t-2'
-const countLook = 'absolute top-1 left-1/2 ms-1.5'
+const currentClass = 'font-semibold text-ink before:border-t-2'
+const countClass = 'absolute top-1 left-1/2 ms-1.5'
 
 const inBar = new Set<PlaceKey>(['overview', 'findings', 'guests', 'mine', 'activity', 'runs'])
 
@@ -43,30 +43,30 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
               key={key}
               {...link}
               isCurrent={key === current}
-              className={cx(placeLook, key === current && currentLook)}
+              className={cx(navItemClass, key === current && currentClass)}
             >
               <Icon name={icon} size={20} />
               {t(`shell:${key}`)}
-              <span className={countLook}>
+              <span className={countClass}>
                 <PlaceCount place={key} />
               </span>
             </PlaceLink>
           ))}
         {cluster !== null && (
-          <button type="button" className={placeLook} onPointerDown={() => void loadPalette()} onClick={onSearch}>
+          <button type="button" className={navItemClass} onPointerDown={() => void loadPalette()} onClick={onSearch}>
             <Icon name="search" size={20} />
             {t('shell:find')}
           </button>
         )}
         <Popover
           side="end"
-          className={cx(placeLook, others.some(({ key }) => key === current) && currentLook)}
+          className={cx(navItemClass, others.some(({ key }) => key === current) && currentClass)}
           trigger={
             <>
               <Icon name="menu" size={20} />
               {t('more')}
               {others.some(({ key }) => key === 'history') && (
-                <span className={countLook}>
+                <span className={countClass}>
                   <PlaceCount place="history" />
                 </span>
               )}

@@ -12,7 +12,7 @@ function Bar({ children, end }: { children: ReactNode; end: ReactNode }) {
   )
 }
 
-const brandLook = 'tap flex items-center gap-2 font-semibold tracking-[-0.01em]'
+const brandClass = 'tap flex items-center gap-2 font-semibold tracking-[-0.01em]'
 
 /** The frame of pages before the sign-in: the brand, language and theme, no navigation. */
 export function PlainPage({ children }: { children: ReactNode }) {
@@ -28,7 +28,7 @@ export function PlainPage({ children }: { children: ReactNode }) {
           </>
         }
       >
-        <span className={brandLook}>
+        <span className={brandClass}>
           <Logo />
           Steward
         </span>

@@ -10,7 +10,7 @@ import { useNavigation } from './use-navigation.ts'
 
 const isMac = /Mac|iPhone|iPad/.test(navigator.platform)
 
-const placeLook = cx(
+const navItemClass = cx(
   'group relative flex h-8 items-center gap-2.75 ps-5 pe-4 text-ink-2 hover:bg-hover touch:h-10',
   'focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent',
   'before:absolute before:inset-y-1.5 before:start-0 aria-[current]:font-semibold aria-[current]:text-ink aria-[current]:before:border-s-3',
@@ -39,7 +39,7 @@ export function Rail({ cluster, onSearch }: { cluster: string | null; onSearch: 
         {groups.map((places) => (
           <div key={places[0]?.key} className="pt-4 last:mt-auto">
             {places.map(({ key, icon, link }) => (
-              <PlaceLink key={key} {...link} isCurrent={key === current} className={placeLook}>
+              <PlaceLink key={key} {...link} isCurrent={key === current} className={navItemClass}>
                 <span className="text-ink-3 group-aria-[current]:text-ink">
                   <Icon name={icon} />
                 </span>

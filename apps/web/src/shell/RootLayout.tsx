@@ -37,15 +37,15 @@ function RouteAnnouncer() {
     const announce = () => {
       // The page itself may still be loading its code: its h1 is looked for over a few frames.
       let tries = 0
-      const look = () => {
+      const findHeading = () => {
         const heading = document.querySelector('h1')
-        if (!heading && tries++ < 60) return void requestAnimationFrame(look)
+        if (!heading && tries++ < 60) return void requestAnimationFrame(findHeading)
         // A tab keeps the focus, so that the next one is a single key away.
         const tab = document.activeElement?.closest('[data-tabs] a')
         if (!tab) heading?.focus({ preventScroll: true })
         setTitle((tab ?? heading)?.textContent ?? '')
       }
-      requestAnimationFrame(look)
+      requestAnimationFrame(findHeading)
     }
     return router.subscribe('onResolved', ({ pathChanged, fromLocation }) => {
       if (pathChanged && fromLocation) announce()

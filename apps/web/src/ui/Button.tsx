@@ -4,7 +4,7 @@ import { cx } from './cx.ts'
 import { Icon, type IconName } from './graphics/Icon.tsx'
 import { Mark } from './graphics/Mark.tsx'
 
-const looks = {
+const variants = {
   plain: 'border-line-control text-ink hover:bg-hover',
   /** At most one per screen. */
   primary: 'border-ink bg-ink text-on-ink hover:border-ink-2 hover:bg-ink-2',
@@ -29,19 +29,19 @@ const squares = { normal: 'w-control', field: 'w-9 touch:w-touch', small: 'w-6.5
 const tileOnPhone =
   'max-sm:h-14.5 max-sm:flex-col max-sm:gap-0.75 max-sm:px-0 max-sm:text-center max-sm:text-[0.8125rem] max-sm:leading-tight max-sm:whitespace-normal'
 
-type Look = {
-  look?: keyof typeof looks
+type Variant = {
+  variant?: keyof typeof variants
   size?: keyof typeof sizes
   /** Lets a long or user-supplied label wrap instead of widening the page. */
   wrap?: boolean
   /** Renders as a tile on phones, for an object's header. */
   tile?: boolean
 }
-type Shape = Look & { square?: boolean; blocked?: boolean }
+type Shape = Variant & { square?: boolean; blocked?: boolean }
 
 /** Button classes for the few elements that look like a button but are not, such as a select's frame or a summary. */
 export const buttonClass = ({
-  look = 'plain',
+  variant = 'plain',
   size = 'normal',
   square = false,
   blocked = false,
@@ -50,13 +50,13 @@ export const buttonClass = ({
 }: Shape = {}) =>
   cx(
     'relative inline-flex items-center justify-center gap-1.75 rounded-md border font-medium transition-colors',
-    blocked ? off : `cursor-pointer ${looks[look]}`,
+    blocked ? off : `cursor-pointer ${variants[variant]}`,
     wrap ? tall : cx('whitespace-nowrap', sizes[size]),
-    square ? squares[size] : look === 'quiet' ? 'px-2' : widths[size],
+    square ? squares[size] : variant === 'quiet' ? 'px-2' : widths[size],
     tile && tileOnPhone,
   )
 
-type Props = Look &
+type Props = Variant &
   Omit<ComponentProps<'button'>, 'disabled' | 'className'> & {
     icon?: IconName
     /** Why the button is disabled. It stays focusable, and the reason is shown beside it. */
@@ -68,7 +68,7 @@ type Props = Look &
   }
 
 export function Button({
-  look,
+  variant,
   size,
   wrap = false,
   tile = false,
@@ -87,7 +87,13 @@ export function Button({
     <button
       type="button"
       {...rest}
-      className={buttonClass({ ...(look && { look }), ...(size && { size }), wrap, tile, blocked: isOff && !busy })}
+      className={buttonClass({
+        ...(variant && { variant }),
+        ...(size && { size }),
+        wrap,
+        tile,
+        blocked: isOff && !busy,
+      })}
       aria-disabled={blocked || undefined}
       aria-busy={busy || undefined}
       aria-describedby={off ? (offBy ?? reason) : undefined}
@@ -111,16 +117,16 @@ export function Button({
   )
 }
 
-type IconButtonProps = Look &
+type IconButtonProps = Variant &
   Omit<ComponentProps<'button'>, 'children' | 'className'> & { icon: IconName; label: string }
 
 /** An icon-only button. Use it only for search, close and more, which are understood without a label. */
-export function IconButton({ icon, label, look = 'quiet', size = 'normal', ...rest }: IconButtonProps) {
+export function IconButton({ icon, label, variant = 'quiet', size = 'normal', ...rest }: IconButtonProps) {
   return (
     <button
       type="button"
       {...rest}
-      className={buttonClass({ look, size, square: true })}
+      className={buttonClass({ variant, size, square: true })}
       aria-label={label}
       title={label}
     >
@@ -129,11 +135,19 @@ export function IconButton({ icon, label, look = 'quiet', size = 'normal', ...re
   )
 }
 
-type AnchorProps = Look & Omit<ComponentProps<'a'>, 'className'> & { icon?: IconName }
+type AnchorProps = Variant & Omit<ComponentProps<'a'>, 'className'> & { icon?: IconName }
 
-function Anchor({ look = 'plain', size = 'normal', wrap = false, tile = false, icon, children, ...rest }: AnchorProps) {
+function Anchor({
+  variant = 'plain',
+  size = 'normal',
+  wrap = false,
+  tile = false,
+  icon,
+  children,
+  ...rest
+}: AnchorProps) {
   return (
-    <a {...rest} className={buttonClass({ look, size, wrap, tile })}>
+    <a {...rest} className={buttonClass({ variant, size, wrap, tile })}>
       {icon && <Icon name={icon} size={14} />}
       {children}
     </a>

@@ -83,7 +83,7 @@ export function CopyButton({ text, short = false }: { text: string; short?: bool
   if (short && state !== 'copyNot')
     return <IconButton size="small" icon={state === 'copied' ? 'check' : 'copy'} label={t(state)} onClick={copy} />
   return (
-    <Button look="quiet" size="small" icon={state === 'copied' ? 'check' : 'copy'} onClick={copy}>
+    <Button variant="quiet" size="small" icon={state === 'copied' ? 'check' : 'copy'} onClick={copy}>
       <span aria-live="polite">{t(state)}</span>
     </Button>
   )

@@ -25,17 +25,17 @@ type Props = {
   text?: string
   icon?: IconName
   size?: 'normal' | 'small'
-  look?: 'plain' | 'primary' | 'quiet' | 'onInk'
+  variant?: 'plain' | 'primary' | 'quiet' | 'onInk'
   /** Renders as a tile on phones, for an object's header. */
   tile?: boolean
   /** Called when the pointer or the focus reaches the button, to load data in advance. */
   onNear?: () => void
   /** Builds the menu's groups when it opens, so that a long list does not build them for each row. */
-  parts: () => readonly MenuGroup[]
+  groups: () => readonly MenuGroup[]
 }
 
 /** A dropdown menu for less common actions. Its code is loaded when the pointer comes near. */
-export function Menu({ label, text, icon, size = 'normal', look, tile = false, onNear, parts }: Props) {
+export function Menu({ label, text, icon, size = 'normal', variant, tile = false, onNear, groups }: Props) {
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
   const near = () => {
@@ -48,7 +48,7 @@ export function Menu({ label, text, icon, size = 'normal', look, tile = false, o
       <button
         ref={button}
         type="button"
-        className={buttonClass({ size, look: look ?? (square ? 'quiet' : 'plain'), square, tile })}
+        className={buttonClass({ size, variant: variant ?? (square ? 'quiet' : 'plain'), square, tile })}
         aria-label={label}
         title={square ? label : undefined}
         aria-haspopup="menu"
@@ -71,7 +71,7 @@ export function Menu({ label, text, icon, size = 'normal', look, tile = false, o
       </button>
       {open && (
         <Suspense fallback={null}>
-          <MenuPopup anchor={button} title={label} parts={parts()} onClose={() => setOpen(false)} />
+          <MenuPopup anchor={button} title={label} groups={groups()} onClose={() => setOpen(false)} />
         </Suspense>
       )}
     </>

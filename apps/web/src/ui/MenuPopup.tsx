@@ -7,7 +7,7 @@ import type { MenuItem, MenuGroup } from './Menu.tsx'
 type Props = {
   anchor: RefObject<HTMLButtonElement | null>
   title: string
-  parts: readonly MenuGroup[]
+  groups: readonly MenuGroup[]
   onClose: () => void
 }
 
@@ -15,8 +15,8 @@ const popup =
   'max-h-(--available-height) min-w-52 overflow-y-auto rounded-lg bg-sheet p-1.5 text-sm shadow-pop outline-0 forced-colors:border'
 const narrow = 'max-w-[min(20rem,calc(100vw-1rem))]'
 
-export function MenuPopup({ anchor, title, parts, onClose }: Props) {
-  const filled = parts.filter(({ items }) => items.length > 0)
+export function MenuPopup({ anchor, title, groups, onClose }: Props) {
+  const filled = groups.filter(({ items }) => items.length > 0)
   const columns = filled.filter(({ label }) => label !== undefined)
   const isWide = columns.length > 1
   return (
@@ -79,7 +79,7 @@ const Items = ({ items }: { items: readonly MenuItem[] }) =>
 
 function Item({ item }: { item: MenuItem }) {
   const { icon, label, hint, off = null } = item
-  const look = cx(
+  const classes = cx(
     'flex min-h-8 items-center gap-2 rounded-md px-2.5 py-1 outline-0 data-highlighted:bg-selected touch:min-h-touch forced-colors:data-highlighted:bg-[Highlight]',
     off === null ? 'cursor-pointer' : 'cursor-not-allowed text-ink-off',
   )
@@ -97,13 +97,13 @@ function Item({ item }: { item: MenuItem }) {
   )
   if ('onChoose' in item)
     return (
-      <Base.Item disabled={off !== null} onClick={item.onChoose} className={look}>
+      <Base.Item disabled={off !== null} onClick={item.onChoose} className={classes}>
         {content}
       </Base.Item>
     )
   return (
     <Base.SubmenuRoot disabled={off !== null}>
-      <Base.SubmenuTrigger className={look}>
+      <Base.SubmenuTrigger className={classes}>
         {content}
         <Icon name="right" size={12} />
       </Base.SubmenuTrigger>

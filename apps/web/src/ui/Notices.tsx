@@ -16,7 +16,7 @@ export function Notice({ tone = 'plain', children }: { tone?: keyof typeof edges
 /** An empty state: says whether that is good, and offers one action. */
 export function Empty({ title, children, action }: { title: string; children?: ReactNode; action?: ReactNode }) {
   return (
-    <Card look="empty">
+    <Card variant="empty">
       <p className="font-medium">{title}</p>
       {children !== undefined && <div className="text-sm text-ink-2">{children}</div>}
       {action}

@@ -14,7 +14,7 @@ export function Readouts({ old = false, children }: { old?: boolean; children: R
 type Props = {
   label: ReactNode
   /** The value; null is shown as unknown. */
-  figure: ReactNode | null
+  value: ReactNode | null
   unit?: ReactNode
   tone?: 'warn' | 'critical' | undefined
   children?: ReactNode
@@ -28,13 +28,13 @@ const place = cx(
   'max-sm:pt-3 max-sm:pb-4 max-sm:first:col-span-full max-sm:nth-[n+2]:border-t max-sm:nth-3:border-s max-sm:nth-3:ps-4 max-sm:nth-4:col-span-full',
 )
 
-export function Readout({ label, figure, unit, tone, children }: Props) {
+export function Readout({ label, value, unit, tone, children }: Props) {
   return (
     <div className={place}>
       <dt className="text-sm font-medium">{label}</dt>
       <dd className="mt-2 flex items-baseline gap-1.5">
-        <Figure tone={tone}>{figure}</Figure>
-        {figure !== null && unit !== undefined && <span className="text-ink-2">{unit}</span>}
+        <ReadoutValue tone={tone}>{value}</ReadoutValue>
+        {value !== null && unit !== undefined && <span className="text-ink-2">{unit}</span>}
       </dd>
       {children !== undefined && <dd className="mt-1.5 text-sm leading-[1.45] text-pretty text-ink-2">{children}</dd>}
     </div>
@@ -42,7 +42,7 @@ export function Readout({ label, figure, unit, tone, children }: Props) {
 }
 
 /** Styles a value. A graphic in its place is rendered as it is. */
-function Figure({ tone, children }: Pick<Props, 'tone' | 'children'>) {
+function ReadoutValue({ tone, children }: Pick<Props, 'tone' | 'children'>) {
   if (typeof children === 'object' && children !== null) return children
   return (
     <span

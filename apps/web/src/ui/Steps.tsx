@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-const looks = {
+const variants = {
   done: 'border-ink',
   now: 'border-ink bg-ink text-on-ink',
   /** The run stops here until a user decides. */
@@ -10,7 +10,7 @@ const looks = {
   /** An optional final step. */
   late: 'border-dashed border-line-control text-ink-3',
 }
-export type StepLook = keyof typeof looks
+export type StepLook = keyof typeof variants
 
 /** Steps that are done in order, as in a plan, a run or a guide. */
 export function Steps({ label, children }: { label?: string; children: ReactNode }) {
@@ -19,7 +19,7 @@ export function Steps({ label, children }: { label?: string; children: ReactNode
 
 type Props = {
   number: number
-  look?: StepLook
+  variant?: StepLook
   title: ReactNode
   as?: 'h3' | 'h4'
   aside?: ReactNode
@@ -27,23 +27,25 @@ type Props = {
 }
 
 /** `aside` is its state, at the right of the title. */
-export function Step({ number, look = 'wait', title, as: Title = 'h3', aside, children }: Props) {
+export function Step({ number, variant = 'wait', title, as: Title = 'h3', aside, children }: Props) {
   return (
     <li
       className="grid grid-cols-[1.625rem_minmax(0,1fr)] gap-x-3 border-t border-line py-3.5 text-sm first:border-t-0 first:pt-0"
-      aria-current={look === 'now' ? 'step' : undefined}
+      aria-current={variant === 'now' ? 'step' : undefined}
     >
       <span
         className={cx(
           'grid size-6.5 place-items-center rounded-md border-[1.5px] font-medium tabular-nums',
-          looks[look],
+          variants[variant],
         )}
       >
         {number}
       </span>
       <div className="max-w-224 min-w-0">
         <div className="flex flex-wrap items-baseline justify-between gap-x-4 leading-6.5">
-          <Title className={cx('text-base font-medium wrap-anywhere', look === 'wait' && 'text-ink-2')}>{title}</Title>
+          <Title className={cx('text-base font-medium wrap-anywhere', variant === 'wait' && 'text-ink-2')}>
+            {title}
+          </Title>
           {aside}
         </div>
         {children}

@@ -3,14 +3,14 @@ import { cleanText, shortened } from './clean-text.ts'
 
 test('ordinary names stay as they are', () => {
   expect(cleanText('web-01 客户机 é', 100)).toEqual({
-    parts: [{ text: 'web-01 客户机 é', hidden: false }],
+    segments: [{ text: 'web-01 客户机 é', hidden: false }],
     cut: false,
     plain: 'web-01 客户机 é',
   })
 })
 
 test('direction and control characters are shown, not obeyed', () => {
-  expect(cleanText('a\u202eb\u0007', 100).parts).toEqual([
+  expect(cleanText('a\u202eb\u0007', 100).segments).toEqual([
     { text: 'a', hidden: false },
     { text: 'U+202E', hidden: true },
     { text: 'b', hidden: false },

@@ -5,8 +5,8 @@ export type TextSegment = { text: string; hidden: boolean }
 const hidden = /(?!\u200c|\u200d|\n|\t)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Co}\p{Cs}]/u
 
 /** Splits a text into what may be shown and what must be made visible, and limits its length and stacked accents. */
-export function cleanText(text: string, max: number): { parts: TextSegment[]; cut: boolean; plain: string } {
-  const parts: TextSegment[] = []
+export function cleanText(text: string, max: number): { segments: TextSegment[]; cut: boolean; plain: string } {
+  const segments: TextSegment[] = []
   let count = 0
   let accents = 0
   let cut = false
@@ -21,11 +21,11 @@ export function cleanText(text: string, max: number): { parts: TextSegment[]; cu
     count += 1
     const isHidden = hidden.test(character)
     const shown = isHidden ? codeOf(character) : character
-    const last = parts.at(-1)
+    const last = segments.at(-1)
     if (last && last.hidden === isHidden && !isHidden) last.text += shown
-    else parts.push({ text: shown, hidden: isHidden })
+    else segments.push({ text: shown, hidden: isHidden })
   }
-  return { parts, cut, plain: parts.map((part) => part.text).join('') }
+  return { segments, cut, plain: segments.map((segment) => segment.text).join('') }
 }
 
 const codeOf = (character: string): string =>

@@ -1,2 +1,3 @@
 /** Joins class names, skipping falsy values. */
-export const cx = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ')
+export const cx = (...classNames: readonly (string | false | null | undefined)[]): string =>
+  classNames.filter(Boolean).join(' ')

@@ -20,8 +20,8 @@ export function RevertButton({ version }: { version: ObjectVersion }) {
   const [omitted, setOmitted] = useState<readonly string[]>([])
   const { kind, subject } = version
   const isPossible = kind === 'guest' ? guests.some(({ id }) => id === subject) : administers
-  const wanted = isPossible && revertInput(version)
-  if (!wanted || !signedIn || !offered.has(wanted.runbook)) return null
+  const runRequest = isPossible && revertInput(version)
+  if (!runRequest || !signedIn || !offered.has(runRequest.runbook)) return null
   const removes =
     (kind === 'network' ? interfacesCameOrWent(version.changes) : cameOrWent(kind, version.changes)) === 'added'
   const possible = possibleChanges(version)

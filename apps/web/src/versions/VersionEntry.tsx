@@ -27,7 +27,7 @@ export function VersionEntry({ version, named, atMost }: Props) {
   const speech = { t, locale, now }
   const { partlyBy = [] } = version
   const unnamed = changes.filter(({ key }) => !partlyBy.some(({ keys }) => keys.includes(key)))
-  const words = { what: sayWhat({ changes: unnamed }, kind, t), time: sayWhen(version, speech) }
+  const textParams = { what: sayWhat({ changes: unnamed }, kind, t), time: sayWhen(version, speech) }
   const sentences = [
     ...partlyBy.map(({ user, at, keys }) =>
       t('versions:changedBy', {
@@ -38,7 +38,11 @@ export function VersionEntry({ version, named, atMost }: Props) {
     ),
     ...(unnamed.length === 0
       ? []
-      : [by ? t(`versions:${did}By`, { ...words, user: inSentence(by.user, 60) }) : t(`versions:${did}`, words)]),
+      : [
+          by
+            ? t(`versions:${did}By`, { ...textParams, user: inSentence(by.user, 60) })
+            : t(`versions:${did}`, textParams),
+        ]),
   ]
   return (
     <Entry aside={<RevertButton version={version} />}>

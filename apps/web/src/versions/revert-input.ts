@@ -31,8 +31,8 @@ export const isChoosable = ({ kind, changes }: Version): boolean =>
 export function revertInput(whole: Version, omitted: readonly string[] = []): RunRequest | null {
   const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
   if (possibleChanges(version).length === 0) return null
-  const wanted = runFor(version)
-  return wanted && encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
+  const runRequest = runFor(version)
+  return runRequest && encodeURIComponent(toSearch(runRequest).input ?? '').length <= longestInput ? runRequest : null
 }
 
 function runFor({ kind, subject, changes, settings }: Version): RunRequest | null {

@@ -10,14 +10,14 @@ export type ShownChange = { what: string; from: string | null; to: string | null
  */
 export function shownChanges(changes: readonly SettingChange[]): ShownChange[] {
   const keys = new Set(changes.map(({ key }) => key))
-  return changes.filter(({ key }) => !isRepeated(key, keys)).flatMap(inParts)
+  return changes.filter(({ key }) => !isRepeated(key, keys)).flatMap(splitByOption)
 }
 
 /** PVE reports an interface's address three times. */
 const isRepeated = (key: string, keys: ReadonlySet<string>) =>
   /\.(address|netmask)6?$/.test(key) && keys.has(key.replace(/(address|netmask)(6?)$/, 'cidr$2'))
 
-function inParts({ key, from, to }: SettingChange): ShownChange[] {
+function splitByOption({ key, from, to }: SettingChange): ShownChange[] {
   const whole = [{ what: key, from, to }]
   if (isRawKey(key)) return rawLinesOf({ key, from, to })
   if (from === null || to === null || !hasOptions(key, from) || !hasOptions(key, to)) return whole

@@ -19,7 +19,7 @@ export function AllowContent({ place: { node, storage, content } }: { place: Upl
       {here.run && <RunResult run={here.run} />}
       {asked && (
         <AskedPlan
-          wanted={{ runbook: 'storage-content', input: { node, storage, content } }}
+          runRequest={{ runbook: 'storage-content', input: { node, storage, content } }}
           title={title}
           onClose={() => setAsked(false)}
           onStarted={(id) => {

@@ -24,7 +24,7 @@ export function CertificateField({ label, hint, error, at, value, onChange }: Pr
   const t = useT()
   const address = textOf(at)
   const [seen, setSeen] = useState<{ address: string; probe: ProbeReply } | null>(null)
-  const look = useSubmit(async () => {
+  const probeAction = useSubmit(async () => {
     const probe = await api.probeAddress({ body: { address, joins: true } })
     setSeen({ address, probe })
     onChange(probe.known === null ? '' : probe.certificate.fingerprint)
@@ -45,11 +45,15 @@ export function CertificateField({ label, hint, error, at, value, onChange }: Pr
         <Fingerprint value={value} />
       )}
       {!seen && (
-        <Button busy={look.busy} off={address === '' ? t('run:certNoAddress') : null} onClick={() => look.run()}>
+        <Button
+          busy={probeAction.busy}
+          off={address === '' ? t('run:certNoAddress') : null}
+          onClick={() => probeAction.run()}
+        >
           {t('run:certShow')}
         </Button>
       )}
-      <FormError error={look.error} />
+      <FormError error={probeAction.error} />
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
       {error !== undefined && (
         <State mark="critical" tone="critical">

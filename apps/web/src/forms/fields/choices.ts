@@ -36,7 +36,7 @@ export function withPresent(options: Option[], { now }: FormField, { config }: A
 export const nicOptions = (config: ConfigValues): Option[] =>
   parseNetworks(config).map(({ key, bridge, mac }) => ({
     value: key,
-    label: [key, inSentence(bridge ?? '', 40), mac ?? ''].filter((part) => part !== '').join(' · '),
+    label: [key, inSentence(bridge ?? '', 40), mac ?? ''].filter((phrase) => phrase !== '').join(' · '),
   }))
 
 export const diskOptions = (config: ConfigValues): Option[] =>

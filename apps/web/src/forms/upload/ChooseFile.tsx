@@ -87,7 +87,7 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
           />
           <div className="flex flex-wrap items-center gap-2">
             <Button
-              look="primary"
+              variant="primary"
               off={wrong ? t('run:uploadSumWrong') : null}
               onClick={() => onChosen({ ...chosen, sha256: typed })}
             >

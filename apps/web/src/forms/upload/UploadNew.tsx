@@ -41,11 +41,11 @@ function Refused({ error, isListed }: { error: ApiError | null; isListed: boolea
   const says = Object.values(error?.body?.says ?? {})
   if (says.length === 0) return <FormError error={error} />
   const isThere = says.some(({ key }) => key === 'upload.there')
-  const words = says.map((said) => sayRun(t, said))
+  const messages = says.map((said) => sayRun(t, said))
   return (
     <div role="alert">
       <State mark="critical" tone="critical" wrap>
-        {sentences(isListed && isThere ? [...words, t('run:uploadThere')] : words)}
+        {sentences(isListed && isThere ? [...messages, t('run:uploadThere')] : messages)}
       </State>
     </div>
   )
@@ -65,7 +65,7 @@ function Sending({
   const { t, locale } = useSpeech()
   const { sent = 0, bytes = 0, state = 'ready' } = upload ?? {}
   const left = perSecond === null || perSecond === 0 ? null : (bytes - sent) / perSecond
-  const parts = [
+  const phrases = [
     t('run:uploadOf', { sent: formatSize(sent), bytes: formatSize(bytes) }),
     ...(perSecond === null ? [] : [`${formatSize(perSecond)}/s`]),
     ...(left === null ? [] : [t('run:uploadLeft', { time: formatDuration(left, locale) })]),
@@ -74,7 +74,7 @@ function Sending({
     <div className="flex flex-col gap-2" role="status">
       <Meter fraction={bytes === 0 ? 0 : sent / bytes} label={t('run:uploadStart')} />
       <p className="text-sm text-end whitespace-nowrap">
-        {state === 'storing' ? t('run:uploadStoring') : upload ? parts.join(' · ') : t('run:uploadChecking')}
+        {state === 'storing' ? t('run:uploadStoring') : upload ? phrases.join(' · ') : t('run:uploadChecking')}
       </p>
       {state !== 'storing' && (
         <div className="flex flex-wrap items-center gap-2">
@@ -85,7 +85,7 @@ function Sending({
   )
 }
 
-export function Ended({ upload: { state, problem, words, sha256, volid } }: { upload: Upload }) {
+export function Ended({ upload: { state, problem, words: messages, sha256, volid } }: { upload: Upload }) {
   const t = useT()
   if (state === 'done')
     return (
@@ -98,7 +98,7 @@ export function Ended({ upload: { state, problem, words, sha256, volid } }: { up
     )
   return (
     <State mark="critical" tone="critical" wrap>
-      {problem && sayRun(t, problem)} {words !== null && <Quote text={words} max={300} mono />}
+      {problem && sayRun(t, problem)} {messages !== null && <Quote text={messages} max={300} mono />}
     </State>
   )
 }

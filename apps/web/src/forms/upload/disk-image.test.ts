@@ -52,7 +52,8 @@ async function qcow2(first: Uint8Array<ArrayBuffer>, { packed = false, backing =
   return file
 }
 
-const look = (file: Uint8Array) => lookIntoImage(async (from, length) => file.slice(from, from + length), file.length)
+const inspect = (file: Uint8Array) =>
+  lookIntoImage(async (from, length) => file.slice(from, from + length), file.length)
 
 test.each([
   ['only by UEFI', gpt([linuxData, efiSystem]), 'uefi'],
@@ -60,9 +61,9 @@ test.each([
   ['by BIOS, with an old table', mbr(), 'bios'],
   ['not at all', gpt([linuxData]), null],
 ])('a disk that boots %s is seen, in whatever it is packed', async (_, disk, boots) => {
-  expect(await look(disk)).toMatchObject({ format: 'raw', boots })
-  expect(await look(await qcow2(disk))).toMatchObject({ format: 'qcow2', bytes: 32 * 1024 ** 3, boots })
-  expect(await look(await qcow2(disk, { packed: true }))).toMatchObject({ format: 'qcow2', boots })
+  expect(await inspect(disk)).toMatchObject({ format: 'raw', boots })
+  expect(await inspect(await qcow2(disk))).toMatchObject({ format: 'qcow2', bytes: 32 * 1024 ** 3, boots })
+  expect(await inspect(await qcow2(disk, { packed: true }))).toMatchObject({ format: 'qcow2', boots })
 })
 
 const examined = async (name: string, file: Uint8Array<ArrayBuffer>, content: 'import' | 'iso' = 'import') =>

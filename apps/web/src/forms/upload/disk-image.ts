@@ -12,7 +12,7 @@ export async function lookIntoImage(read: ReadBytes, size: number): Promise<Disk
   const head = await read(0, formatBytes)
   const { format, isPart } = formatOf(head)
   const plain = { format, isPart, bytes: null, boots: null }
-  if (format === 'qcow2') return { ...plain, ...(await lookIntoQcow2(head, read)) }
+  if (format === 'qcow2') return { ...plain, ...(await inspectQcow2(head, read)) }
   if (format === 'vmdk') return isPart ? plain : { ...plain, bytes: view(head).getUint32(12, true) * 512 || null }
   if (format === 'iso') return { ...plain, bytes: size }
   return format === 'raw' ? { ...plain, bytes: size, boots: await guessFirmware(read) } : plain
@@ -21,7 +21,7 @@ export async function lookIntoImage(read: ReadBytes, size: number): Promise<Disk
 const view = ({ buffer, byteOffset, byteLength }: Uint8Array) => new DataView(buffer, byteOffset, byteLength)
 
 /** QEMU: docs/interop/qcow2.txt */
-async function lookIntoQcow2(head: Uint8Array, read: ReadBytes): Promise<Pick<DiskImage, 'bytes' | 'boots'>> {
+async function inspectQcow2(head: Uint8Array, read: ReadBytes): Promise<Pick<DiskImage, 'bytes' | 'boots'>> {
   const header = view(head)
   const version = header.getUint32(4)
   const features = version >= 3 ? header.getUint32(76) : 0

@@ -6,7 +6,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import type { ChosenFile } from './ChooseFile.tsx'
 import { rememberInside } from './seen-images.ts'
 
-const lookEveryMs = 1000
+const pollEveryMs = 1000
 const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || state === 'cancelled'
 
 type Progress = {
@@ -68,16 +68,16 @@ export function useUpload(onDone: (upload: Upload) => void) {
   }
 
   /** Resolves to the end of the upload, or to null when the form no longer needs it. */
-  async function follow(id: string, isWanted: () => boolean, sent: Promise<void>): Promise<Upload | null> {
+  async function follow(id: string, isNeeded: () => boolean, sent: Promise<void>): Promise<Upload | null> {
     let before: { at: number; sent: number } | null = null
     let over = false
     // The server reports why a connection was lost.
     void sent.catch(() => undefined).finally(() => (over = true))
     for (;;) {
-      await new Promise((done) => setTimeout(done, over ? lookEveryMs / 4 : lookEveryMs))
-      if (!isWanted()) return null
+      await new Promise((done) => setTimeout(done, over ? pollEveryMs / 4 : pollEveryMs))
+      if (!isNeeded()) return null
       const upload = await api.readUpload({ params: { cluster, upload: id } })
-      if (!isWanted()) return null
+      if (!isNeeded()) return null
       if (isOver(upload)) return upload
       const now = { at: performance.now(), sent: upload.sent }
       const speed = before && now.sent > before.sent ? ((now.sent - before.sent) / (now.at - before.at)) * 1000 : null

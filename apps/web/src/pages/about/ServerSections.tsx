@@ -14,18 +14,18 @@ export function ServerSections() {
   if (!data) return null
   return (
     <>
-      <UpdateSection facts={data} />
-      <Server facts={data} />
+      <UpdateSection info={data} />
+      <Server info={data} />
       <ReleaseSection news={data.releases} />
       <BackupLink />
     </>
   )
 }
 
-function Server({ facts }: { facts: AboutInfo }) {
+function Server({ info }: { info: AboutInfo }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const { startedAt, cpu, memoryBytes, databaseBytes, freeBytes, dataDir, node } = facts
+  const { startedAt, cpu, memoryBytes, databaseBytes, freeBytes, dataDir, node } = info
   const size = { size: formatSize(databaseBytes), free: formatSize(freeBytes), path: dataDir }
   return (
     <Section label={t('about:server')}>

@@ -6,10 +6,10 @@ import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
 import { news } from './news.ts'
 
 /** Shows the version, its release notes, and this installation's commands to update and downgrade. */
-export function UpdateSection({ facts }: { facts: AboutInfo }) {
+export function UpdateSection({ info }: { info: AboutInfo }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const { version, build, committedAt, installation } = facts
+  const { version, build, committedAt, installation } = info
   const { kind, update, back } = installation
   const isDemo = update.length === 0 && kind !== 'home-assistant'
   const backWhat = t(kind === 'home-assistant' ? 'about:backWith-home-assistant' : 'about:backWhat')

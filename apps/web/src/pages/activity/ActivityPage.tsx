@@ -12,13 +12,13 @@ import { countStates, type TaskView, useTaskView } from './use-task-view.ts'
 export function ActivityPage() {
   const t = useT()
   const view = useTaskView()
-  const { facts, rows } = view
+  const { source, rows } = view
   return (
     <>
       <ActivityHead tab="tasks" lead={<TaskSums view={view} />} />
       <OwnTasksNote />
-      <ClusterFrame facts={facts}>
-        {facts.rows.length === 0 ? (
+      <ClusterFrame source={source}>
+        {source.rows.length === 0 ? (
           <Empty title={t('activity:none')}>{t('activity:noneWhy')}</Empty>
         ) : (
           <>
@@ -34,7 +34,7 @@ export function ActivityPage() {
           </>
         )}
       </ClusterFrame>
-      {!facts.isLoading && <OlderTasks search={view.search} names={view.names} />}
+      {!source.isLoading && <OlderTasks search={view.search} names={view.names} />}
     </>
   )
 }
@@ -64,19 +64,19 @@ const told = ['running', 'failed', 'warnings', 'unknown'] as const
 /** The task counts by state. Each count is a filter. */
 function TaskSums({ view }: { view: TaskView }) {
   const t = useT()
-  const counts = useMemo(() => countStates(view.facts.rows), [view.facts.rows])
-  if (view.facts.rows.length === 0) return null
+  const counts = useMemo(() => countStates(view.source.rows), [view.source.rows])
+  if (view.source.rows.length === 0) return null
   return (
     <>
       <Sums
-        shown={t(view.rows.length === view.facts.rows.length ? 'activity:shownAll' : 'activity:shownOf', {
+        shown={t(view.rows.length === view.source.rows.length ? 'activity:shownAll' : 'activity:shownOf', {
           shown: formatCount(view.rows.length),
-          all: formatCount(view.facts.rows.length),
+          all: formatCount(view.source.rows.length),
         })}
         sums={told.map((state) => ({
           key: state,
           count: counts[state],
-          words: t(`activity:n_${state}`, { count: counts[state] }),
+          label: t(`activity:n_${state}`, { count: counts[state] }),
           tone: state === 'failed' ? 'critical' : 'plain',
           onPick: () => view.change({ state }),
         }))}

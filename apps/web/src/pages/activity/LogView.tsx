@@ -56,7 +56,7 @@ export function LogView({ log, running, fileName }: Props) {
 }
 
 // With thousands of lines, those off screen are not laid out.
-const lineLook =
+const lineClass =
   'grid grid-cols-[2.25rem_minmax(0,1fr)] gap-2 pe-4 [contain-intrinsic-block-size:auto_1.3rem] [content-visibility:auto] sm:grid-cols-[3.25rem_minmax(0,1fr)] sm:gap-3'
 const tones = {
   error: 'bg-critical-wash shadow-[inset_3px_0_0_var(--color-critical-fill)]',
@@ -66,7 +66,7 @@ const tones = {
 const Line = memo(({ line }: { line: TaskLogLine }) => {
   const tone = lineTone(line.t)
   return (
-    <div className={cx(lineLook, tone !== null && tones[tone])}>
+    <div className={cx(lineClass, tone !== null && tones[tone])}>
       <span className="text-end text-ink-3 tabular-nums select-none">{line.n}</span>
       <Quote text={line.t} max={4000} />
     </div>
@@ -95,7 +95,7 @@ function LogFoot({ log, running, fileName, follows, onFollow }: Props & { follow
             </Button>
           )}
           <CopyButton text={text()} />
-          <Button look="quiet" size="small" icon="paper" onClick={save}>
+          <Button variant="quiet" size="small" icon="paper" onClick={save}>
             {t('activity:logSave')}
           </Button>
         </span>

@@ -10,10 +10,10 @@ type Choice = { value: string; label: string }
 
 export function TaskFilters({ view }: { view: TaskView }) {
   const t = useT()
-  const { search, change, facts, names } = view
+  const { search, change, source, names } = view
   const choices = useMemo(() => {
     const found = (valueOf: (task: TaskRow) => string | null, labelOf: (value: string) => string) => {
-      const values = [...new Set(facts.rows.map(valueOf))].filter((value) => value !== null && value !== '')
+      const values = [...new Set(source.rows.map(valueOf))].filter((value) => value !== null && value !== '')
       const options = values.flatMap((value): Choice[] => (value === null ? [] : [{ value, label: labelOf(value) }]))
       return sortRows(options, ({ label }) => label, false)
     }
@@ -35,13 +35,13 @@ export function TaskFilters({ view }: { view: TaskView }) {
         return name ? `${inSentence(name)} (${guest})` : guest
       }),
     }
-  }, [facts.rows, names, t])
+  }, [source.rows, names, t])
   const any = t('activity:any')
   return (
     <FilterBar>
       <SearchBox
-        words={search.q ?? ''}
-        onWords={(q) => change({ q })}
+        searchText={search.q ?? ''}
+        onSearch={(q) => change({ q })}
         placeholder={t('activity:placeholder')}
         label={t('activity:searchLabel')}
       />

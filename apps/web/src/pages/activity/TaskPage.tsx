@@ -41,8 +41,8 @@ import { useGuestNames } from './use-task-view.ts'
 export function TaskPage() {
   const t = useT()
   const { upid = '' } = useParams({ strict: false })
-  const parts = parseUpid(upid)
-  if (!parts)
+  const parsedUpid = parseUpid(upid)
+  if (!parsedUpid)
     return (
       <>
         <TaskCrumbs />
@@ -50,13 +50,13 @@ export function TaskPage() {
         <Empty title={t('activity:noTask')}>{t('activity:noTaskWhy')}</Empty>
       </>
     )
-  return <OneTask key={upid} upid={upid} parts={parts} />
+  return <OneTask key={upid} upid={upid} parsedUpid={parsedUpid} />
 }
 
-function OneTask({ upid, parts }: { upid: string; parts: Upid }) {
+function OneTask({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
   const t = useT()
   const names = useGuestNames()
-  const { task, isAway, running, endSeenAt, error, again } = useTask(upid, parts)
+  const { task, isAway, running, endSeenAt, error, again } = useTask(upid, parsedUpid)
   return (
     <>
       <TaskCrumbs task={task} />
@@ -76,13 +76,13 @@ function OneTask({ upid, parts }: { upid: string; parts: Upid }) {
           <Unknown why={whyUnknown('node-offline', t)} />
         </Section>
       ) : (
-        <LogPart task={task} running={running} endSeenAt={endSeenAt} />
+        <TaskLogSection task={task} running={running} endSeenAt={endSeenAt} />
       )}
     </>
   )
 }
 
-function LogPart({ task, running, endSeenAt }: { task: TaskRow; running: boolean; endSeenAt: number }) {
+function TaskLogSection({ task, running, endSeenAt }: { task: TaskRow; running: boolean; endSeenAt: number }) {
   const t = useT()
   const log = useTaskLog({ node: task.node, upid: task.id, running, endSeenAt })
   return (

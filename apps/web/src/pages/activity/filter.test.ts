@@ -17,7 +17,7 @@ const task = (given: Partial<TaskRow>): TaskRow => ({
   unconfirmed: false,
   ...given,
 })
-const words = () => 'start VM'
+const textOf = () => 'start VM'
 
 test('running tasks come first, then the newest', () => {
   const rows = [
@@ -31,7 +31,7 @@ test('running tasks come first, then the newest', () => {
 test('a running task of a node that is away is not counted as running', () => {
   const row = task({ state: 'running', endedAt: null, unconfirmed: true })
   expect(stateOf(row)).toBe('unknown')
-  expect(filterTasks([row], { state: 'running' }, words)).toEqual([])
+  expect(filterTasks([row], { state: 'running' }, textOf)).toEqual([])
 })
 
 test('filters and search terms are combined', () => {
@@ -40,8 +40,8 @@ test('filters and search terms are combined', () => {
     task({ id: 'b', state: 'failed', exit: "can't lock file" }),
     task({ id: 'c', subject: '7' }),
   ]
-  expect(filterTasks(rows, { q: 'lock start' }, words).map(({ id }) => id)).toEqual(['b'])
-  expect(filterTasks(rows, { guest: '106', state: 'ok' }, words).map(({ id }) => id)).toEqual(['a'])
+  expect(filterTasks(rows, { q: 'lock start' }, textOf).map(({ id }) => id)).toEqual(['b'])
+  expect(filterTasks(rows, { guest: '106', state: 'ok' }, textOf).map(({ id }) => id)).toEqual(['a'])
 })
 
 test('only tasks about guests have a guest: the number of a service or a file is none', () => {

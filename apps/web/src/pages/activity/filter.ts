@@ -25,20 +25,20 @@ export const whoOf = (task: TaskRow): string => (task.token === null ? task.user
 export function filterTasks(
   tasks: readonly TaskRow[],
   filter: TaskFilter,
-  words: (task: TaskRow) => string,
+  textOf: (task: TaskRow) => string,
 ): readonly TaskRow[] {
-  const wanted = (filter.q ?? '').toLowerCase().split(/\s+/).filter(Boolean)
+  const terms = (filter.q ?? '').toLowerCase().split(/\s+/).filter(Boolean)
   return tasks.filter((task) => {
     if (filter.state !== undefined && stateOf(task) !== filter.state) return false
     if (filter.node !== undefined && task.node !== filter.node) return false
     if (filter.type !== undefined && task.type !== filter.type) return false
     if (filter.user !== undefined && task.user !== filter.user) return false
     if (filter.guest !== undefined && guestOf(task) !== filter.guest) return false
-    if (wanted.length === 0) return true
-    const text = [words(task), task.type, task.subject, task.node, whoOf(task), task.exit ?? '']
+    if (terms.length === 0) return true
+    const text = [textOf(task), task.type, task.subject, task.node, whoOf(task), task.exit ?? '']
       .join('\n')
       .toLowerCase()
-    return wanted.every((word) => text.includes(word))
+    return terms.every((word) => text.includes(word))
   })
 }
 

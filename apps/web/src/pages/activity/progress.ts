@@ -22,12 +22,12 @@ const startsGuest = /^INFO: Starting Backup of (?:VM|CT) (\d+)/
 
 /** Parses a task's progress from the end of its log, where the newest value is. Null if there is none. */
 export function parseProgress(lines: readonly string[]): Progress | null {
-  const at = lines.findLastIndex((line) => figureIn(line) !== null || copying.test(line))
+  const at = lines.findLastIndex((line) => progressIn(line) !== null || copying.test(line))
   if (at < 0) return null
   const line = lines[at] ?? ''
   const before = lines.slice(0, at + 1)
   const guest = startsGuest.exec(before.findLast((one) => startsGuest.test(one)) ?? '')?.[1] ?? null
-  const fraction = figureIn(line)
+  const fraction = progressIn(line)
   if (fraction !== null) return { fraction, copied: null, guest }
   const copied = Number(copying.exec(line)?.[1])
   const size = Number(formatting.exec(before.findLast((one) => formatting.test(one)) ?? '')?.[1])
@@ -41,7 +41,7 @@ export const downloadSize = (lines: readonly string[]): number | null => {
   return length === undefined ? null : Number(length)
 }
 
-function figureIn(line: string): number | null {
+function progressIn(line: string): number | null {
   for (const form of percents) {
     const percent = form.exec(line)?.[1]
     if (percent !== undefined) return Math.min(1, Number(percent) / 100)

@@ -16,21 +16,21 @@ export function useGuestNames(): GuestNames {
 /** The filtered and sorted tasks as the URL asks for them, and functions to change that. */
 export function useTaskView() {
   const t = useT()
-  const facts = useTasks()
+  const source = useTasks()
   const names = useGuestNames()
   const { search, settled, change } = useAddress()
-  const settledRows = useDeferredValue(facts.rows)
+  const settledRows = useDeferredValue(source.rows)
   // Do not defer the first rows, or the list would briefly claim to be empty.
-  const rows = settledRows.length === 0 ? facts.rows : settledRows
+  const rows = settledRows.length === 0 ? source.rows : settledRows
   const shown = useMemo(() => {
-    const words = (task: TaskRow) =>
+    const textOf = (task: TaskRow) =>
       `${typeWord(task.type, t)} ${(guestOf(task) === null ? null : nameInTask(task, names)) ?? ''}`
-    return filterTasks(rows, settled, words)
+    return filterTasks(rows, settled, textOf)
   }, [rows, settled, names, t])
   const sort = useMemo(() => toSort(search.sort, isSortable), [search.sort])
   const arranged = useMemo(() => arrangeTasks(shown, sort), [shown, sort])
   return {
-    facts,
+    source,
     names,
     search,
     change,

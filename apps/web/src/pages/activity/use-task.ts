@@ -11,18 +11,18 @@ const everyMs = 2000
  * Merges a task from three sources: its UPID, the cluster's list, and its node's status, which takes precedence. An
  * unreachable node is not queried.
  */
-export function useTask(upid: string, parts: Upid) {
+export function useTask(upid: string, parsedUpid: Upid) {
   const cluster = useClusterId()
   const row = useTasks().rows.find(({ id }) => id === upid)
-  const node = useNodes().rows.find(({ name }) => name === parts.node)
+  const node = useNodes().rows.find(({ name }) => name === parsedUpid.node)
   const isAway = node?.state === 'offline'
   const status = useQuery({
-    ...pve(cluster, 'taskStatus', { node: parts.node, upid }),
+    ...pve(cluster, 'taskStatus', { node: parsedUpid.node, upid }),
     enabled: !isAway,
     refetchInterval: ({ state }) => (state.error === null && state.data?.data.status === 'running' ? everyMs : false),
   })
   const told = status.data?.data
-  const task = mergeTask(upid, parts, row, isAway ? undefined : told)
+  const task = mergeTask(upid, parsedUpid, row, isAway ? undefined : told)
   return {
     task,
     isAway,
@@ -34,16 +34,21 @@ export function useTask(upid: string, parts: Upid) {
   }
 }
 
-export function mergeTask(upid: string, parts: Upid, row: TaskRow | undefined, told: TaskStatus | undefined): TaskRow {
-  const [user = '', token = null] = parts.user.split('!')
+export function mergeTask(
+  upid: string,
+  parsedUpid: Upid,
+  row: TaskRow | undefined,
+  told: TaskStatus | undefined,
+): TaskRow {
+  const [user = '', token = null] = parsedUpid.user.split('!')
   const known: TaskRow = row ?? {
     id: upid,
-    node: parts.node,
-    type: parts.type,
-    subject: parts.id,
+    node: parsedUpid.node,
+    type: parsedUpid.type,
+    subject: parsedUpid.id,
     user,
     token,
-    startedAt: parts.starttime,
+    startedAt: parsedUpid.starttime,
     endedAt: null,
     state: 'unknown',
     exit: null,

@@ -53,7 +53,7 @@ function Reference() {
           <p>{t('apiReference:sessionHow')}</p>
         </div>
       </Section>
-      <ClusterFrame facts={{ isLoading: isPending, error: error && toApiError(error), again: () => void refetch() }}>
+      <ClusterFrame source={{ isLoading: isPending, error: error && toApiError(error), again: () => void refetch() }}>
         {data && (
           <>
             <Section label={t('apiReference:errors')}>
@@ -73,12 +73,12 @@ function Reference() {
 
 function Endpoints({ document: { paths, tags, components } }: { document: OpenApiDocument }) {
   const t = useT()
-  const [words, setWords] = useState('')
+  const [searchText, setSearchText] = useState('')
   const [access, setAccess] = useState<string>()
   const all = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).map(([method, one]): ListedEndpoint => ({ ...one, path, method: method.toUpperCase() })),
   )
-  const terms = words.toLowerCase().split(/\s+/)
+  const terms = searchText.toLowerCase().split(/\s+/)
   const shown = all.filter((endpoint) => {
     const text = `${endpoint.method} ${endpoint.path} ${endpoint.operationId} ${endpoint.summary}`.toLowerCase()
     return (access === undefined || endpoint['x-access'] === access) && terms.every((term) => text.includes(term))
@@ -88,8 +88,8 @@ function Endpoints({ document: { paths, tags, components } }: { document: OpenAp
     <>
       <FilterBar>
         <SearchBox
-          words={words}
-          onWords={setWords}
+          searchText={searchText}
+          onSearch={setSearchText}
           placeholder={t('apiReference:search')}
           label={t('apiReference:searchLabel')}
         />

@@ -16,8 +16,8 @@ export const HealthPage = () => <Page tab="health" />
 function Page({ tab }: { tab: ClusterTab }) {
   const t = useT()
   const cluster = useClusterId()
-  const { facts, error, again } = useCluster({ againMs: 15_000 })
-  if (!facts)
+  const { clusterStatus, error, again } = useCluster({ againMs: 15_000 })
+  if (!clusterStatus)
     return error ? (
       <>
         <PageHead title={t('cluster:title')} />
@@ -28,20 +28,20 @@ function Page({ tab }: { tab: ClusterTab }) {
     )
   return (
     <LateTexts load={loadQuorumTexts} fallback={<Loading rows={6} />}>
-      <QuorumHead facts={facts} />
+      <QuorumHead clusterStatus={clusterStatus} />
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
-      <Tab tab={tab} facts={facts} />
+      <Tab tab={tab} clusterStatus={clusterStatus} />
     </LateTexts>
   )
 }
 
-function Tab({ tab, facts }: { tab: ClusterTab; facts: ClusterStatus }) {
-  const isOld = useNodes().isStale || facts.connection.state !== 'connected'
+function Tab({ tab, clusterStatus }: { tab: ClusterTab; clusterStatus: ClusterStatus }) {
+  const isOld = useNodes().isStale || clusterStatus.connection.state !== 'connected'
   switch (tab) {
     case 'quorum':
       return (
         <div className={isOld ? 'text-ink-3' : undefined}>
-          <QuorumTab facts={facts} />
+          <QuorumTab clusterStatus={clusterStatus} />
         </div>
       )
     case 'health':
@@ -55,6 +55,6 @@ function Tab({ tab, facts }: { tab: ClusterTab; facts: ClusterStatus }) {
     case 'pools':
       return <PoolsSection />
     case 'options':
-      return <OptionsSection name={facts.name} />
+      return <OptionsSection name={clusterStatus.name} />
   }
 }

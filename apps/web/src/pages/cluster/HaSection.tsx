@@ -59,7 +59,7 @@ function Managers({ rows }: { rows: readonly PveHaRow[] }) {
   )
 }
 
-const looks: Readonly<Record<string, { mark: MarkName; tone: Tone }>> = {
+const variants: Readonly<Record<string, { mark: MarkName; tone: Tone }>> = {
   started: { mark: 'run', tone: 'plain' },
   stopped: { mark: 'stop', tone: 'plain' },
   disabled: { mark: 'off', tone: 'plain' },
@@ -90,7 +90,7 @@ function toColumns(t: T, cluster: string): Column<PveHaRow>[] {
       cell: ({ state, crm_state: manager }) => {
         const word = state ?? manager ?? '?'
         return (
-          <State {...(looks[word] ?? moving)}>
+          <State {...(variants[word] ?? moving)}>
             <Quote text={word} max={40} />
           </State>
         )
@@ -100,7 +100,7 @@ function toColumns(t: T, cluster: string): Column<PveHaRow>[] {
       id: 'wanted',
       head: t('cluster:haWanted'),
       onPhone: 'never',
-      cell: ({ request_state: wanted }) => <Quote text={wanted ?? '–'} max={40} />,
+      cell: ({ request_state: requestedState }) => <Quote text={requestedState ?? '–'} max={40} />,
     },
     {
       id: 'node',

@@ -17,7 +17,7 @@ export function VersionsSection() {
   const small = versions.size === 0 ? null : t(versions.size > 1 ? 'cluster:versionsDiffer' : 'cluster:versionsSame')
   return (
     <Section label={t('cluster:versions')} small={small}>
-      <ClusterFrame facts={nodes}>
+      <ClusterFrame source={nodes}>
         <DataTable label={t('cluster:versions')} columns={columns} rows={rows} keyOf={({ id }) => id} />
       </ClusterFrame>
     </Section>

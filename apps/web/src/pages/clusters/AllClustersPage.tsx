@@ -24,7 +24,7 @@ export function AllClustersPage() {
   return (
     <>
       <PageHead title={t('shell:allClusters')} />
-      <ClusterFrame facts={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
+      <ClusterFrame source={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
         <RuleTexts rows={Math.min(known.length, 12)}>
           <DataTable label={t('shell:allClusters')} columns={columns} rows={lines} keyOf={({ id }) => id} />
         </RuleTexts>
@@ -37,7 +37,7 @@ type Known = NonNullable<ClusterLine['state']>
 
 function toColumns(t: T, now: number): Column<JudgedLine>[] {
   /** Hide the last values of an unreadable cluster, which would be mistaken for current ones. */
-  const figure = (
+  const metricColumn = (
     id: 'nodes' | 'guests' | 'backups' | 'updates',
     say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>,
   ): Column<JudgedLine> => ({
@@ -75,17 +75,17 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
       width: '32%',
       cell: (line) => <Standing line={line} now={now} />,
     },
-    figure('nodes', ({ nodes: { online, all } }) => ({
+    metricColumn('nodes', ({ nodes: { online, all } }) => ({
       value: online === all ? t('clusters:online', { count: all }) : t('clusters:onlineOf', { online, all }),
     })),
-    figure('guests', ({ guests: { running, unknown } }) => ({
+    metricColumn('guests', ({ guests: { running, unknown } }) => ({
       value: [
         t('overview:n-running', { count: running }),
         ...(unknown > 0 ? [t('overview:n-unknown', { count: unknown })] : []),
       ].join(t('comma')),
     })),
-    figure('backups', ({ backups }) => sayBackups(t, backups, now)),
-    figure('updates', ({ updates }) => sayUpdates(t, updates)),
+    metricColumn('backups', ({ backups }) => sayBackups(t, backups, now)),
+    metricColumn('updates', ({ updates }) => sayUpdates(t, updates)),
     {
       id: 'action',
       head: t('actions:all'),

@@ -27,7 +27,7 @@ export function ConnectionStatus({ state, isOn, onAgain }: Props) {
         )}
       </span>
       {state === 'closed' && (
-        <Button look="primary" onClick={onAgain}>
+        <Button variant="primary" onClick={onAgain}>
           {t('console:again')}
         </Button>
       )}

@@ -15,11 +15,11 @@ export function PasteDialog({ onClose, onText }: { onClose: () => void; onText: 
         onChange={(event) => setText(event.target.value)}
       />
       <div className="flex flex-wrap items-center justify-end gap-2">
-        <Button look="quiet" onClick={onClose}>
+        <Button variant="quiet" onClick={onClose}>
           {t('cancel')}
         </Button>
         <Button
-          look="primary"
+          variant="primary"
           onClick={() => {
             onClose()
             onText(text)

@@ -38,7 +38,7 @@ export function BackupLinks({ params: { name, archive, node, vmid } }: Pick<Find
         <ButtonLink
           key={volid}
           wrap
-          look={index === 0 && !hasFailed ? 'primary' : 'plain'}
+          variant={index === 0 && !hasFailed ? 'primary' : 'plain'}
           {...paths.askRun(cluster, {
             runbook: 'backup-restore',
             given: { archive: volid, from: at, target: at, ...number },

@@ -86,7 +86,7 @@ function Guide({ row }: { row: FindingRow }) {
   const t = useT()
   const isReturning = useNetworkChange(goneNodeOf(row))?.isReturning
   return (
-    <Card look="next">
+    <Card variant="next">
       <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
       <p className="font-medium">{guideTitle(t, row)}</p>
       {row.subject.kind === 'guest' && row.resolvedAt === null && (
@@ -137,7 +137,7 @@ function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<
   const number = isTaken ? {} : { vmid: String(vmid) }
   const given = { archive: String(archive), from: String(node), target: String(node), ...number }
   return (
-    <ButtonLink look="primary" wrap {...paths.askRun(cluster, { runbook: 'backup-restore', given })}>
+    <ButtonLink variant="primary" wrap {...paths.askRun(cluster, { runbook: 'backup-restore', given })}>
       {t('findings:restoreRemoved', { name: String(name) })}
     </ButtonLink>
   )

@@ -38,7 +38,7 @@ export function BundleButtons({ rows, name }: { rows: readonly FindingRow[]; nam
   const now = useNow()
   const cluster = useCluster()
   const [mask, setMask] = useState(true)
-  const about = { version: cluster.facts?.version ?? null, at: Math.floor(now), mask }
+  const about = { version: cluster.clusterStatus?.version ?? null, at: Math.floor(now), mask }
   const saveText = async () => {
     await loadHelpTexts(locale)
     saveAs(`steward-${name}.txt`, bundleText(t, rows, about))

@@ -32,22 +32,22 @@ export function FindingsPage() {
 function Findings() {
   const t = useT()
   const cluster = useClusterId()
-  const facts = useFindings()
+  const source = useFindings()
   const { search, settled, change } = useAddress()
   const now = useMinute()
-  const roots = useMemo(() => arrange(facts.rows, settled, { t, now }), [facts.rows, settled, t, now])
-  const problems = useMemo(() => worstCauseFirst(problemsOf(roots, now), facts.rows), [roots, now, facts.rows])
-  const { grave, notices } = useMemo(() => openProblems(facts.rows, now), [facts.rows, now])
-  const pending = facts.rows.filter(({ state }) => state === 'pending').length
-  const areas = [...new Set(facts.rows.map((row) => row.area))].toSorted((a, b) => (a < b ? -1 : 1))
+  const roots = useMemo(() => arrange(source.rows, settled, { t, now }), [source.rows, settled, t, now])
+  const problems = useMemo(() => worstCauseFirst(problemsOf(roots, now), source.rows), [roots, now, source.rows])
+  const { grave, notices } = useMemo(() => openProblems(source.rows, now), [source.rows, now])
+  const pending = source.rows.filter(({ state }) => state === 'pending').length
+  const areas = [...new Set(source.rows.map((row) => row.area))].toSorted((a, b) => (a < b ? -1 : 1))
   return (
     <>
       <PageHead
         title={t('findings:title')}
         lead={
-          facts.isLoading
+          source.isLoading
             ? t('common:asking')
-            : facts.error
+            : source.error
               ? undefined
               : [
                   t('findings:sums', { count: grave.length }),
@@ -57,15 +57,15 @@ function Findings() {
         }
         aside={<ButtonLink {...paths.rules(cluster)}>{t('findings:rules')}</ButtonLink>}
       />
-      <ClusterFrame facts={facts}>
-        {facts.rows.length === 0 ? (
+      <ClusterFrame source={source}>
+        {source.rows.length === 0 ? (
           <Empty title={t('findings:none')}>{t('findings:noneWhy')}</Empty>
         ) : (
           <>
             <FilterBar>
               <SearchBox
-                words={search.q ?? ''}
-                onWords={(q) => change({ q })}
+                searchText={search.q ?? ''}
+                onSearch={(q) => change({ q })}
                 placeholder={t('findings:search')}
                 label={t('findings:searchLabel')}
               />
@@ -105,7 +105,7 @@ function Findings() {
             )}
             <div className="mb-5">
               {problems.map((problem) => (
-                <ProblemItem key={problem.id} problem={problem} all={facts.rows} marked={search.id} />
+                <ProblemItem key={problem.id} problem={problem} all={source.rows} marked={search.id} />
               ))}
             </div>
             {roots.length > 0 && <BundleButtons rows={roots} name="findings" />}
@@ -126,7 +126,7 @@ export const sayArea = (t: T, area: string) => (t as unknown as (key: string) =>
 type Search = { q?: string; severity?: string; state?: string; area?: string; id?: string }
 
 function arrange(rows: readonly FindingRow[], search: Search, { t, now }: { t: T; now: number }): FindingRow[] {
-  const words = search.q?.toLowerCase() ?? ''
+  const terms = search.q?.toLowerCase() ?? ''
   return rows
     .filter((row) => row.under === null)
     .filter((row) => search.severity === undefined || row.severity === search.severity)
@@ -138,9 +138,9 @@ function arrange(rows: readonly FindingRow[], search: Search, { t, now }: { t: T
     .filter((row) => search.area === undefined || row.area === search.area)
     .filter(
       (row) =>
-        words === '' ||
+        terms === '' ||
         `${row.rule} ${row.subject.id} ${Object.values(row.params).join(' ')} ${sayRule(t, row.rule, 'says', row.params)}`
           .toLowerCase()
-          .includes(words),
+          .includes(terms),
     )
 }

@@ -15,7 +15,7 @@ export function NetworkApplied({ node }: { node: string }) {
   if (!change) return null
   const { run, isReturning } = change
   const { returnsAt = 0 } = run
-  const words = {
+  const textParams = {
     node: inSentence(node),
     time: formatClock(run.startedAt),
     until: formatClock(returnsAt, true),
@@ -23,7 +23,7 @@ export function NetworkApplied({ node }: { node: string }) {
   return (
     <div className="pt-3">
       <Notice tone="warn">
-        {t(isReturning ? 'findings:networkReturns' : 'findings:networkApplied', words)}{' '}
+        {t(isReturning ? 'findings:networkReturns' : 'findings:networkApplied', textParams)}{' '}
         <Link {...paths.run(cluster, run.id)} className="link">
           {runName(run.id)}
         </Link>

@@ -55,7 +55,7 @@ export function ProblemItem({ problem, all, marked }: Props) {
         }
         detail={sayRule(t, rule, 'cost', isSingle ? first.params : {})}
         essential={open}
-        action={<ProblemVerb problem={problem} look="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />}
+        action={<ProblemVerb problem={problem} variant="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />}
         menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}
       >
         {goneNode !== null && <NetworkApplied node={goneNode} />}

@@ -21,7 +21,7 @@ export function ProblemMenu({ problem }: { problem: Problem }) {
     <>
       <Menu
         label={t('actions:moreOf', { name: title })}
-        parts={() => [
+        groups={() => [
           { items: choices.map((one) => ({ label: t(`findings:${one}`), off, onChoose: () => setChoice(one) })) },
         ]}
       />

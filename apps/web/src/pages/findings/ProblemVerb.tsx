@@ -11,13 +11,13 @@ import { type Verb, verbOf } from './verbs.ts'
 type Props = {
   problem: Pick<Problem, 'rows'>
   /** `link`: in a narrow column. */
-  look: 'plain' | 'primary' | 'link'
+  variant: 'plain' | 'primary' | 'link'
   /** Shown where there is nothing that the user can do from here. */
   otherwise: ReactNode
 }
 
 /** The fix button of a problem. It opens a plan, a form or a page, and never changes anything by itself. */
-export function ProblemVerb({ problem: { rows }, look, otherwise }: Props) {
+export function ProblemVerb({ problem: { rows }, variant, otherwise }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const verb = useVerb(rows)
@@ -25,23 +25,23 @@ export function ProblemVerb({ problem: { rows }, look, otherwise }: Props) {
   if (!verb || !row) return otherwise
   const label = t(verb.label)
   if ('link' in verb)
-    return look === 'link' ? (
+    return variant === 'link' ? (
       <Link {...verb.link} className="tap link-action">
         {label}
       </Link>
     ) : (
-      <ButtonLink {...verb.link} look={look}>
+      <ButtonLink {...verb.link} variant={variant}>
         {label}
       </ButtonLink>
     )
   const title = `${label} ${inSentence(nameOf(row), 63)}`
   const props = { 'aria-label': title, onClick: () => confirmRun(cluster, verb.plan, title) }
-  return look === 'link' ? (
+  return variant === 'link' ? (
     <button type="button" className="tap link-action" {...props}>
       {label}
     </button>
   ) : (
-    <Button look={look} {...props}>
+    <Button variant={variant} {...props}>
       {label}
     </Button>
   )

@@ -11,14 +11,14 @@ export function RuleThresholds({ rule }: { rule: RuleRow }) {
   const t = useT()
   const [open, setOpen] = useState(false)
   const change = useRuleChange()
-  const words = rule.settings.map((setting) => `${sayThreshold(t, setting.name)} ${sayUnit(t, setting)}`).join(' · ')
+  const labels = rule.settings.map((setting) => `${sayThreshold(t, setting.name)} ${sayUnit(t, setting)}`).join(' · ')
   return (
     <div className="text-xs">
       <span className="text-ink-2">
-        {t('findings:thresholds')}: {words}
+        {t('findings:thresholds')}: {labels}
       </span>{' '}
       {change.allowed && (
-        <Button look="quiet" size="small" onClick={() => setOpen(!open)} aria-expanded={open}>
+        <Button variant="quiet" size="small" onClick={() => setOpen(!open)} aria-expanded={open}>
           {t(open ? 'findings:closeThresholds' : 'findings:changeThresholds')}
         </Button>
       )}

@@ -71,7 +71,7 @@ function AreaRules({ area, rules }: { area: string; rules: readonly RuleRow[] })
   return (
     <Section label={<span className="inline-block first-letter:uppercase">{sayArea(t, area)}</span>}>
       <div className="flex flex-wrap items-center gap-2">
-        <Button look="quiet" size="small" onClick={() => setOpen(!open)} aria-expanded={open}>
+        <Button variant="quiet" size="small" onClick={() => setOpen(!open)} aria-expanded={open}>
           {t('findings:rulesIn', { count: rules.length })}
         </Button>
         <span className="text-sm text-ink-2">
@@ -101,7 +101,7 @@ function RuleLine({ rule }: { rule: RuleRow }) {
         <p className="font-medium">{sayRule(t, rule.id, 'title')}</p>
         <p className="text-xs text-ink-3">
           <code>{rule.id}</code> ·{' '}
-          {t('findings:needs', { parts: rule.needs.map((part) => sayRuleInput(t, part)).join(t('comma')) })}
+          {t('findings:needs', { parts: rule.needs.map((inputName) => sayRuleInput(t, inputName)).join(t('comma')) })}
         </p>
         {rule.why && (
           <p className="text-sm text-ink-2">

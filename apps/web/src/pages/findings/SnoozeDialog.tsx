@@ -65,7 +65,7 @@ export function SnoozeDialog({ choice, title, rows, onClose }: Props) {
         )}
         <FormError error={submit.error} />
         <div className="flex gap-2 max-sm:grid">
-          <Button type="submit" look="primary" busy={submit.busy}>
+          <Button type="submit" variant="primary" busy={submit.busy}>
             {t(`findings:${choice}`)}
           </Button>
           <Button onClick={onClose}>{t('cancel')}</Button>

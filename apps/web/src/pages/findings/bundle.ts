@@ -11,7 +11,7 @@ export function bundleText(
 ): string {
   const mask = about.mask ? createMask(rows) : (text: string) => text
   const head = `Steward, PVE ${about.version ?? '?'}, ${new Date(about.at * 1000).toISOString()}`
-  const parts = (about.mask ? rows.map(withoutWords) : rows).map((row) =>
+  const blocks = (about.mask ? rows.map(withoutWords) : rows).map((row) =>
     [
       `## ${sayRule(t, row.rule, 'title', row.params)} (${row.severity}, ${row.subject.kind} ${row.subject.id})`,
       sayRule(t, row.rule, 'says', row.params),
@@ -23,7 +23,7 @@ export function bundleText(
       ...guideLines(t, row).map((line) => `> ${line}`),
     ].join('\n'),
   )
-  return mask([head, ...parts].join('\n\n'))
+  return mask([head, ...blocks].join('\n\n'))
 }
 
 export function bundleJson(

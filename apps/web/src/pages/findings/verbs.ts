@@ -40,7 +40,7 @@ function labelOf({ runbook, input }: Offer, rule: string): Label {
 }
 
 /** Rules whose guide includes a plan, but not as its first step. */
-const lookFirst = new Set(['guest-restarts-often', 'node-hangs'])
+const investigateFirst = new Set(['guest-restarts-often', 'node-hangs'])
 
 /**
  * The fix button for a finding: a plan if there is one, else the form or page where the problem is solved. Null: only
@@ -48,7 +48,7 @@ const lookFirst = new Set(['guest-restarts-often', 'node-hangs'])
  */
 export function verbOf(row: FindingRow, cluster: string): Verb | null {
   const { fix: guide, subject, rule, params } = row
-  const [offer] = lookFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
+  const [offer] = investigateFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
   if (offer) return { label: labelOf(offer, rule), plan: offer }
   if (subject.kind === 'guest') return guestVerb(row, cluster)
   if (subject.kind === 'steward') return stewardVerb(row, cluster)
@@ -130,9 +130,9 @@ function clusterVerb(
 }
 
 function stewardVerb({ subject }: FindingRow, cluster: string): Verb | null {
-  const [part, id = ''] = subject.id.split('/')
-  if (part === 'notifications') return page('settings', paths.notificationTarget(id))
-  if (part === 'boards') return page('settings', paths.boards())
-  if (part === 'data') return page('settings', paths.ownBackup())
-  return part === 'runs' ? page('change', paths.run(cluster, Number(id))) : null
+  const [detail, id = ''] = subject.id.split('/')
+  if (detail === 'notifications') return page('settings', paths.notificationTarget(id))
+  if (detail === 'boards') return page('settings', paths.boards())
+  if (detail === 'data') return page('settings', paths.ownBackup())
+  return detail === 'runs' ? page('change', paths.run(cluster, Number(id))) : null
 }

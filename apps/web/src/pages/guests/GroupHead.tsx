@@ -8,7 +8,7 @@ import { Quote, State } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
 import { stateFilters } from './filter.ts'
 
-const nameLook = 'text-base font-semibold text-ink'
+const nameClass = 'text-base font-semibold text-ink'
 
 export type GroupHeadProps = {
   group: string
@@ -40,17 +40,17 @@ export function GroupHead({ group, members, grouping, node }: GroupHeadProps) {
 function GroupName({ group, grouping }: { group: string; grouping: Grouping }) {
   const t = useT()
   const cluster = useClusterId()
-  if (group === '') return <span className={nameLook}>{t(grouping === 'tag' ? 'guests:noTag' : 'guests:noPool')}</span>
+  if (group === '') return <span className={nameClass}>{t(grouping === 'tag' ? 'guests:noTag' : 'guests:noPool')}</span>
   const state = grouping === 'state' ? stateFilters.find((one) => one === group) : undefined
-  if (state) return <span className={nameLook}>{t(`guests:state-${state}`)}</span>
+  if (state) return <span className={nameClass}>{t(`guests:state-${state}`)}</span>
   if (grouping !== 'node')
     return (
-      <span className={nameLook}>
+      <span className={nameClass}>
         <Quote text={group} max={63} />
       </span>
     )
   return (
-    <Link {...paths.node(cluster, group)} className={`${nameLook} link-quiet`}>
+    <Link {...paths.node(cluster, group)} className={`${nameClass} link-quiet`}>
       <Quote text={group} max={63} />
     </Link>
   )

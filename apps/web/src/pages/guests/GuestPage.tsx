@@ -20,13 +20,13 @@ export { readGuestAhead } from './guest/use-guest.ts'
 
 export function GuestPage() {
   const t = useT()
-  const { vmid, facts, guest } = useGuest()
+  const { vmid, source, guest } = useGuest()
   const findings = useOwnFindings()
   if (guest) return <Guest key={guest.id} guest={guest} />
   return (
     <>
-      <PageHead title={facts.isLoading ? t('guest:title') : t('guest:missing', { id: vmid })} />
-      <ClusterFrame facts={facts}>
+      <PageHead title={source.isLoading ? t('guest:title') : t('guest:missing', { id: vmid })} />
+      <ClusterFrame source={source}>
         <p className="pb-4 text-ink-2">{t('guest:missingWhy')}</p>
         <HelpTexts rows={2}>
           <OwnProblems rows={findings.guest({ id: vmid })} />

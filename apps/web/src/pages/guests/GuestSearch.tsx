@@ -9,26 +9,26 @@ import { ValueWord } from './ValueWord.tsx'
 /** The search field, with the active filters in it. */
 export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObject<HTMLInputElement | null> }) {
   const t = useT()
-  const [words, setWords] = useTyped(view.search.q ?? '')
+  const [searchText, setSearchText] = useTyped(view.search.q ?? '')
   useSlashKey(input)
   const type = (text: string) => {
     const complete = text.endsWith(' ') ? takeTokens(text) : { rest: text, tokens: [] }
     const [token] = complete.tokens
     if (token) {
-      setWords(complete.rest)
+      setSearchText(complete.rest)
       view.add(token.key, token.value, complete.rest)
       return
     }
-    setWords(text)
+    setSearchText(text)
     view.setWords(text.trim())
   }
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.key === 'Enter') type(`${words} `)
+    if (event.key === 'Enter') type(`${searchText} `)
     if (event.key === 'ArrowDown') {
       event.preventDefault()
       document.querySelector<HTMLAnchorElement>(nameLinks)?.focus()
     }
-    if (event.key === 'Backspace' && words === '') takeLast(view)
+    if (event.key === 'Backspace' && searchText === '') takeLast(view)
   }
   return (
     <div className={cx(searchFrame, 'flex-wrap gap-y-0 sm:min-h-control')}>
@@ -40,7 +40,7 @@ export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObj
         ref={input}
         type="search"
         className={searchInput}
-        value={words}
+        value={searchText}
         placeholder={t('guests:placeholder')}
         aria-label={t('guests:searchLabel')}
         onChange={(event) => type(event.target.value)}

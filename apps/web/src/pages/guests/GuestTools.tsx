@@ -41,7 +41,7 @@ export function GuestTools({ view, columns, layout, isPhone, isSearching, search
         <div className="ms-auto flex">
           <Popover
             side="end"
-            className={buttonClass({ look: 'quiet' })}
+            className={buttonClass({ variant: 'quiet' })}
             label={t('guests:filter')}
             trigger={
               <>
@@ -66,7 +66,7 @@ function Dropdown({ label, children }: { label: string; children: (close: () => 
   return (
     <Popover
       side="end"
-      className={buttonClass({ look: 'quiet' })}
+      className={buttonClass({ variant: 'quiet' })}
       label={label}
       trigger={
         <>

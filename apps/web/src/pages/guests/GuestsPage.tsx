@@ -65,16 +65,16 @@ export function GuestsPage() {
               <IconButton icon="search" label={t('guests:search')} onClick={search} />
             )}
             <PhoneMenu view={view} picks={canPick ? picks : null} savePoint={canSave ? savePoint : null} />
-            {canCreate && <CreateMenu look="quiet" short />}
+            {canCreate && <CreateMenu variant="quiet" short />}
           </div>
         ) : (
           <div className="flex gap-2">
             {canSave && <ButtonLink {...savePoint}>{t('guests:savePoint')}</ButtonLink>}
-            {canCreate && <CreateMenu look="primary" />}
+            {canCreate && <CreateMenu variant="primary" />}
           </div>
         )}
       </div>
-      <ClusterFrame facts={view.facts}>
+      <ClusterFrame source={view.source}>
         {isEmpty ? (
           <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
         ) : (
@@ -119,7 +119,7 @@ function PhoneMenu({ view, picks, savePoint }: MenuProps) {
   return (
     <Popover
       side="end"
-      className={buttonClass({ look: 'quiet', square: true })}
+      className={buttonClass({ variant: 'quiet', square: true })}
       label={t('guests:filterAndMore')}
       trigger={<Icon name="filter" />}
     >

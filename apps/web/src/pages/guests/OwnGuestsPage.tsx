@@ -12,24 +12,24 @@ import { cleanText, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } 
 /** A simple guest list for users who own guests but do not administer the cluster: their state and actions. */
 export function OwnGuestsPage() {
   const t = useT()
-  const facts = useGuests()
+  const source = useGuests()
   const user = useSession()?.session?.user ?? ''
-  const guests = facts.rows.filter(({ template }) => !template)
+  const guests = source.rows.filter(({ template }) => !template)
   const { running, unknown: count } = countGuests(guests)
   return (
     <>
       <PageHead
         title={t('guests:mine')}
         lead={
-          facts.isLoading
+          source.isLoading
             ? t('common:asking')
-            : facts.error
+            : source.error
               ? undefined
               : t(count > 0 ? 'guests:mineUnknown' : 'guests:mineRunning', { running, all: guests.length, count })
         }
       />
       <RunsNow />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {guests.length === 0 ? (
           <Empty title={t('guests:mineNone')}>{t('guests:mineNoneWhy', { user: cleanText(user, 80).plain })}</Empty>
         ) : (
@@ -66,7 +66,7 @@ function OwnGuest({ guest }: { guest: GuestRow }) {
       <p className="flex flex-wrap items-center gap-x-4 text-sm text-ink-2">
         <GuestStateText guest={guest} withReason />
         {guest.address && <GuestAddress guest={guest} />}
-        <GuestWebLink guest={guest} look="accent" />
+        <GuestWebLink guest={guest} variant="accent" />
       </p>
     </Entry>
   )

@@ -37,7 +37,7 @@ const values: Readonly<Record<string, (guest: GuestRow) => SortValue>> = {
   node: (guest) => guest.node,
   pool: (guest) => guest.pool,
   // 192.168.1.9 comes before 192.168.1.10.
-  address: ({ address }) => address && address.text.replaceAll(/\d+/g, (part) => part.padStart(3, '0')),
+  address: ({ address }) => address && address.text.replaceAll(/\d+/g, (segment) => segment.padStart(3, '0')),
   web: ({ webPage }) => webPage?.split('/')[2] ?? null,
   // Failures and guests without a backup come first.
   backup: ({ lastBackup }) => lastBackup && (lastBackup.failed ? -1 : (lastBackup.at ?? 0)),

@@ -60,15 +60,15 @@ export type Layout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean 
 const leastNeededFirst = ['cpu', 'memory', 'node', 'backup', 'web', 'disk', 'pool', 'tags', 'id', 'address'] as const
 
 /** The columns that fit into this width (rem). The meters are the first to go. */
-export function fitColumns(wanted: Layout['names'], width: number): Layout {
+export function fitColumns(requested: Layout['names'], width: number): Layout {
   const { pick, name, state, acts } = columnWidths
   const fits = ({ names, isSlim }: Layout) =>
     names.reduce(
       (sum, one) => sum + (isSlim && (one === 'cpu' || one === 'memory') ? slimWidth : columnWidths[one]),
       pick + name + state + acts,
     ) <= width
-  let layout: Layout = { names: wanted, isSlim: false }
-  if (!fits(layout)) layout = { names: wanted, isSlim: true }
+  let layout: Layout = { names: requested, isSlim: false }
+  if (!fits(layout)) layout = { names: requested, isSlim: true }
   for (const dropped of leastNeededFirst)
     if (!fits(layout)) layout = { names: layout.names.filter((one) => one !== dropped), isSlim: true }
   return layout

@@ -36,7 +36,7 @@ const haystacks = new WeakMap<GuestRow, string>()
 function haystackOf(guest: GuestRow): string {
   const held = haystacks.get(guest)
   if (held !== undefined) return held
-  const parts = [
+  const fields = [
     guest.id,
     guest.name,
     guest.node,
@@ -47,8 +47,8 @@ function haystackOf(guest: GuestRow): string {
     ...guest.addresses.map(({ text }) => text),
     ...guest.tags,
   ]
-  const made = parts
-    .filter((part) => part !== null)
+  const made = fields
+    .filter((field) => field !== null)
     .join('\n')
     .toLowerCase()
   haystacks.set(guest, made)
@@ -75,10 +75,10 @@ export function filterGuests(
   filter: GuestFilter,
   hasProblem: Test = () => false,
 ): readonly GuestRow[] {
-  const words = (filter.q ?? '').toLowerCase().split(/\s+/)
+  const terms = (filter.q ?? '').toLowerCase().split(/\s+/)
   const tests = [
     ...filterKeys.flatMap((key) => keyTest(key, valuesOf(filter[key]), hasProblem)),
-    ...words.flatMap((word) => wordTest(word, hasProblem)),
+    ...terms.flatMap((word) => wordTest(word, hasProblem)),
   ]
   if (tests.length === 0) return guests
   return guests.filter((guest) => tests.every((test) => test(guest)))
@@ -86,11 +86,11 @@ export function filterGuests(
 
 function keyTest(key: FilterKey | 'lock', values: readonly string[], hasProblem: Test): Test[] {
   if (values.length === 0) return []
-  const wanted = new Set(values.map((value) => value.toLowerCase()))
-  const wantsProblems = key === 'state' && wanted.has('problems')
+  const requested = new Set(values.map((value) => value.toLowerCase()))
+  const wantsProblems = key === 'state' && requested.has('problems')
   return [
     (guest) =>
-      (wantsProblems && hasProblem(guest)) || fieldsOf(guest, key).some((value) => wanted.has(value.toLowerCase())),
+      (wantsProblems && hasProblem(guest)) || fieldsOf(guest, key).some((value) => requested.has(value.toLowerCase())),
   ]
 }
 

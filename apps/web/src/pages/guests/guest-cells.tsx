@@ -113,7 +113,7 @@ function Load({ guest, isSlim, fraction, label }: LoadProps & { fraction: number
   return (
     <>
       <span className="w-9.5 shrink-0 text-end whitespace-nowrap">
-        {isIdle ? <Nothing /> : <FigureText figure={fraction === null ? null : percentFigure(fraction)} />}
+        {isIdle ? <Nothing /> : <FigureText quantity={fraction === null ? null : percentFigure(fraction)} />}
       </span>
       {!isSlim && (
         <span className="flex w-12.5" aria-hidden="true">
@@ -154,7 +154,7 @@ export function Memory({ guest, isSlim }: LoadProps) {
 
 /** PVE says 0 for a guest without a boot disk. */
 export const Disk = ({ guest: { diskMax } }: Props) =>
-  diskMax === 0 ? <Nothing /> : <FigureText figure={diskMax === null ? null : sizeFigure(diskMax)} />
+  diskMax === 0 ? <Nothing /> : <FigureText quantity={diskMax === null ? null : sizeFigure(diskMax)} />
 
 export function Backup({ guest }: Props) {
   const t = useT()

@@ -27,7 +27,7 @@ const shiftHeld = ({ nativeEvent }: ChangeEvent): boolean =>
 export const nameLinks = 'tbody a[data-name]'
 export const pickInputs = 'tbody input[type="checkbox"]'
 
-const pickLook =
+const pickClass =
   'grid min-h-4 cursor-pointer place-items-center justify-start *:size-4 *:accent-accent max-sm:h-full *:max-sm:size-5.5'
 
 /** The checkbox column. Shift-click selects a range. */
@@ -36,14 +36,14 @@ export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picki
     id: 'pick',
     head: t('guests:selectAll'),
     headCell: (
-      <label className={pickLook}>
+      <label className={pickClass}>
         <input type="checkbox" aria-label={t('guests:selectAll')} checked={allSelected} onChange={onAll} />
       </label>
     ),
     onPhone: 'pick',
     width: rem(columnWidths.pick),
     cell: ({ id, name }) => (
-      <label className={pickLook}>
+      <label className={pickClass}>
         <input
           type="checkbox"
           aria-label={t('guests:select', { name: cleanText(name ?? id, 63).plain })}
@@ -147,7 +147,7 @@ export const phoneColumns = ({ t, grouping, canAct }: Around): Column<GuestRow>[
     onPhone: 'actions',
     cell: (guest) => (
       <span className="-my-1 flex items-center gap-1.5 pe-1">
-        {guest.state === 'running' && <GuestWebLink guest={guest} look="icon" />}
+        {guest.state === 'running' && <GuestWebLink guest={guest} variant="icon" />}
         {canAct && <GuestRowActions guest={guest} />}
       </span>
     ),

@@ -14,16 +14,16 @@ export function useGuestView() {
   const cluster = useClusterId()
   const search: Search = useSearch({ strict: false })
   const navigate = useNavigate()
-  const facts = useGuests()
+  const source = useGuests()
   const change = (next: Partial<Record<keyof Search, string | undefined>>) => {
     const merged: Record<string, string> = {}
     for (const [key, value] of Object.entries({ ...search, ...next })) if (value) merged[key] = value
     void navigate({ ...paths.guests(cluster), search: merged, replace: true, resetScroll: false })
   }
   // Typing stays fast while thousands of rows are filtered and drawn.
-  const settledRows = useDeferredValue(facts.rows)
+  const settledRows = useDeferredValue(source.rows)
   // Do not defer the first rows, or the list would briefly claim to be empty.
-  const rows = settledRows.length === 0 ? facts.rows : settledRows
+  const rows = settledRows.length === 0 ? source.rows : settledRows
   const { q, state, node, tag, pool, kind } = useDeferredValue(search)
   const findings = useOwnFindings()
   const hasProblem = useCallback(
@@ -49,14 +49,14 @@ export function useGuestView() {
     }),
     [inAnyState, hasProblem],
   )
-  const nodes = useMemo(() => new Set(facts.rows.map((guest) => guest.node)).size, [facts.rows])
+  const nodes = useMemo(() => new Set(source.rows.map((guest) => guest.node)).size, [source.rows])
   const grouping = toGrouping(search.group, nodes)
   const sort = useMemo(() => toSort(search.sort), [search.sort])
   const arranged = useMemo(() => arrangeGuests(shown, sort, grouping), [shown, sort, grouping])
   const setValues = (key: FilterKey, values: readonly string[]) =>
     change({ [key]: values.length === 0 ? undefined : [...new Set(values)].join(',') })
   return {
-    facts,
+    source,
     search,
     /** All guests, before filtering. */
     all,
@@ -68,11 +68,11 @@ export function useGuestView() {
     sort,
     setSort: (next: Sort) => change({ sort: fromSort(next) }),
     setGrouping: (next: Grouping) => change({ group: next }),
-    setWords: (words: string) => change({ q: words }),
-    add: (key: FilterKey, value: string, words?: string) =>
+    setWords: (searchText: string) => change({ q: searchText }),
+    add: (key: FilterKey, value: string, searchText?: string) =>
       change({
         [key]: [...new Set([...valuesOf(search[key]), value])].join(','),
-        ...(words === undefined ? {} : { q: words }),
+        ...(searchText === undefined ? {} : { q: searchText }),
       }),
     setValues,
     clear: () =>

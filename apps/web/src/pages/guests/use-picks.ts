@@ -6,7 +6,7 @@ import type { GuestView } from './use-guest-view.ts'
  * The selection of guests, which survives filtering and sorting. On a phone, checkboxes are shown only in selection
  * mode.
  */
-export function usePicks({ rows, facts }: GuestView) {
+export function usePicks({ rows, source }: GuestView) {
   const [selection, setSelection] = useState(nothingSelected)
   const [selecting, setSelecting] = useState(false)
   const order = useMemo(() => rows.map(({ id }) => id), [rows])
@@ -17,9 +17,9 @@ export function usePicks({ rows, facts }: GuestView) {
         : inOrder(
             selection,
             order,
-            facts.rows.map(({ id }) => id),
+            source.rows.map(({ id }) => id),
           ),
-    [selection, order, facts.rows],
+    [selection, order, source.rows],
   )
   const picking = useMemo(
     () => ({

@@ -25,7 +25,7 @@ const lines: Readonly<Record<Layer, () => ReactNode>> = {
 /** Compute, network and storage side by side, each with the problems that the rules have found there. */
 export function HealthTab({ children }: { children: ReactNode }) {
   return (
-    <ClusterFrame facts={useNodes()}>
+    <ClusterFrame source={useNodes()}>
       <RuleTexts rows={4}>
         <Layers />
         {children}

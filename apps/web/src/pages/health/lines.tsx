@@ -71,7 +71,7 @@ export function ComputeLines() {
 export function NetworkLines() {
   const t = useT()
   const cluster = useClusterId()
-  const { facts } = useCluster()
+  const { clusterStatus } = useCluster()
   const nodes = byName(useNodes().rows.filter(({ ghost }) => !ghost))
   const read = useQueries({
     queries: nodes.map(({ name: node, state }) => ({
@@ -83,7 +83,7 @@ export function NetworkLines() {
   return (
     <ul className="text-sm">
       <Line name={<Link {...paths.quorum(cluster)}>{t('shell:quorum')}</Link>}>
-        {facts ? t(`cluster:head-${facts.quorum.state}`) : '…'}
+        {clusterStatus ? t(`cluster:head-${clusterStatus.quorum.state}`) : '…'}
       </Line>
       {nodes.map((node, at) => {
         const { name } = node

@@ -16,7 +16,7 @@ export function KitPage() {
             aria-label={theme}
             className="min-w-0 rounded-lg border border-line bg-ground p-6 text-ink max-sm:p-4"
           >
-            <Parts />
+            <Gallery />
           </section>
         ))}
       </div>
@@ -24,7 +24,7 @@ export function KitPage() {
   )
 }
 
-function Parts() {
+function Gallery() {
   return (
     <>
       <Buttons />

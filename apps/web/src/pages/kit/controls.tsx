@@ -26,10 +26,10 @@ export function Buttons() {
   return (
     <KitSection name="Button, ButtonLink, IconButton">
       <div className={row}>
-        <Button look="primary">{t('again')}</Button>
+        <Button variant="primary">{t('again')}</Button>
         <Button icon="restart">{t('again')}</Button>
-        <Button look="danger">{t('again')}</Button>
-        <Button look="quiet">{t('again')}</Button>
+        <Button variant="danger">{t('again')}</Button>
+        <Button variant="quiet">{t('again')}</Button>
         <Button size="small">{t('again')}</Button>
         <ButtonLink to="/about">{t('shell:about')}</ButtonLink>
         <IconButton icon="x" label={t('guests:clear')} />
@@ -43,7 +43,7 @@ export function Buttons() {
 export function Fields() {
   const t = useT()
   const [view, setView] = useState('map')
-  const [words, setWords] = useState('')
+  const [searchText, setSearchText] = useState('')
   return (
     <KitSection name="TextField, SelectField, AreaField, CheckField, SwitchField, Segmented, FilterBar">
       <div className="grid gap-4 sm:grid-cols-2">
@@ -74,8 +74,8 @@ export function Fields() {
       </div>
       <FilterBar>
         <SearchBox
-          words={words}
-          onWords={setWords}
+          searchText={searchText}
+          onSearch={setSearchText}
           placeholder={t('guests:placeholder')}
           label={t('guests:searchLabel')}
         />
@@ -96,7 +96,7 @@ export function Floating() {
   const [tab, setTab] = useState('node')
   const close = () => setOpen(null)
   const content = (
-    <Button look="primary" onClick={close}>
+    <Button variant="primary" onClick={close}>
       {t('guests:clear')}
     </Button>
   )
@@ -107,7 +107,7 @@ export function Floating() {
         <Button onClick={() => setOpen('sheet')}>Sheet</Button>
         <Menu
           label={t('more')}
-          parts={() => [
+          groups={() => [
             { items: [{ icon: 'restart', label: t('again'), onChoose: close }] },
             { label: t('overview:node'), items: [{ label: 'alder', off: t('guests:state-unknown'), onChoose: close }] },
           ]}

@@ -55,9 +55,9 @@ export function Figures() {
   return (
     <KitSection name="Readouts, Meter, Progress, Sparkline, KeyValues">
       <Readouts>
-        <Readout label={t('overview:guests')} figure="12" unit={t('overview:running')} />
-        <Readout label={t('overview:memory')} figure="97" unit="%" tone="critical" />
-        <Readout label={t('overview:memory')} figure={null}>
+        <Readout label={t('overview:guests')} value="12" unit={t('overview:running')} />
+        <Readout label={t('overview:memory')} value="97" unit="%" tone="critical" />
+        <Readout label={t('overview:memory')} value={null}>
           <Unknown why={t('guests:state-unknown')} />
         </Readout>
       </Readouts>

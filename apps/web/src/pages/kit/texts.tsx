@@ -27,7 +27,7 @@ export function Remarks() {
       <Notice>{t('guests:noneWhy')}</Notice>
       <Notice tone="warn">{t('guests:noneWhy')}</Notice>
       <Notice tone="critical">{t('guests:noneWhy')}</Notice>
-      <Card look="next">{t('findings:next')}</Card>
+      <Card variant="next">{t('findings:next')}</Card>
       <Forbidden commands={['pveum acl modify / --users mia@pve --roles PVEAuditor']} />
       <Failed call="GET /nodes/alder/status" said="500 got timeout" />
       <CodeLine command="qm unlock 103" />
@@ -61,8 +61,14 @@ export function InOrder() {
         </Entry>
       </Entries>
       <Steps>
-        {(['done', 'now', 'stop', 'wait', 'late'] as const).map((look, index) => (
-          <Step key={look} number={index + 1} look={look} title={look} aside={<State mark="ok">12:04:10</State>}>
+        {(['done', 'now', 'stop', 'wait', 'late'] as const).map((variant, index) => (
+          <Step
+            key={variant}
+            number={index + 1}
+            variant={variant}
+            title={variant}
+            aside={<State mark="ok">12:04:10</State>}
+          >
             <p className="text-ink-2">{t('guests:noneWhy')}</p>
           </Step>
         ))}

@@ -31,7 +31,7 @@ export function LogLines({ lines, at, before, after }: Props) {
 
   const found = at === undefined ? -1 : lines.findIndex((line) => line.at !== null && line.at >= at)
   const split = found < 0 ? lines.length : found
-  const rows = (part: readonly ShownLine[]) => part.map((line) => <Line key={line.id} line={line} />)
+  const rows = (group: readonly ShownLine[]) => group.map((line) => <Line key={line.id} line={line} />)
   return (
     <div
       ref={box}

@@ -43,8 +43,8 @@ export function NodeLog({ node }: { node: string }) {
       <h2 className="sr-only">{t('nodeLog:title')}</h2>
       <FilterBar>
         <SearchBox
-          words={search.q ?? ''}
-          onWords={(q) => change({ q })}
+          searchText={search.q ?? ''}
+          onSearch={(q) => change({ q })}
           label={t('nodeLog:search')}
           placeholder={t('nodeLog:search')}
         />
@@ -62,7 +62,7 @@ export function NodeLog({ node }: { node: string }) {
           </Button>
         )}
       </FilterBar>
-      <OneLog key={`${unit} ${at}`} source={{ cluster, node, unit, at }} words={settled.q ?? ''} />
+      <OneLog key={`${unit} ${at}`} source={{ cluster, node, unit, at }} searchText={settled.q ?? ''} />
     </div>
   )
 }
@@ -94,17 +94,17 @@ function TimeField({ at, onChange }: { at: number | undefined; onChange: (at: nu
   )
 }
 
-function OneLog({ source, words }: { source: LogSource; words: string }) {
+function OneLog({ source, searchText }: { source: LogSource; searchText: string }) {
   const t = useT()
   const [isPaused, setPaused] = useState(false)
   const { log, error, busy, follows, more } = useLog(source, isPaused)
   const all = log?.lines
   const lines = useMemo(() => {
-    const wanted = words.toLowerCase().split(/\s+/)
+    const terms = searchText.toLowerCase().split(/\s+/)
     return (all ?? []).filter((line) =>
-      wanted.every((word) => `${line.source} ${line.text}`.toLowerCase().includes(word)),
+      terms.every((word) => `${line.source} ${line.text}`.toLowerCase().includes(word)),
     )
-  }, [all, words])
+  }, [all, searchText])
 
   const right = { privilege: 'Sys.Syslog', path: `/nodes/${source.node}` }
   if (error && isRefusal(error)) return <MissingRight right={right}>{t('node:right', right)}</MissingRight>
@@ -134,20 +134,20 @@ function OneLog({ source, words }: { source: LogSource; words: string }) {
         </span>
         <span className="me-auto">{t('nodeLog:shown', { shown: lines.length, loaded: log.lines.length })}</span>
         {(follows || isPaused) && (
-          <Button look="quiet" onClick={() => setPaused(!isPaused)}>
+          <Button variant="quiet" onClick={() => setPaused(!isPaused)}>
             {t(isPaused ? 'nodeLog:resume' : 'nodeLog:pause')}
           </Button>
         )}
       </div>
       <FormError error={error} />
       <LogLines
-        key={words}
+        key={searchText}
         lines={lines}
         at={source.at}
         before={log.earlier === null ? note(t(`nodeLog:${beginningOf(log, source)}`)) : button('earlier')}
         after={
           <>
-            {lines.length === 0 && note(t(words === '' ? 'nodeLog:empty' : 'nodeLog:noMatch'))}
+            {lines.length === 0 && note(t(searchText === '' ? 'nodeLog:empty' : 'nodeLog:noMatch'))}
             {log.hasLater && !follows && button('later')}
           </>
         }

@@ -8,12 +8,12 @@ import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts
 import { certificateState } from './certificates.ts'
 import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
-export function CertificatesSection({ parts, node }: { parts: NodeQueries; node: string }) {
+export function CertificatesSection({ queries, node }: { queries: NodeQueries; node: string }) {
   const t = useT()
   const columns = useMemo(() => toColumns(t), [t])
   return (
     <Section label={t('node:certificates')}>
-      <PveAnswer query={parts.certificates} right={nodeRight(node)} node={node}>
+      <PveAnswer query={queries.certificates} right={nodeRight(node)} node={node}>
         {(certificates) => (
           <DataTable
             label={t('node:certificates')}

@@ -7,21 +7,21 @@ import { Button, type Column, DataTable, FigureText, Quote, Section, State } fro
 import { isFailing } from './disk-health.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
-export function DisksSection({ parts, node }: { parts: NodeQueries; node: string }) {
+export function DisksSection({ queries, node }: { queries: NodeQueries; node: string }) {
   const t = useT()
   const columns = useMemo(() => toColumns(t), [t])
   return (
     <Section label={t('node:disks')}>
-      <PveAnswer query={parts.disks} right={rootRight} node={node}>
+      <PveAnswer query={queries.disks} right={rootRight} node={node}>
         {(disks) =>
           disks.length === 0 ? (
             <p className="text-sm text-ink-2">{t('node:disksNone')}</p>
           ) : (
             <>
               <DataTable label={t('node:disks')} columns={columns} rows={disks} keyOf={({ devpath }) => devpath} />
-              {parts.readSmart && (
+              {queries.readSmart && (
                 <div className="flex flex-wrap items-center gap-3 pt-2.5">
-                  <Button busy={parts.isReadingSmart} onClick={parts.readSmart}>
+                  <Button busy={queries.isReadingSmart} onClick={queries.readSmart}>
                     {t('nodes:readSmart')}
                   </Button>
                   <p className="text-xs text-ink-3">{t('node:healthUnreadWhy')}</p>
@@ -121,6 +121,6 @@ const toColumns = (t: T): Column<NodeDisk>[] => [
     head: t('node:size'),
     onPhone: 'never',
     align: 'end',
-    cell: ({ size }) => <FigureText figure={size === undefined ? null : sizeFigure(size)} />,
+    cell: ({ size }) => <FigureText quantity={size === undefined ? null : sizeFigure(size)} />,
   },
 ]

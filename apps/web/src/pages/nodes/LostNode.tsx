@@ -81,7 +81,7 @@ function WhatToDo({ node, loss }: Props) {
         </Notice>
       )}
       <Steps>
-        <Step number={1} look="now" title={t('node:lostBack', { node: name })}>
+        <Step number={1} variant="now" title={t('node:lostBack', { node: name })}>
           {life === 'silent' && <p className="text-ink-2">{t('node:lostBackWhy')}</p>}
           {life === 'reinstalled' && <p className="text-ink-2">{t('node:lostReinstalled', { node: name })}</p>}
           {!isGone(life) && (
@@ -93,7 +93,7 @@ function WhatToDo({ node, loss }: Props) {
             <div className="pt-3">
               <ButtonLink
                 wrap
-                look="primary"
+                variant="primary"
                 {...paths.planRun(
                   cluster,
                   toSearch({ runbook: 'node-start-service', input: { node, service: stopped } }),
@@ -122,7 +122,7 @@ function WhatToDo({ node, loss }: Props) {
             <div className="pt-3">
               <ButtonLink
                 wrap
-                look="primary"
+                variant="primary"
                 {...paths.planRun(
                   cluster,
                   toSearch({
@@ -136,7 +136,7 @@ function WhatToDo({ node, loss }: Props) {
             </div>
           )}
         </Step>
-        <Step number={managed.length > 0 ? 4 : 3} look="late" title={t('node:lostRemove', { node: name })}>
+        <Step number={managed.length > 0 ? 4 : 3} variant="late" title={t('node:lostRemove', { node: name })}>
           <p className="text-ink-2">{t('node:lostRemoveWhy', { node: name })}</p>
           {isGone(life) && quorate === true && (
             <div className="pt-3">
@@ -161,7 +161,7 @@ function Leftover({ node, loss: { life, quorate } }: Props) {
       {!isGone(life) && <Notice tone="critical">{t('node:ghostAlive', { node: name })}</Notice>}
       {life === 'reinstalled' && <Notice tone="warn">{t('node:ghostReinstalled', { node: name })}</Notice>}
       <Steps>
-        <Step number={1} look="now" title={t('node:ghostGuests')}>
+        <Step number={1} variant="now" title={t('node:ghostGuests')}>
           <p className="text-ink-2">{t('node:ghostGuestsWhy')}</p>
         </Step>
         <Step number={2} title={t('node:ghostFolder')}>

@@ -31,7 +31,7 @@ export function NetworkChanges({ node, changes, canChange }: Props) {
       </Disclosure>
       {canChange && (
         <p className="flex flex-wrap gap-2">
-          <ButtonLink look="primary" {...planOf('network-apply')}>
+          <ButtonLink variant="primary" {...planOf('network-apply')}>
             {t('node:netApply')}
           </ButtonLink>
           <ButtonLink {...planOf('network-discard')}>{t('node:netDiscard')}</ButtonLink>
@@ -62,7 +62,7 @@ function Diff({ text, label }: { text: string; label: string }) {
     >
       {lines.map((line, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- the lines of one text have no identity but their place
-        <div key={index} className={cx('px-4 whitespace-pre-wrap', lookOf(line))}>
+        <div key={index} className={cx('px-4 whitespace-pre-wrap', lineClassOf(line))}>
           <Quote text={line === '' ? ' ' : line} max={400} />
         </div>
       ))}
@@ -70,7 +70,7 @@ function Diff({ text, label }: { text: string; label: string }) {
   )
 }
 
-function lookOf(line: string): string {
+function lineClassOf(line: string): string {
   if (/^(\+\+\+ |--- |@@)/.test(line)) return 'text-ink-3'
   if (line.startsWith('+')) return 'bg-accent-wash'
   return line.startsWith('-') ? 'text-ink-2 line-through decoration-ink-3' : ''

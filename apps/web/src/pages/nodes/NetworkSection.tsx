@@ -13,7 +13,7 @@ import { NetworkChanges } from './NetworkChanges.tsx'
 import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
 /** `name` is the raw node name; `node` is sanitised for use in a sentence. */
-export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node: string; name: string }) {
+export function NetworkSection({ queries, node, name }: { queries: NodeQueries; node: string; name: string }) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOffered()
@@ -21,13 +21,13 @@ export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node
   const canChange = signedIn && offered.has('network-edit')
   const { data: guests = {} } = useQuery({
     ...q('readBridgeGuests', { params: { cluster, node: name } }),
-    enabled: parts.network.isSuccess,
+    enabled: queries.network.isSuccess,
     // Poll, because the guests' configurations are read one by one.
     refetchInterval: 5_000,
   })
   return (
     <Section label={t('node:network')}>
-      <PveAnswer query={parts.network} right={nodeRight(node)} node={node}>
+      <PveAnswer query={queries.network} right={nodeRight(node)} node={node}>
         {(rows, { changes }) => {
           const layout = layoutOf(rows, changes)
           return (
@@ -52,7 +52,7 @@ export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node
   )
 }
 
-const typeWords = [
+const typeLabels = [
   'bridge',
   'bond',
   'eth',
@@ -65,15 +65,15 @@ const typeWords = [
   'vnet',
 ] as const
 
-function kindWords({ name, type, device, settings }: Interface, t: T): string {
-  const known = typeWords.find((word) => word === type)
-  const words = [known ? t(`node:net-${known}`) : inSentence(type, 24)]
-  if (settings['bond_mode'] !== undefined) words.push(inSentence(settings['bond_mode'], 24))
+function kindLabels({ name, type, device, settings }: Interface, t: T): string {
+  const known = typeLabels.find((word) => word === type)
+  const labels = [known ? t(`node:net-${known}`) : inSentence(type, 24)]
+  if (settings['bond_mode'] !== undefined) labels.push(inSentence(settings['bond_mode'], 24))
   const tag = settings['vlan-id'] ?? /\.(\d+)$/.exec(name)?.[1]
-  if (device !== null && tag !== undefined) words.push(t('node:vlan', { tag, device: inSentence(device, 24) }))
-  if (settings['bridge_vlan_aware'] === '1') words.push(t('node:vlanAware'))
-  if (settings['mtu'] !== undefined) words.push(`MTU ${inSentence(settings['mtu'], 6)}`)
-  return words.join(', ')
+  if (device !== null && tag !== undefined) labels.push(t('node:vlan', { tag, device: inSentence(device, 24) }))
+  if (settings['bridge_vlan_aware'] === '1') labels.push(t('node:vlanAware'))
+  if (settings['mtu'] !== undefined) labels.push(`MTU ${inSentence(settings['mtu'], 6)}`)
+  return labels.join(', ')
 }
 
 /** A port in the configuration that the kernel does not know has no `active` and says that it does not exist. */
@@ -101,7 +101,7 @@ function Shown({ one, layout, guests }: ShownProps) {
           <Quote text={one.name} max={40} mono />
         </span>
         <LinkState one={one} layout={layout} t={t} />
-        <span className="text-ink-3">{kindWords(one, t)}</span>
+        <span className="text-ink-3">{kindLabels(one, t)}</span>
       </p>
       <Addresses one={one} t={t} />
       {(isBridge || one.ports.length > 0) && (
@@ -125,7 +125,7 @@ function Port({ name, layout }: { name: string; layout: Layout }) {
       <p className="flex flex-wrap items-center gap-x-4">
         <Quote text={name} max={40} mono />
         {one && <LinkState one={one} layout={layout} t={t} />}
-        {one && one.type !== 'eth' && <span className="text-ink-3">{kindWords(one, t)}</span>}
+        {one && one.type !== 'eth' && <span className="text-ink-3">{kindLabels(one, t)}</span>}
       </p>
       {one && one.ports.length > 0 && (
         <div className="ms-1.5 border-s-2 border-line ps-3.5">
@@ -257,9 +257,9 @@ function Create({ node, layout: { all } }: { node: string; layout: Layout }) {
   ] as const
   return (
     <p className="flex flex-wrap gap-2">
-      {made.map(({ runbook, words, given }) => (
+      {made.map(({ runbook, words: labels, given }) => (
         <ButtonLink key={runbook} size="small" icon="plus" {...paths.askRun(cluster, { runbook, given })}>
-          {words}
+          {labels}
         </ButtonLink>
       ))}
     </p>

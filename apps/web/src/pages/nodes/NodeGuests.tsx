@@ -21,12 +21,12 @@ const order = ['trouble', 'unknown', 'busy', 'paused', 'running', 'stopped', 'of
 export function NodeGuests({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const facts = useGuests()
+  const source = useGuests()
   const own = useMemo(() => {
-    const here = facts.rows.filter((guest) => guest.node === node.name)
+    const here = source.rows.filter((guest) => guest.node === node.name)
     const byName = sortRows(here, (guest) => guest.name ?? guest.id, false)
     return byName.toSorted((a, b) => order.indexOf(bucketOf(a)) - order.indexOf(bucketOf(b)))
-  }, [facts.rows, node.name])
+  }, [source.rows, node.name])
   const counts = countGuests(own)
   const small =
     own.length === 0
@@ -37,7 +37,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
         ].join(', ')
   return (
     <Section label={t('node:guests')} small={small}>
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {own.length === 0 ? (
           // The node may have guests that this user cannot see.
           <p className="text-sm text-ink-2">

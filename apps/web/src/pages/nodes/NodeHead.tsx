@@ -32,7 +32,7 @@ export function NodeHead({ node }: { node: NodeRow }) {
           </State>
         }
         actions={<NodeActions node={node} />}
-        facts={[
+        values={[
           {
             label: t('node:address'),
             value: (

@@ -7,12 +7,12 @@ import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
 /** The four main metrics. Some come with the live list of nodes, the others only from the node itself. */
-type Props = { node: NodeRow; parts: NodeQueries }
+type Props = { node: NodeRow; queries: NodeQueries }
 
-export function NodeNow({ node, parts }: Props) {
+export function NodeNow({ node, queries }: Props) {
   const t = useT()
   // Earlier replies no longer apply once the node is unreachable.
-  const told = parts.mayAsk && parts.status.error === null ? parts.status.data?.data : undefined
+  const told = queries.mayAsk && queries.status.error === null ? queries.status.data?.data : undefined
   const isOld = node.unknown !== null || node.stalledSince !== null
   const used = (is: number | null | undefined, max: number | null | undefined) =>
     is === null || is === undefined || !max ? '?' : t('node:usedOf', { used: formatSize(is), max: formatSize(max) })
@@ -21,7 +21,7 @@ export function NodeNow({ node, parts }: Props) {
   const ioWait = node.ioWait ?? told?.wait ?? null
   const cores = node.cpuMax ?? told?.cpuinfo?.cpus ?? null
   const load = told?.loadavg[0] ?? node.load
-  const loadReason = parts.status.error ? 'read-failed' : 'not-read-yet'
+  const loadReason = queries.status.error ? 'read-failed' : 'not-read-yet'
   return (
     <Readouts old={isOld}>
       <Share name={t('node:cpu')} fraction={node.cpu} kind="cpu">
@@ -45,10 +45,10 @@ export function NodeNow({ node, parts }: Props) {
       </Share>
       <Readout
         label={<span title={t('node:loadHelp')}>{t('node:chartLoad')}</span>}
-        figure={load === null ? null : load.toFixed(2)}
+        value={load === null ? null : load.toFixed(2)}
       >
         {told ? (
-          <span title={t('node:loadHelp')}>{loadWords(told.loadavg, t)}</span>
+          <span title={t('node:loadHelp')}>{loadLabel(told.loadavg, t)}</span>
         ) : (
           (node.unknown !== null || load === null) && <Unknown why={whyUnknown(node.unknown ?? loadReason, t)} />
         )}
@@ -57,7 +57,7 @@ export function NodeNow({ node, parts }: Props) {
   )
 }
 
-const loadWords = (load: readonly number[], t: ReturnType<typeof useT>): string => {
+const loadLabel = (load: readonly number[], t: ReturnType<typeof useT>): string => {
   const [one, five, fifteen] = [0, 1, 2].map((index) => load[index]?.toFixed(2) ?? '?')
   return t('node:load', { one: one ?? '?', five: five ?? '?', fifteen: fifteen ?? '?' })
 }
@@ -71,9 +71,9 @@ type ShareProps = {
 
 function Share({ name, fraction, kind, children }: ShareProps) {
   const { tone } = useOwnFindings().meter(kind, fraction)
-  const figure = fraction === null ? null : percentFigure(fraction)
+  const quantity = fraction === null ? null : percentFigure(fraction)
   return (
-    <Readout label={name} figure={figure?.value ?? null} unit={figure?.unit} tone={tone}>
+    <Readout label={name} value={quantity?.value ?? null} unit={quantity?.unit} tone={tone}>
       <span className="mb-1 block leading-none">
         <Meter fraction={fraction} tone={tone} label={name} />
       </span>

@@ -36,7 +36,7 @@ export function NodePage() {
   return (
     <>
       <PageHead title={nodes.isLoading || nodes.error ? inSentence(name) : said} />
-      <ClusterFrame facts={nodes}>
+      <ClusterFrame source={nodes}>
         <Empty
           title={said}
           action={
@@ -71,7 +71,7 @@ function OneNode({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(nodeTabs)
-  const parts = useNodeQueries(node, tab)
+  const queries = useNodeQueries(node, tab)
   const values = useTabValues(node)
   const tabs = tabsOfNode(t, cluster, node.name).map((one) => ({ ...one, value: values.get(one.key) }))
   return (
@@ -79,14 +79,14 @@ function OneNode({ node }: { node: NodeRow }) {
       <NodeHead node={node} />
       <PageTabs tabs={tabs} current={tab} hasRows />
       {tab === 'summary' ? (
-        <Summary node={node} parts={parts} tabs={tabs} />
+        <Summary node={node} queries={queries} tabs={tabs} />
       ) : tab === 'activity' ? (
         <>
           <NodeTasks node={node} />
           <HistorySection kind="node" id={node.name} />
         </>
-      ) : parts.mayAsk ? (
-        <FromNode node={node} parts={parts} tab={tab} />
+      ) : queries.mayAsk ? (
+        <FromNode node={node} queries={queries} tab={tab} />
       ) : (
         <Section label={t('node:notAsked')}>
           <div className="grid content-start gap-2">
@@ -114,38 +114,40 @@ function useTabValues({ rootUsed, rootMax, address, kernel, version }: NodeRow):
   ])
 }
 
-type TabProps = { node: NodeRow; parts: NodeQueries }
+type TabProps = { node: NodeRow; queries: NodeQueries }
 
-function Summary({ node, parts, tabs }: TabProps & { tabs: readonly PageTab[] }) {
+function Summary({ node, queries, tabs }: TabProps & { tabs: readonly PageTab[] }) {
   const findings = useOwnFindings().node(node)
   const isLost = node.state === 'offline' || node.ghost
   return (
     <>
       <OwnProblems rows={findings} />
-      {isLost ? <LostNode node={node} /> : <NodeNow node={node} parts={parts} />}
+      {isLost ? <LostNode node={node} /> : <NodeNow node={node} queries={queries} />}
       <TabRows tabs={tabs} />
-      {parts.mayAsk && <NodeCharts node={node} />}
+      {queries.mayAsk && <NodeCharts node={node} />}
       {!isLost && <NodeGuests node={node} />}
-      {parts.mayAsk && <NodeNotes node={node} />}
+      {queries.mayAsk && <NodeNotes node={node} />}
     </>
   )
 }
 
 /** The tabs that only the node itself can fill. */
-function FromNode({ node, parts, tab }: TabProps & { tab: Exclude<NodeTab, 'summary' | 'activity'> }) {
+function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'summary' | 'activity'> }) {
   const name = inSentence(node.name)
   switch (tab) {
     case 'disks':
-      return <DisksSection parts={parts} node={name} />
+      return <DisksSection queries={queries} node={name} />
     case 'network':
-      return <NetworkSection parts={parts} node={name} name={node.name} />
+      return <NetworkSection queries={queries} node={name} name={node.name} />
     case 'system':
       // The sections appear in order, so that a late response does not shift what is already shown.
       return (
         <>
-          <ServicesSection parts={parts} node={name} name={node.name} />
-          {parts.services.isFetched && <CertificatesSection parts={parts} node={name} />}
-          {parts.services.isFetched && parts.certificates.isFetched && <SoftwareSection parts={parts} node={name} />}
+          <ServicesSection queries={queries} node={name} name={node.name} />
+          {queries.services.isFetched && <CertificatesSection queries={queries} node={name} />}
+          {queries.services.isFetched && queries.certificates.isFetched && (
+            <SoftwareSection queries={queries} node={name} />
+          )}
         </>
       )
     case 'updates':

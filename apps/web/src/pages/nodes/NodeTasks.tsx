@@ -12,15 +12,15 @@ const shownAtMost = 8
 export function NodeTasks({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const facts = useTasks()
+  const source = useTasks()
   const names = useGuestNames()
   const rows = useMemo(
     () =>
       arrangeTasks(
-        facts.rows.filter((task) => task.node === node.name),
+        source.rows.filter((task) => task.node === node.name),
         null,
       ).slice(0, shownAtMost),
-    [facts.rows, node.name],
+    [source.rows, node.name],
   )
   const columns = useMemo(
     () => taskColumns(t, { cluster, names, sortable: false }).filter(({ id }) => id !== 'node'),
@@ -28,7 +28,7 @@ export function NodeTasks({ node }: { node: NodeRow }) {
   )
   return (
     <Section label={t('node:tasks')} small={t('node:tasksSmall')}>
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {rows.length === 0 ? (
           <p className="text-sm text-ink-2">{t('node:tasksNone')}</p>
         ) : (

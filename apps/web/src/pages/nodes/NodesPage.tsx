@@ -13,20 +13,20 @@ const byName = { column: 'node', descending: false }
 
 function useNodeLines() {
   const cluster = useClusterId()
-  const facts = useNodes()
-  const guestFacts = useGuests()
+  const source = useNodes()
+  const guestList = useGuests()
   // An account without permissions gets an empty list, which must not be shown as "no guests".
-  const seesNone = guestFacts.rows.length === 0 && facts.rows.some(({ unknown }) => unknown === 'no-right')
-  const guests = guestFacts.isLoading || guestFacts.readAt === null || seesNone ? null : guestFacts.rows
+  const seesNone = guestList.rows.length === 0 && source.rows.some(({ unknown }) => unknown === 'no-right')
+  const guests = guestList.isLoading || guestList.readAt === null || seesNone ? null : guestList.rows
   const { data: history } = useQuery({ ...q('readLoad', { params: { cluster } }), staleTime: 240_000 })
   const { search, settled, change } = useAddress()
-  const all = useMemo(() => toLines(facts.rows, guests, history ?? []), [facts.rows, guests, history])
+  const all = useMemo(() => toLines(source.rows, guests, history ?? []), [source.rows, guests, history])
   const sort = toSort(search.sort, isSortable) ?? byName
   const shown = useMemo(
     () => arrangeLines(filterLines(all, settled), { column: sort.column, descending: sort.descending }),
     [all, settled, sort.column, sort.descending],
   )
-  return { facts, shown, sort, search, change }
+  return { source, shown, sort, search, change }
 }
 type View = ReturnType<typeof useNodeLines>
 
@@ -34,10 +34,10 @@ export function NodesPage() {
   const t = useT()
   const cluster = useClusterId()
   const view = useNodeLines()
-  const { facts, shown, sort, search, change } = view
+  const { source, shown, sort, search, change } = view
   const findings = useOwnFindings()
   // A node outside a cluster has no votes, which is not the same as unknown ones.
-  const isAlone = facts.rows.length === 1
+  const isAlone = source.rows.length === 1
   const columns = useMemo(
     () => nodeColumns(t, cluster, findings).filter(({ id }) => !isAlone || id !== 'votes'),
     [t, cluster, findings, isAlone],
@@ -50,15 +50,15 @@ export function NodesPage() {
         lead={<NodeSums view={view} />}
         aside={<ButtonLink {...paths.updates(cluster)}>{t('updates:title')}</ButtonLink>}
       />
-      <ClusterFrame facts={facts}>
-        {facts.rows.length === 0 ? (
+      <ClusterFrame source={source}>
+        {source.rows.length === 0 ? (
           <Empty title={t('nodes:none')}>{t('nodes:noneWhy')}</Empty>
         ) : (
           <>
             <FilterBar>
               <SearchBox
-                words={search.q ?? ''}
-                onWords={(words) => change({ q: words })}
+                searchText={search.q ?? ''}
+                onSearch={(searchText) => change({ q: searchText })}
                 placeholder={t('nodes:placeholder')}
                 label={t('nodes:searchLabel')}
               />
@@ -92,23 +92,23 @@ export function NodesPage() {
 }
 
 /** The node counts by state. Each count is a filter. */
-function NodeSums({ view: { facts, shown, change } }: { view: View }) {
+function NodeSums({ view: { source, shown, change } }: { view: View }) {
   const t = useT()
-  if (facts.rows.length === 0) return null
+  if (source.rows.length === 0) return null
   const counts = new Map(nodeFilters.map((state) => [state, 0]))
-  for (const node of facts.rows) counts.set(stateOf(node), (counts.get(stateOf(node)) ?? 0) + 1)
+  for (const node of source.rows) counts.set(stateOf(node), (counts.get(stateOf(node)) ?? 0) + 1)
   return (
     <Sums
-      shown={t(shown.length === facts.rows.length ? 'nodes:shownAll' : 'nodes:shownOf', {
+      shown={t(shown.length === source.rows.length ? 'nodes:shownAll' : 'nodes:shownOf', {
         shown: formatCount(shown.length),
-        all: formatCount(facts.rows.length),
+        all: formatCount(source.rows.length),
       })}
       sums={nodeFilters.map((state) => {
         const count = counts.get(state) ?? 0
         return {
           key: state,
           count,
-          words: t(`nodes:n_${state}`, { count }),
+          label: t(`nodes:n_${state}`, { count }),
           tone: state === 'away' ? 'critical' : state === 'unknown' ? 'unknown' : 'plain',
           onPick: () => change({ state }),
         }

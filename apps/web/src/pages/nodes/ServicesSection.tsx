@@ -17,11 +17,11 @@ import {
 import { serviceState, type ServiceState, serviceTone } from './services.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
-export function ServicesSection({ parts, node, name }: { parts: NodeQueries; node: string; name: string }) {
+export function ServicesSection({ queries, node, name }: { queries: NodeQueries; node: string; name: string }) {
   const t = useT()
   return (
     <Section label={t('node:services')}>
-      <PveAnswer query={parts.services} right={rootRight} node={node}>
+      <PveAnswer query={queries.services} right={rootRight} node={node}>
         {(services) => <Services services={services} node={name} />}
       </PveAnswer>
     </Section>
@@ -43,7 +43,7 @@ const rank = ['failed', 'dead', 'other', 'running', 'oneshot', 'off', 'absent']
 function Services({ services, node }: { services: readonly Service[]; node: string }) {
   const t = useT()
   const [opened, setOpened] = useState(false)
-  const isAlone = useCluster().facts?.singleNode === true
+  const isAlone = useCluster().clusterStatus?.singleNode === true
   const columns = useMemo(() => toColumns(t, isAlone), [t, isAlone])
   const sorted = useMemo(
     () => services.toSorted((a, b) => rank.indexOf(serviceState(a, isAlone)) - rank.indexOf(serviceState(b, isAlone))),

@@ -17,13 +17,13 @@ import {
 } from '../../ui/index.ts'
 import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
-export function SoftwareSection({ parts, node }: { parts: NodeQueries; node: string }) {
+export function SoftwareSection({ queries, node }: { queries: NodeQueries; node: string }) {
   const t = useT()
-  const status = parts.status.data?.data
+  const status = queries.status.data?.data
   return (
     <Section label={t('node:software')}>
       <div className="grid content-start gap-4">
-        <PveAnswer query={parts.packages} right={nodeRight(node)} node={node}>
+        <PveAnswer query={queries.packages} right={nodeRight(node)} node={node}>
           {(packages) => (
             <>
               <Kernel packages={packages} status={status} />
@@ -64,7 +64,7 @@ function Kernel({ packages, status }: { packages: readonly Package[]; status: Pv
           { label: t('node:kernelNewest'), value: quoted(newest) },
           {
             label: t('node:boot'),
-            value: boot ? bootWords(boot, t) : <span className="text-ink-3">?</span>,
+            value: boot ? bootLabel(boot, t) : <span className="text-ink-3">?</span>,
           },
         ]}
       />
@@ -72,7 +72,7 @@ function Kernel({ packages, status }: { packages: readonly Package[]; status: Pv
   )
 }
 
-const bootWords = (boot: NonNullable<PveNodeStatus['boot-info']>, t: T): string => {
+const bootLabel = (boot: NonNullable<PveNodeStatus['boot-info']>, t: T): string => {
   const mode = boot.mode === 'efi' ? t('node:bootEfi') : t('node:bootLegacy')
   return boot.secureboot === 1 ? `${mode} ${t('node:secureBoot')}` : mode
 }
@@ -80,10 +80,10 @@ const bootWords = (boot: NonNullable<PveNodeStatus['boot-info']>, t: T): string 
 function Packages({ packages }: { packages: readonly Package[] }) {
   const t = useT()
   const [opened, setOpened] = useState(false)
-  const [words, setWords] = useState('')
+  const [searchText, setSearchText] = useState('')
   const columns = useMemo(() => toColumns(t), [t])
   const shown = packages.filter(({ Package, Title = '', Version = '' }) =>
-    `${Package} ${Title} ${Version}`.toLowerCase().includes(words.toLowerCase()),
+    `${Package} ${Title} ${Version}`.toLowerCase().includes(searchText.toLowerCase()),
   )
   if (!opened)
     return (
@@ -97,8 +97,8 @@ function Packages({ packages }: { packages: readonly Package[] }) {
     <div>
       <FilterBar>
         <SearchBox
-          words={words}
-          onWords={setWords}
+          searchText={searchText}
+          onSearch={setSearchText}
           placeholder={t('node:packageSearch')}
           label={t('node:packageSearch')}
         />

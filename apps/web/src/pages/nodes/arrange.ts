@@ -48,11 +48,11 @@ export function toLines(
 type Filter = { readonly q?: string | undefined; readonly state?: string | undefined }
 
 export function filterLines(lines: readonly NodeLine[], { q = '', state }: Filter): readonly NodeLine[] {
-  const words = q.toLowerCase().split(/\s+/).filter(Boolean)
+  const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return lines.filter(({ node }) => {
     if (state !== undefined && stateOf(node) !== state) return false
     const text = [node.name, node.address, node.version, node.kernel, node.cpuModel].join('\n').toLowerCase()
-    return words.every((word) => text.includes(word))
+    return terms.every((word) => text.includes(word))
   })
 }
 

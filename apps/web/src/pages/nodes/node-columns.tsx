@@ -31,7 +31,7 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
           />
           <span className="min-w-11 text-end whitespace-nowrap">
             <FigureText
-              figure={node.cpu === null ? null : percentFigure(node.cpu)}
+              quantity={node.cpu === null ? null : percentFigure(node.cpu)}
               tone={findings.meter('cpu', node.cpu).tone}
             />
           </span>

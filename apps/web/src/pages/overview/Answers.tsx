@@ -18,7 +18,7 @@ import { type AnswerWords, sayBackups, sayNodeLoss, sayStorage, sayUpdates, unkn
 import { memoryRoom } from './counts.ts'
 
 type Props = {
-  picture: ClusterData
+  clusterData: ClusterData
   now: number
   /** Show one line per summary, for use below a problem. */
   brief: boolean
@@ -27,13 +27,13 @@ type Props = {
 }
 
 /** The overview's summaries of backups, updates, storage and node loss, each shown only where it applies. */
-export function Answers({ picture, now, brief, headline }: Props) {
+export function Answers({ clusterData, now, brief, headline }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { summary, hasFailed } = useSummary()
-  const { quorum } = picture.cluster
+  const { quorum } = clusterData.cluster
   const absent = hasFailed ? unknownAnswer(t, whyUnknown('read-failed', t)) : null
-  const tally = summary && tallyBackups(picture.guests, summary.jobs, now)
+  const tally = summary && tallyBackups(clusterData.guests, summary.jobs, now)
   const quorumTone = toneOf(useFindings().rows.filter(({ area, state }) => area === 'quorum' && state === 'open'))
   return (
     <ul
@@ -44,11 +44,11 @@ export function Answers({ picture, now, brief, headline }: Props) {
         brief ? 'border-t sm:py-3.5' : 'sm:pt-5.5 sm:pb-6',
       )}
     >
-      {picture.guests.some(({ template }) => !template) && headline !== 'backup-job-missing' && (
+      {clusterData.guests.some(({ template }) => !template) && headline !== 'backup-job-missing' && (
         <Answer
           label={t('overview:backups')}
           link={paths.backups(cluster)}
-          words={tally ? sayBackups(t, tally, now) : absent}
+          text={tally ? sayBackups(t, tally, now) : absent}
         >
           {tally && <BackupCells tally={tally} />}
         </Answer>
@@ -56,18 +56,20 @@ export function Answers({ picture, now, brief, headline }: Props) {
       <Answer
         label={t('shell:updates')}
         link={paths.updates(cluster)}
-        words={summary ? sayUpdates(t, summary.updates) : absent}
+        text={summary ? sayUpdates(t, summary.updates) : absent}
       >
         {summary && shortNames(summary.updates.security).map((name) => <Tag key={name} text={name} />)}
       </Answer>
-      {picture.storages.length > 0 && <StorageAnswer picture={picture} forecast={summary?.fillsFirst ?? null} />}
-      {picture.nodes.filter(({ ghost }) => !ghost).length > 1 &&
+      {clusterData.storages.length > 0 && (
+        <StorageAnswer clusterData={clusterData} forecast={summary?.fillsFirst ?? null} />
+      )}
+      {clusterData.nodes.filter(({ ghost }) => !ghost).length > 1 &&
         headline !== 'quorum-lost' &&
         headline !== 'quorum-split' && (
           <Answer
             label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
             link={paths.quorum(cluster)}
-            words={sayNodeLoss(t, quorum, memoryRoom(picture.nodes), quorumTone)}
+            text={sayNodeLoss(t, quorum, memoryRoom(clusterData.nodes), quorumTone)}
           >
             <Voters quorum={quorum} />
           </Answer>
@@ -77,35 +79,35 @@ export function Answers({ picture, now, brief, headline }: Props) {
 }
 
 /** `text` is null while the summary is loading, which takes the same space. */
-type AnswerProps = { label: string; link: LinkOptions; words: AnswerWords | null; children: ReactNode }
+type AnswerProps = { label: string; link: LinkOptions; text: AnswerWords | null; children: ReactNode }
 
-function Answer({ label, link, words, children }: AnswerProps) {
+function Answer({ label, link, text, children }: AnswerProps) {
   const t = useT()
-  const tone = words?.tone
+  const tone = text?.tone
   return (
     <li className="min-w-0 border-line not-first:max-sm:border-t sm:px-3.5 sm:not-first:border-s sm:first:ps-0 sm:last:pe-0 xl:px-5.5">
       <Link
         {...link}
-        title={words?.note}
+        title={text?.note}
         className="group/answer text-sm max-sm:flex max-sm:min-h-touch max-sm:items-center max-sm:justify-between max-sm:gap-4 sm:block"
       >
         <span className="block whitespace-nowrap text-ink-2">{label}</span>{' '}
         <b
           className={cx(
             'flex min-w-0 items-center gap-1.75 leading-[1.32] font-medium sm:text-lg sm:tracking-snug xl:text-xl xl:group-data-brief/answers:text-lg',
-            words ? tone && toneText[tone] : 'text-ink-3',
+            text ? tone && toneText[tone] : 'text-ink-3',
           )}
         >
           {tone && <Mark name={tone} />}
           <span className="truncate underline-offset-4 group-hover/answer:underline">
-            {words?.value ?? t('overview:head-checking')}
+            {text?.value ?? t('overview:head-checking')}
           </span>
         </b>{' '}
         <span className="block group-data-brief/answers:hidden max-sm:hidden">
           <span className="mt-2 mb-1.5 flex h-5 flex-wrap items-center gap-x-1 gap-y-4 overflow-hidden">
             {children}
           </span>{' '}
-          <span className="block min-h-lh truncate text-xs text-ink-3">{words?.note}</span>
+          <span className="block min-h-lh truncate text-xs text-ink-3">{text?.note}</span>
         </span>
       </Link>
     </li>
@@ -117,7 +119,7 @@ const shortNames = (packages: readonly string[]): string[] =>
   [...new Set(packages.map((name) => name.replace(/^(?:proxmox|pve)-(kernel)-(\d+\.\d+).*/, '$1 $2')))].slice(0, 3)
 
 const cellsAtMost = 16
-const cellLooks = {
+const cellClasses = {
   failed: 'bg-warn [clip-path:polygon(50%_0,100%_100%,0_100%)]',
   succeeded: 'bg-ink-2',
   unknown: 'border border-dashed border-unknown',
@@ -132,7 +134,7 @@ function BackupCells({ tally }: { tally: BackupTally }) {
     <span className="flex gap-0.75 forced-color-adjust-none" aria-hidden="true">
       {cellOrder.flatMap((kind) =>
         Array.from({ length: Math.ceil(tally[kind] * scale) }, (_, index) => (
-          <i key={`${kind} ${index}`} className={cx('size-2.5 flex-none rounded-sm', cellLooks[kind])} />
+          <i key={`${kind} ${index}`} className={cx('size-2.5 flex-none rounded-sm', cellClasses[kind])} />
         )),
       )}
     </span>
@@ -140,12 +142,20 @@ function BackupCells({ tally }: { tally: BackupTally }) {
 }
 
 /** The storage that is fullest, or while all have room, the one that will be full first. */
-function StorageAnswer({ picture, forecast }: { picture: ClusterData; forecast: ClusterSummary['fillsFirst'] }) {
+function StorageAnswer({
+  clusterData,
+  forecast,
+}: {
+  clusterData: ClusterData
+  forecast: ClusterSummary['fillsFirst']
+}) {
   const t = useT()
   const cluster = useClusterId()
   const { meter } = useOwnFindings()
   // A node without data must not hide that another node can use the same storage.
-  const all = foldStorages(picture.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)))
+  const all = foldStorages(
+    clusterData.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)),
+  )
   const known = all.filter(({ unknown }) => unknown === null).toSorted((a, b) => (b.fraction ?? 0) - (a.fraction ?? 0))
   const { tone } = meter('storage', known[0]?.fraction ?? null)
   const growing = tone
@@ -153,10 +163,10 @@ function StorageAnswer({ picture, forecast }: { picture: ClusterData; forecast: 
     : known.find(({ storage, nodes }) => nodes.some((node) => `${node}/${storage}` === forecast?.id))
   const storage = growing ?? known[0]
   const unknown = [...new Set(all.filter((one) => one.unknown !== null).map((one) => one.storage))]
-  const words = sayStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
-  const fraction = words.tone === 'unknown' ? null : (storage?.fraction ?? null)
+  const text = sayStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
+  const fraction = text.tone === 'unknown' ? null : (storage?.fraction ?? null)
   return (
-    <Answer label={t('overview:storage')} link={paths.storages(cluster)} words={words}>
+    <Answer label={t('overview:storage')} link={paths.storages(cluster)} text={text}>
       <Meter
         {...meter('storage', fraction)}
         label={t('overview:filledOf', { storage: inSentence(storage?.storage ?? '') })}

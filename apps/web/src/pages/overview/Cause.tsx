@@ -25,19 +25,19 @@ const day = 86_400
 const effectsAtMost = 3
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
-export function Cause({ problem, picture }: { problem: Problem; picture: ClusterData }) {
+export function Cause({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
   const [row] = problem.rows
   if (!row) return null
   return (
     <RuleTexts rows={2}>
       <LateTexts load={loadVersionTexts} fallback={null}>
-        <Columns row={row} picture={picture} />
+        <Columns row={row} clusterData={clusterData} />
       </LateTexts>
     </RuleTexts>
   )
 }
 
-function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
+function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const about = aboutOf(row)
@@ -50,12 +50,12 @@ function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
       ? []
       : changesBefore(versions.data?.versions ?? [], row.since, row.subject.kind === 'storage' ? 30 * day : day)
   const [latest] = changes
-  const { quorum } = picture.cluster
+  const { quorum } = clusterData.cluster
   const goneNode = goneNodeOf(row)
   const showsVotes = (row.area === 'quorum' || goneNode !== null) && quorum.votes.length > 0
   return (
     <div className={threeColumns}>
-      <Effects row={row} picture={picture} />
+      <Effects row={row} clusterData={clusterData} />
       {about !== null && (
         <div className={cx('min-w-0', !latest && goneNode === null && 'max-md:hidden')}>
           <Column label={t('versions:changedBefore')}>
@@ -78,7 +78,7 @@ function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
             <VotesFigure quorum={quorum} />
           </Column>
         ) : (
-          <CauseChart row={row} picture={picture} changes={changes} />
+          <CauseChart row={row} clusterData={clusterData} changes={changes} />
         )}
       </div>
     </div>
@@ -86,7 +86,7 @@ function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
 }
 
 /** The problems that this one causes, or its own details if there are none. */
-function Effects({ row, picture }: { row: FindingRow; picture: ClusterData }) {
+function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const named = useNamed()
@@ -94,7 +94,7 @@ function Effects({ row, picture }: { row: FindingRow; picture: ClusterData }) {
     .rows.filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
     .toSorted(worstFirst)
   const node = goneNodeOf(row)
-  const lost = picture.guests.filter(
+  const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
   const shown = effects.slice(0, effectsAtMost - Math.min(1, lost.length)).map(named)

@@ -10,15 +10,15 @@ import { inSentence } from '../../ui/index.ts'
 import { momentOf } from '../../versions/index.ts'
 import { measures } from './measures.ts'
 
-type Props = { row: FindingRow; picture: ClusterData; changes: readonly ObjectVersion[] }
+type Props = { row: FindingRow; clusterData: ClusterData; changes: readonly ObjectVersion[] }
 
-function useReadings({ row: { subject, params, rule }, picture }: Props) {
+function useReadings({ row: { subject, params, rule }, clusterData }: Props) {
   const cluster = useClusterId()
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
   const [id = ''] = subject.id.split('/')
-  const guest = subject.kind === 'guest' ? picture.guests.find((one) => one.id === id) : undefined
+  const guest = subject.kind === 'guest' ? clusterData.guests.find((one) => one.id === id) : undefined
   const node = guest?.node ?? String(params['node'] ?? id)
-  const mayAsk = isSignedIn && rule in measures && picture.nodes.some((one) => one.name === node && !isAway(one))
+  const mayAsk = isSignedIn && rule in measures && clusterData.nodes.some((one) => one.name === node && !isAway(one))
   const day = { timeframe: 'day', cf: 'AVERAGE' }
   const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
   const storage = String(params['storage'])

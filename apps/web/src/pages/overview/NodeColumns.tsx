@@ -20,33 +20,43 @@ import { GuestLine } from './GuestLine.tsx'
 import { layoutOf, type NodeLayout, shownGuests } from './node-layout.ts'
 import { NodeLoads } from './NodeLoads.tsx'
 
-const acrossLooks = {
+const acrossClasses = {
   1: '',
   2: 'md:grid-cols-2',
   3: 'sm:grid-cols-2 md:grid-cols-3',
   4: 'sm:grid-cols-2 xl:grid-cols-4',
 }
-const columnLooks = { 1: '', 2: 'sm:columns-2', 3: 'sm:columns-2 md:columns-3' }
+const columnClasses = { 1: '', 2: 'sm:columns-2', 3: 'sm:columns-2 md:columns-3' }
 
 /** Each node with its load and its guests. */
-export function NodeColumns({ picture, brief }: { picture: ClusterData; brief: boolean }) {
+export function NodeColumns({ clusterData, brief }: { clusterData: ClusterData; brief: boolean }) {
   const byNode = Map.groupBy(
-    picture.guests.filter(({ template }) => !template),
+    clusterData.guests.filter(({ template }) => !template),
     ({ node }) => node,
   )
-  const layout = layoutOf(picture.nodes.length, Math.max(0, ...[...byNode.values()].map(({ length }) => length)), brief)
+  const layout = layoutOf(
+    clusterData.nodes.length,
+    Math.max(0, ...[...byNode.values()].map(({ length }) => length)),
+    brief,
+  )
   return (
-    <div className={cx('grid grid-cols-1 gap-x-6 gap-y-4 py-5 xl:gap-x-10', acrossLooks[layout.across])}>
-      {sortRows(picture.nodes, ({ name }) => name, false).map((node) => (
-        <NodeColumn key={node.id} node={node} guests={byNode.get(node.name) ?? []} picture={picture} layout={layout} />
+    <div className={cx('grid grid-cols-1 gap-x-6 gap-y-4 py-5 xl:gap-x-10', acrossClasses[layout.across])}>
+      {sortRows(clusterData.nodes, ({ name }) => name, false).map((node) => (
+        <NodeColumn
+          key={node.id}
+          node={node}
+          guests={byNode.get(node.name) ?? []}
+          clusterData={clusterData}
+          layout={layout}
+        />
       ))}
     </div>
   )
 }
 
-type Props = { node: NodeRow; guests: readonly GuestRow[]; picture: ClusterData; layout: NodeLayout }
+type Props = { node: NodeRow; guests: readonly GuestRow[]; clusterData: ClusterData; layout: NodeLayout }
 
-function NodeColumn({ node, guests, picture, layout }: Props) {
+function NodeColumn({ node, guests, clusterData, layout }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const findings = useOwnFindings()
@@ -72,8 +82,8 @@ function NodeColumn({ node, guests, picture, layout }: Props) {
           <NodeStanding node={node} />
         </span>
       </div>
-      <NodeLoads node={node} storages={picture.storages} isWide={layout.across === 1} />
-      <ul className={cx('gap-x-6 xl:gap-x-10', columnLooks[layout.columns])}>
+      <NodeLoads node={node} storages={clusterData.storages} isWide={layout.across === 1} />
+      <ul className={cx('gap-x-6 xl:gap-x-10', columnClasses[layout.columns])}>
         {shown.map((guest) => (
           <li key={guest.id} className={line}>
             <GuestLine guest={guest} />
@@ -88,7 +98,7 @@ function NodeColumn({ node, guests, picture, layout }: Props) {
         )}
         {guests.length === 0 && (
           <li className={cx(line, 'text-ink-3')}>
-            {mayHideGuests(node, picture)
+            {mayHideGuests(node, clusterData)
               ? t('overview:guestsHidden', { why: whyUnknown('no-right', t) })
               : t('overview:noGuests')}
           </li>

@@ -69,7 +69,7 @@ function Load({ name, kind, fraction, children }: LoadProps) {
       <p className="flex items-baseline gap-1.5 whitespace-nowrap">
         <span className="truncate">{name}</span>
         <b className="text-sm font-medium text-ink tabular-nums">
-          <FigureText figure={fraction === null ? null : percentFigure(fraction)} tone={tone} />
+          <FigureText quantity={fraction === null ? null : percentFigure(fraction)} tone={tone} />
         </b>
       </p>
       <div className="flex h-4.25 items-end">{children}</div>

@@ -56,7 +56,7 @@ function Notice({ problem }: { problem: Problem }) {
         <Suspense>
           <ProblemVerb
             problem={problem}
-            look="link"
+            variant="link"
             otherwise={
               <Link {...details} className="tap link-action">
                 {problem.rows.length > 1 ? t('findings:showAll', { count: problem.rows.length }) : t('findings:next')}

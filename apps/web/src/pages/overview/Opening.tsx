@@ -20,7 +20,7 @@ import { ProblemMenu, ProblemVerb, useNamedProblem } from '../findings/index.ts'
 import { filled, type Headline } from './headline.ts'
 import { leadOf, sayHeadline, sayReading } from './lead.ts'
 
-type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: ClusterData }
+type Props = { headline: Headline; readAt: number | null; isStale: boolean; clusterData: ClusterData }
 
 /** The overview's headline: the worst problem with its fix, or else the overall state. */
 export function Opening(props: Props) {
@@ -34,7 +34,7 @@ export function Opening(props: Props) {
   )
 }
 
-function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: Problem }) {
+function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { problem: Problem }) {
   const { t, locale } = useSpeech()
   const cluster = useClusterId()
   const now = useNow()
@@ -42,7 +42,7 @@ function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: 
   const [row] = named.rows
   if (!row) return null
   const title = sayProblem(t, named)
-  const reading = sayReading(t, picture.cluster, locale)
+  const reading = sayReading(t, clusterData.cluster, locale)
   const details = paths.finding(cluster, problem.id)
   return (
     <>
@@ -62,7 +62,7 @@ function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: 
         aside={
           <div className="flex min-h-control items-center gap-2 max-sm:*:not-last:flex-1">
             <Suspense>
-              <ProblemVerb problem={problem} look="primary" otherwise={null} />
+              <ProblemVerb problem={problem} variant="primary" otherwise={null} />
               <ButtonLink {...details}>{t('findings:show')}</ButtonLink>
               <ProblemMenu problem={named} />
             </Suspense>
@@ -75,20 +75,20 @@ function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: 
   )
 }
 
-function General({ headline, readAt, isStale, picture }: Props) {
+function General({ headline, readAt, isStale, clusterData }: Props) {
   const { t, locale } = useSpeech()
-  const counts = countGuests(picture.guests)
+  const counts = countGuests(clusterData.guests)
   const running = runningOf(counts)
   const params = filled({
     time: readAt === null ? '?' : formatClock(readAt, true),
-    online: picture.nodes.filter(({ state }) => state === 'online').length,
-    nodes: picture.nodes.filter(({ ghost }) => !ghost).length,
+    online: clusterData.nodes.filter(({ state }) => state === 'online').length,
+    nodes: clusterData.nodes.filter(({ ghost }) => !ghost).length,
     running: running === null ? '?' : formatCount(running),
     // Selects the plural form of "guests".
     count: running ?? 0,
   })
   const title = sayHeadline(t, headline, readAt)
-  const reading = sayReading(t, picture.cluster, locale)
+  const reading = sayReading(t, clusterData.cluster, locale)
   return (
     <PageHead
       title={title}

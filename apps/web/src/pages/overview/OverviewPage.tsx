@@ -33,25 +33,33 @@ const MapSection = lazy(async () => ({ default: (await import('../../map/index.t
 
 export function OverviewPage() {
   const t = useT()
-  const { picture, isLoading, error, again, readAt, isStale } = usePicture()
-  if (error || !picture || isLoading)
+  const { clusterData, isLoading, error, again, readAt, isStale } = useClusterData()
+  if (error || !clusterData || isLoading)
     return (
       <>
         <PageHead title={t('overview:title')} />
         {error ? <ErrorNotice error={error} onAgain={again} /> : <Loading rows={6} />}
       </>
     )
-  return <Known picture={picture} readAt={readAt} isStale={isStale} />
+  return <Known clusterData={clusterData} readAt={readAt} isStale={isStale} />
 }
 
 const levels = { fine: 'levelFine', warn: 'levelWarn', critical: 'levelCritical', unknown: 'levelUnknown' } as const
 
-function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: number | null; isStale: boolean }) {
+function Known({
+  clusterData,
+  readAt,
+  isStale,
+}: {
+  clusterData: ClusterData
+  readAt: number | null
+  isStale: boolean
+}) {
   const t = useT()
   const findings = useFindings()
   // A snooze ends on the minute.
   const minute = useAsTimeGoes((now) => Math.floor(now / 60) * 60)
-  const { cluster } = picture
+  const { cluster } = clusterData
   const found = findings.isLoading || findings.error ? null : findings.rows
   const headline = useMemo(
     () => headlineOf(cluster, { findings: found, now: minute, isStale }),
@@ -65,7 +73,7 @@ function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: num
   const brief = problem !== null || others.length + unchecked.length > 0
   return (
     <>
-      <Opening headline={headline} readAt={readAt} isStale={isStale} picture={picture} />
+      <Opening headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
       <Level worst={worst} label={t(`overview:${levels[worst]}`)} />
       <RunsNow />
       <ConnectionProblem connection={cluster.connection} />
@@ -73,20 +81,20 @@ function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: num
         {problem && (
           <div className={cx('min-h-24 pt-2 pb-3', problem.rule in measures && 'md:min-h-44')}>
             <Suspense>
-              <Cause problem={problem} picture={picture} />
+              <Cause problem={problem} clusterData={clusterData} />
             </Suspense>
           </div>
         )}
         <ProblemsNow problems={others} followsOne={problem !== null} />
         <NotChecked unchecked={unchecked} />
         {/* Old answers would look like present ones. */}
-        {!isOld && <Answers picture={picture} now={minute} brief={brief} headline={problem?.rule} />}
-        {needsMap(picture.nodes, picture.guests) ? (
+        {!isOld && <Answers clusterData={clusterData} now={minute} brief={brief} headline={problem?.rule} />}
+        {needsMap(clusterData.nodes, clusterData.guests) ? (
           <Suspense fallback={<div className="min-h-96" />}>
-            <MapSection picture={picture} />
+            <MapSection clusterData={clusterData} />
           </Suspense>
         ) : (
-          <NodeColumns picture={picture} brief={brief} />
+          <NodeColumns clusterData={clusterData} brief={brief} />
         )}
         <div className={cx(threeColumns, 'border-t border-line-2 pt-3 md:min-h-41')}>
           <Notices notices={notices} />
@@ -110,27 +118,34 @@ function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: num
 }
 
 /** Combines the live lists; null until the cluster's status has arrived. */
-function usePicture() {
+function useClusterData() {
   const cluster = useCluster()
   const guests = useGuests()
   const nodes = useNodes()
   const storages = useStorages()
   const tasks = useTasks()
   const findings = useFindings()
-  const facts = cluster.facts
+  const clusterStatus = cluster.clusterStatus
   const rows = [guests.rows, nodes.rows, storages.rows, tasks.rows] as const
   const [guestRows, nodeRows, storageRows, taskRows] = rows
-  const picture = useMemo<ClusterData | null>(
-    () => facts && { cluster: facts, guests: guestRows, nodes: nodeRows, storages: storageRows, tasks: taskRows },
-    [facts, guestRows, nodeRows, storageRows, taskRows],
+  const clusterData = useMemo<ClusterData | null>(
+    () =>
+      clusterStatus && {
+        cluster: clusterStatus,
+        guests: guestRows,
+        nodes: nodeRows,
+        storages: storageRows,
+        tasks: taskRows,
+      },
+    [clusterStatus, guestRows, nodeRows, storageRows, taskRows],
   )
   // Without the findings, the headline would say for a moment that Steward is still checking.
-  const isLoading = [cluster, guests, nodes, storages, findings].some((part) => part.isLoading)
+  const isLoading = [cluster, guests, nodes, storages, findings].some((list) => list.isLoading)
   const error = cluster.error ?? nodes.error ?? guests.error
   const again = () => {
     cluster.again()
     nodes.again()
     guests.again()
   }
-  return { picture, isLoading, error, again, readAt: nodes.readAt, isStale: nodes.isStale, tasksError: tasks.error }
+  return { clusterData, isLoading, error, again, readAt: nodes.readAt, isStale: nodes.isStale, tasksError: tasks.error }
 }

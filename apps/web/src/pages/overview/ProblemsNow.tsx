@@ -38,12 +38,12 @@ export function NotChecked({ unchecked }: { unchecked: DiagnosisStatus['unchecke
   if (unchecked.length === 0) return null
   return (
     <Column label={t('overview:notChecked')}>
-      {unchecked.map(({ part, reason, message, rules }) => (
+      {unchecked.map(({ part: inputName, reason, message, rules }) => (
         <FindingFrame
-          key={part}
+          key={inputName}
           flag={<Badge kind="unknown">{t('overview:flag-unknown')}</Badge>}
           essential
-          title={sayRuleInput(t, part)}
+          title={sayRuleInput(t, inputName)}
           detail={
             <Dotted>
               {[

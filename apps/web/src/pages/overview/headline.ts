@@ -2,10 +2,12 @@ import type { ClusterStatus, FindingRow } from '@steward/contracts'
 import { openProblems, type Problem } from '../../cluster/index.ts'
 
 type Texts = 'endpoint' | 'cluster' | 'time'
-type Figures = 'online' | 'nodes' | 'running'
+type NumberParams = 'online' | 'nodes' | 'running'
 
 /** Names and numbers for the strings about the cluster. */
-export type Params = Readonly<Partial<Record<Texts, string> & Record<Figures, string | number> & { count: number }>>
+export type Params = Readonly<
+  Partial<Record<Texts, string> & Record<NumberParams, string | number> & { count: number }>
+>
 
 const nothing: Required<Params> = {
   endpoint: '',

@@ -5,5 +5,5 @@ import { findings } from '../../messages/en/findings.ts'
 test('each reading that a rule may lack has a translation', () => {
   const said: Record<string, string> = { ...findings }
   const needed = new Set<string>(rules.flatMap((rule) => rule.needs))
-  expect([...needed].filter((part) => !said[`part-${part}`])).toEqual([])
+  expect([...needed].filter((inputName) => !said[`part-${inputName}`])).toEqual([])
 })

@@ -51,7 +51,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
       <div className="flex flex-wrap gap-2">
         {members.every(isWhole) ? (
           <ButtonLink
-            look="primary"
+            variant="primary"
             {...paths.planRun(
               cluster,
               toSearch({ runbook: 'corosync-edit', input: { members: members.map(toInput) } }),
@@ -60,7 +60,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
             {t('quorum:linksPlan')}
           </ButtonLink>
         ) : (
-          <Button look="primary" off={t('quorum:linksWrong')}>
+          <Button variant="primary" off={t('quorum:linksWrong')}>
             {t('quorum:linksPlan')}
           </Button>
         )}

@@ -13,7 +13,7 @@ export function MixedVersions() {
   const versions = useMemo(() => versionsOf(nodes.rows), [nodes.rows])
   return (
     <Section label={t('quorum:versions')}>
-      <ClusterFrame facts={nodes}>
+      <ClusterFrame source={nodes}>
         <div className="grid content-start gap-4">
           <Said versions={versions} />
           {versions.groups.length > 1 && (

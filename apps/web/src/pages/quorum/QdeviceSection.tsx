@@ -15,7 +15,7 @@ export function QdeviceSection({ quorum, isRead }: { quorum: QuorumStatus; isRea
     <Section label={t('quorum:qdevice')} small={t('quorum:qdeviceSmall')}>
       <div className="grid content-start gap-4">
         <Advice quorum={quorum} isRead={isRead} />
-        {quorum.qdevice && <Facts qdevice={quorum.qdevice} />}
+        {quorum.qdevice && <QdeviceDetails qdevice={quorum.qdevice} />}
         {isRead && quorum.votes.length > 1 && (
           <div className="text-sm text-ink-3">
             <p>{t('quorum:qdeviceOneView')}</p>
@@ -118,7 +118,7 @@ function RemoveLink() {
   )
 }
 
-function Facts({ qdevice }: { qdevice: NonNullable<QuorumStatus['qdevice']> }) {
+function QdeviceDetails({ qdevice }: { qdevice: NonNullable<QuorumStatus['qdevice']> }) {
   const t = useT()
   const connected = qdevice.state === 'Connected'
   return (

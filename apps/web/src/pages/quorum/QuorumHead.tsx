@@ -8,16 +8,17 @@ import { headOf, isUp } from './judge.ts'
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 
 /** The header of all tabs of Cluster. */
-export function QuorumHead({ facts }: { facts: ClusterStatus }) {
+export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const t = useT()
   const nodes = useNodes()
-  const { quorum } = facts
-  const isOld = nodes.isStale || facts.connection.state !== 'connected'
-  const head = headOf(facts)
+  const { quorum } = clusterStatus
+  const isOld = nodes.isStale || clusterStatus.connection.state !== 'connected'
+  const head = headOf(clusterStatus)
   // Stale values may be shown, but must not be reported as healthy.
   const level = isOld && head.level === 'fine' ? 'unknown' : head.level
   const lastKnown = t(`quorum:head-${head.key}`)
-  const isAway = facts.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'
+  const isAway =
+    clusterStatus.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'
   const title = isAway ? t('quorum:head-unknown') : lastKnown
   return (
     <>
@@ -30,10 +31,10 @@ export function QuorumHead({ facts }: { facts: ClusterStatus }) {
       <PageHead
         title={title}
         size="headline"
-        lead={isAway ? t('quorum:lead-away', { lastKnown }) : <Lead facts={facts} />}
+        lead={isAway ? t('quorum:lead-away', { lastKnown }) : <Lead clusterStatus={clusterStatus} />}
         aside={
           <>
-            {quorum.votes.length > 0 && <Figure facts={facts} />}
+            {quorum.votes.length > 0 && <Votes clusterStatus={clusterStatus} />}
             {isOld && nodes.readAt !== null && <StaleNote readAt={nodes.readAt} />}
           </>
         }
@@ -44,10 +45,10 @@ export function QuorumHead({ facts }: { facts: ClusterStatus }) {
   )
 }
 
-function Lead({ facts }: { facts: ClusterStatus }) {
+function Lead({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const t = useT()
-  const { present, expected, needed, unknown } = facts.quorum
-  const { key } = headOf(facts)
+  const { present, expected, needed, unknown } = clusterStatus.quorum
+  const { key } = headOf(clusterStatus)
   // Also the state of a cluster that was just created, whose node does answer.
   if (key === 'unknown' && unknown === 'not-read-yet') return t('cluster:lead-reading')
   if (key === 'unknown')
@@ -56,7 +57,7 @@ function Lead({ facts }: { facts: ClusterStatus }) {
 }
 
 /** The votes, labelled if a node is missing, and the node whose view it is. */
-function Figure({ facts: { quorum } }: { facts: ClusterStatus }) {
+function Votes({ clusterStatus: { quorum } }: { clusterStatus: ClusterStatus }) {
   const t = useT()
   const isWhole = quorum.votes.every(({ present }) => present === true)
   const leader =

@@ -4,13 +4,13 @@ import { Notice, Quote } from '../../ui/index.ts'
 import { unreadOf } from './judge.ts'
 
 /** Reasons why the votes may be misleading: missing data, an old cache, or expected votes that were changed by hand. */
-export function QuorumNotes({ facts }: { facts: ClusterStatus }) {
+export function QuorumNotes({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const t = useT()
-  const { quorum } = facts
+  const { quorum } = clusterStatus
   // The majority according to the configuration. `needed` is already the lowered number.
   const configured = quorum.expected === null ? '?' : Math.floor(quorum.expected / 2) + 1
   const params = { present: quorum.present ?? '?', total: quorum.expected ?? '?', needed: configured }
-  const unread = unreadOf(facts)
+  const unread = unreadOf(clusterStatus)
   if (!quorum.expectedLowered && !quorum.statusIsStale && unread.length === 0) return null
   return (
     <div className="grid gap-3 border-t border-line py-4">

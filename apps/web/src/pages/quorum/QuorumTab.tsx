@@ -14,8 +14,8 @@ import { StepsSection } from './StepsSection.tsx'
 import { ViewsSection } from './ViewsSection.tsx'
 import { VotersSection } from './VotersSection.tsx'
 
-export function QuorumTab({ facts }: { facts: ClusterStatus }) {
-  const { quorum } = facts
+export function QuorumTab({ clusterStatus }: { clusterStatus: ClusterStatus }) {
+  const { quorum } = clusterStatus
   const guests = useGuests()
   if (quorum.state === 'single-node')
     return (
@@ -24,24 +24,24 @@ export function QuorumTab({ facts }: { facts: ClusterStatus }) {
         <MixedVersions />
       </>
     )
-  if (quorum.state === 'unknown' || quorum.unknown === 'no-right') return <NotKnown facts={facts} />
+  if (quorum.state === 'unknown' || quorum.unknown === 'no-right') return <NotKnown clusterStatus={clusterStatus} />
   const isCut = quorum.state === 'lost' || quorum.state === 'split'
   return (
     <>
       {isCut && <RightNow split={quorum.state === 'split'} isBlind={!guests.isLoading && guests.rows.length === 0} />}
       <StepsSection quorum={quorum} />
-      <QuorumNotes facts={facts} />
+      <QuorumNotes clusterStatus={clusterStatus} />
       <VotersSection quorum={quorum} />
       <MembersSection quorum={quorum} />
       <ViewsSection quorum={quorum} />
-      <QdeviceSection quorum={quorum} isRead={(sectionOf(facts, 'qdevice')?.readAt ?? null) !== null} />
+      <QdeviceSection quorum={quorum} isRead={(sectionOf(clusterStatus, 'qdevice')?.readAt ?? null) !== null} />
       <LinksSection />
       <MixedVersions />
     </>
   )
 }
 
-function NotKnown({ facts: { quorum } }: { facts: ClusterStatus }) {
+function NotKnown({ clusterStatus: { quorum } }: { clusterStatus: ClusterStatus }) {
   const t = useT()
   const cluster = useClusterId()
   // Either the API token or the user lacks the permission. The page of the permission check shows which.

@@ -35,7 +35,7 @@ export function StepsSection({ quorum }: { quorum: QuorumStatus }) {
             key={step.kind}
             step={step}
             total={quorum.expected ?? '?'}
-            place={{ number: index + 1, look: step.kind === 'last' ? 'late' : index === 0 ? 'now' : 'wait' }}
+            place={{ number: index + 1, variant: step.kind === 'last' ? 'late' : index === 0 ? 'now' : 'wait' }}
           />
         ))}
       </Steps>
@@ -43,7 +43,7 @@ export function StepsSection({ quorum }: { quorum: QuorumStatus }) {
   )
 }
 
-type Place = { number: number; look: StepLook }
+type Place = { number: number; variant: StepLook }
 
 function StepText({ step, total, place }: { step: QuorumAdvice; total: number | string; place: Place }) {
   const t = useT()

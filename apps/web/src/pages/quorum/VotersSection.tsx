@@ -105,7 +105,7 @@ function Presence({ present, isUp: isOn, t }: Pick<Voter, 'present' | 'isUp'> & 
   )
 }
 
-const looks = {
+const variants = {
   on: { mark: 'ok', tone: 'plain' },
   stop: { mark: 'warn', tone: 'warn' },
   unknown: { mark: 'unknown', tone: 'unknown' },
@@ -120,7 +120,7 @@ function Then({ voter, total, t }: { voter: Voter; total: number | string; t: T 
     return <span className="text-ink-2">{t(voter.votes === 0 ? 'quorum:then-noVote' : 'quorum:then-uncounted')}</span>
   const outcome = outcomeOf(step)
   return (
-    <State {...looks[outcome]}>
+    <State {...variants[outcome]}>
       {t(`quorum:${voter.fails ? 'fails' : 'returns'}-${outcome}`, { votes: step.votes, total })}
     </State>
   )

@@ -3,9 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { testClusterData, testQuorum } from '../../cluster/testing/world.ts'
 import { headOf, sidesOf, stepsOf, unreadOf } from './judge.ts'
 
-const readParts = (['configNodes', 'qdevice', 'ha'] as const).map((part) => ({ part, readAt: 100, error: null }))
-const factsWith = (quorum: Partial<QuorumStatus>, more: Partial<ClusterStatus> = {}) =>
-  testClusterData({ cluster: { quorum: testQuorum(quorum), parts: readParts, ...more } }).cluster
+const readSections = (['configNodes', 'qdevice', 'ha'] as const).map((section) => ({
+  part: section,
+  readAt: 100,
+  error: null,
+}))
+const statusWith = (quorum: Partial<QuorumStatus>, more: Partial<ClusterStatus> = {}) =>
+  testClusterData({ cluster: { quorum: testQuorum(quorum), parts: readSections, ...more } }).cluster
 const fails = (...quorate: (boolean | null)[]) =>
   quorate.map((after, index) => ({ node: `n${index}`, votes: 2, quorate: after }))
 
@@ -16,30 +20,32 @@ describe('the sentence', () => {
     [fails(true, false), 'some', 'warn'],
     [[], 'uncounted', 'unknown'],
   ] as const)('failures %j: %s', (ifFails, key, level) => {
-    expect(headOf(factsWith({ ifFails: [...ifFails] }))).toEqual({ key, level })
+    expect(headOf(statusWith({ ifFails: [...ifFails] }))).toEqual({ key, level })
   })
 
   test('a count that depends on unread data is never shown as healthy', () => {
-    const parts = readParts.map((part) => (part.part === 'qdevice' ? { ...part, readAt: null } : part))
-    const facts = factsWith({ ifFails: fails(true, true, true) }, { parts })
-    expect(unreadOf(facts).map(({ name }) => name)).toEqual(['qdevice'])
-    expect(headOf(facts)).toEqual({ key: 'uncounted', level: 'unknown' })
+    const sections = readSections.map((section) =>
+      section.part === 'qdevice' ? { ...section, readAt: null } : section,
+    )
+    const clusterStatus = statusWith({ ifFails: fails(true, true, true) }, { parts: sections })
+    expect(unreadOf(clusterStatus).map(({ name }) => name)).toEqual(['qdevice'])
+    expect(headOf(clusterStatus)).toEqual({ key: 'uncounted', level: 'unknown' })
   })
 
   test('nodes that are up without hearing each other are apart, silent ones are lost', () => {
-    expect(headOf(factsWith({ state: 'lost' })).key).toBe('lost')
-    expect(headOf(factsWith({ state: 'lost', unheard: [{ node: 'a', by: ['b'] }] })).key).toBe('apart')
+    expect(headOf(statusWith({ state: 'lost' })).key).toBe('lost')
+    expect(headOf(statusWith({ state: 'lost', unheard: [{ node: 'a', by: ['b'] }] })).key).toBe('apart')
   })
 
   test('a single node wants nothing, and reads nothing', () => {
-    const facts = factsWith({ state: 'single-node', votes: [] }, { parts: [] })
-    expect(headOf(facts)).toEqual({ key: 'single', level: 'fine' })
-    expect(unreadOf(facts)).toEqual([])
+    const clusterStatus = statusWith({ state: 'single-node', votes: [] }, { parts: [] })
+    expect(headOf(clusterStatus)).toEqual({ key: 'single', level: 'fine' })
+    expect(unreadOf(clusterStatus)).toEqual([])
   })
 
   test('one member is enough for itself', () => {
     const votes = [{ node: 'a', votes: 1, present: true }]
-    expect(headOf(factsWith({ votes, ifFails: fails(false) })).key).toBe('alone')
+    expect(headOf(statusWith({ votes, ifFails: fails(false) })).key).toBe('alone')
   })
 })
 

@@ -5,11 +5,11 @@ const counted = ['configNodes', 'qdevice', 'ha'] as const
 type Unread = { name: (typeof counted)[number]; error: SectionStatus['error'] }
 
 /** The readings that the vote count depends on and that are missing. Without them the count is labelled as a guess. */
-export function unreadOf(facts: ClusterStatus): Unread[] {
-  if (facts.quorum.state === 'single-node' || facts.quorum.state === 'unknown') return []
+export function unreadOf(clusterStatus: ClusterStatus): Unread[] {
+  if (clusterStatus.quorum.state === 'single-node' || clusterStatus.quorum.state === 'unknown') return []
   return counted.flatMap((name) => {
-    const part = sectionOf(facts, name)
-    return (part?.readAt ?? null) === null ? [{ name, error: part?.error ?? null }] : []
+    const section = sectionOf(clusterStatus, name)
+    return (section?.readAt ?? null) === null ? [{ name, error: section?.error ?? null }] : []
   })
 }
 
@@ -19,8 +19,8 @@ export type Head = {
 }
 
 /** The quorum page's headline and its severity. Unread values never count as healthy. */
-export function headOf(facts: ClusterStatus): Head {
-  const { quorum } = facts
+export function headOf(clusterStatus: ClusterStatus): Head {
+  const { quorum } = clusterStatus
   switch (quorum.state) {
     case 'single-node':
       return { key: 'single', level: 'fine' }
@@ -31,14 +31,14 @@ export function headOf(facts: ClusterStatus): Head {
     case 'lost':
       return { key: quorum.unheard.length > 0 ? 'apart' : 'lost', level: 'critical' }
     case 'quorate':
-      return quorateHead(facts)
+      return quorateHead(clusterStatus)
   }
 }
 
-function quorateHead(facts: ClusterStatus): Head {
-  const { ifFails, votes, qdevice, expectedLowered } = facts.quorum
+function quorateHead(clusterStatus: ClusterStatus): Head {
+  const { ifFails, votes, qdevice, expectedLowered } = clusterStatus.quorum
   if (expectedLowered) return { key: 'lowered', level: 'warn' }
-  if (ifFails.length === 0 || unreadOf(facts).length > 0) return { key: 'uncounted', level: 'unknown' }
+  if (ifFails.length === 0 || unreadOf(clusterStatus).length > 0) return { key: 'uncounted', level: 'unknown' }
   if (votes.length === 1 && qdevice === null) return { key: 'alone', level: 'fine' }
   if (ifFails.every(({ quorate }) => quorate === true))
     return { key: 'any', level: qdevice !== null && qdevice.state !== 'Connected' ? 'warn' : 'fine' }

@@ -19,7 +19,7 @@ test('without HA resources no node is called safe while its agent still holds a 
   await loadQuorumTexts('en')
   const t = await loadTexts('en')
   const guests = q('listGuests', { params: { cluster: 'home' } }).queryKey
-  const look = (agents: Record<string, string> | null) => {
+  const renderWith = (agents: Record<string, string> | null) => {
     cleanup()
     queryClient.setQueryData(guests, { version: 1, readAt: 1, rows: [guestRow(101)] })
     const states = Object.fromEntries(Object.entries(agents ?? {}).map(([node, state]) => [node, { state }]))
@@ -40,9 +40,9 @@ test('without HA resources no node is called safe while its agent still holds a 
     )
     return { isSafe: screen.queryByText(/no node is fenced/) !== null, left: screen.queryByText(/still fenced/) }
   }
-  expect(look(null)).toEqual({ isSafe: false, left: null })
-  expect(look({ alder: 'wait_for_agent_lock' })).toEqual({ isSafe: true, left: null })
-  const { isSafe, left } = look({ alder: 'wait_for_agent_lock', birch: 'active' })
+  expect(renderWith(null)).toEqual({ isSafe: false, left: null })
+  expect(renderWith({ alder: 'wait_for_agent_lock' })).toEqual({ isSafe: true, left: null })
+  const { isSafe, left } = renderWith({ alder: 'wait_for_agent_lock', birch: 'active' })
   expect(isSafe).toBe(false)
   expect(left?.textContent).toContain('birch had HA resources')
 })

@@ -28,7 +28,7 @@ export function AskPage() {
       {step !== 'plan' && (
         <RunCrumbs {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })} />
       )}
-      <ClusterFrame facts={guests}>
+      <ClusterFrame source={guests}>
         {runbook === 'guests-wanted' ? (
           <Suspense fallback={<Loading rows={8} />}>
             <YamlForm key={vmid} vmids={vmid?.split(',') ?? []} />

@@ -79,7 +79,7 @@ function DecideAll({ stuck }: { stuck: readonly RunRow[] }) {
   return (
     <div className="grid gap-2">
       <div className="flex flex-wrap items-center gap-2">
-        <Button look="primary" icon="restart" busy={submit.busy} onClick={() => submit.run('retry')}>
+        <Button variant="primary" icon="restart" busy={submit.busy} onClick={() => submit.run('retry')}>
           {t(isHalfMade ? 'run:finishAll' : 'run:retryAll', { count })}
         </Button>
         <Button busy={submit.busy} onClick={() => submit.run('undo')}>

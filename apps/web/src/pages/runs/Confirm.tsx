@@ -19,7 +19,7 @@ export function Confirm({ run }: { run: RunReply }) {
         <p className="max-w-[64ch] zh:max-w-[38em]">{sayRun(t, run.asks.says)}</p>
         <div className="flex flex-wrap items-center gap-4">
           {run.may.confirm && left > 0 && (
-            <Button look="primary" busy={submit.busy} onClick={() => submit.run('confirm')}>
+            <Button variant="primary" busy={submit.busy} onClick={() => submit.run('confirm')}>
               {t('run:confirmKeep')}
             </Button>
           )}

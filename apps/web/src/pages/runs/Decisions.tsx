@@ -44,7 +44,7 @@ export function HeadDecisions({ run }: { run: RunReply }) {
   return (
     <div className="flex flex-wrap content-start gap-2 sm:justify-end">
       {run.may.startNow && (
-        <Button look="primary" busy={submit.busy} onClick={() => submit.run('start-now')}>
+        <Button variant="primary" busy={submit.busy} onClick={() => submit.run('start-now')}>
           {t('run:startNow')}
         </Button>
       )}
@@ -104,7 +104,7 @@ export function Decision({ run }: { run: RunReply }) {
         <div className="flex flex-wrap items-center gap-2">
           {retry && (
             <Button
-              look={isOther ? 'plain' : 'primary'}
+              variant={isOther ? 'plain' : 'primary'}
               icon="restart"
               busy={submit.busy}
               onClick={() => submit.run('retry')}
@@ -113,17 +113,21 @@ export function Decision({ run }: { run: RunReply }) {
             </Button>
           )}
           {keepTime && run.planned && isScheduled && (
-            <Button look="primary" busy={submit.busy} onClick={() => submit.run('keep-time')}>
+            <Button variant="primary" busy={submit.busy} onClick={() => submit.run('keep-time')}>
               {t('run:keepTime', { time: formatMoment(Math.max(run.planned.from, now), locale) })}
             </Button>
           )}
           {startNow && run.state === 'needs-attention' && (
-            <Button look={isScheduled ? 'plain' : 'primary'} busy={submit.busy} onClick={() => submit.run('start-now')}>
+            <Button
+              variant={isScheduled ? 'plain' : 'primary'}
+              busy={submit.busy}
+              onClick={() => submit.run('start-now')}
+            >
               {t('run:startNow')}
             </Button>
           )}
           {takeOver && (
-            <Button look="primary" icon="user" busy={submit.busy} onClick={() => submit.run('take-over')}>
+            <Button variant="primary" icon="user" busy={submit.busy} onClick={() => submit.run('take-over')}>
               {t('run:takeOver')}
             </Button>
           )}
@@ -133,7 +137,7 @@ export function Decision({ run }: { run: RunReply }) {
             </Button>
           )}
           {giveUp && (
-            <Button look={isOther ? 'primary' : 'quiet'} busy={submit.busy} onClick={() => submit.run('give-up')}>
+            <Button variant={isOther ? 'primary' : 'quiet'} busy={submit.busy} onClick={() => submit.run('give-up')}>
               {t('run:giveUp')}
             </Button>
           )}
@@ -158,7 +162,7 @@ function UndoAnyway({ run }: { run: RunReply }) {
         <ChangedSince run={run} />
         <div className="flex flex-wrap items-center gap-2">
           {giveUp && (
-            <Button look="primary" busy={submit.busy} onClick={() => submit.run('give-up')}>
+            <Button variant="primary" busy={submit.busy} onClick={() => submit.run('give-up')}>
               {t('run:sinceLeave')}
             </Button>
           )}

@@ -9,14 +9,14 @@ import { Button, CodeBlock } from '../../ui/index.ts'
 const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']
 
 /** Exports the plan as a script or playbook, to read, keep or run elsewhere. */
-export function ExportSection({ wanted }: { wanted: RunRequest }) {
+export function ExportSection({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
   const cluster = useClusterId()
   const [asked, setAsked] = useState<ExportForm | null>(null)
   const [reply, setReply] = useState<ExportReply | null>(null)
   const submit = useSubmit(async (form: ExportForm) => {
     setReply(null)
-    setReply(await api.exportRun({ params: { cluster }, body: { ...wanted, form } }))
+    setReply(await api.exportRun({ params: { cluster }, body: { ...runRequest, form } }))
   })
   return (
     <div className="grid content-start gap-4">

@@ -50,10 +50,10 @@ export function FreezeDialog({ cluster, name, freeze, onClose }: Props) {
       )}
       <FormError error={submit.error} />
       <div className="flex flex-wrap items-center gap-2 justify-end">
-        <Button look="quiet" onClick={onClose}>
+        <Button variant="quiet" onClick={onClose}>
           {t('cancel')}
         </Button>
-        <Button look="primary" busy={submit.busy} onClick={() => submit.run()}>
+        <Button variant="primary" busy={submit.busy} onClick={() => submit.run()}>
           {t(freeze ? 'run:thaw' : 'run:freezeGo')}
         </Button>
       </div>

@@ -49,13 +49,13 @@ function Asked() {
   const t = useT()
   const cluster = useClusterId()
   const { runbook, input, action, guests, perNode, word } = useSearch({ strict: false })
-  const wanted = useMemo(
+  const runRequest = useMemo(
     () => toRunRequest({ ...given({ runbook, input, action, guests, perNode, word }) }),
     [runbook, input, action, guests, perNode, word],
   )
   const { run: started, forget } = useStartedHere()
   if (started !== null) return <StartedAlready id={started} onAnew={forget} />
-  if (wanted) return <PlanLoader key={JSON.stringify(wanted)} wanted={wanted} />
+  if (runRequest) return <PlanLoader key={JSON.stringify(runRequest)} runRequest={runRequest} />
   return (
     <>
       <RunCrumbs />
@@ -72,24 +72,24 @@ const given = <Values extends Record<string, string | undefined>>(values: Values
   Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
 type PlannedProps = {
-  wanted: RunRequest
+  runRequest: RunRequest
   onStarted?: () => void
   /** Returns to the form that requested the plan. */
   onBack?: () => void
 }
 
-export function PlanLoader({ wanted, onStarted, onBack }: PlannedProps) {
+export function PlanLoader({ runRequest, onStarted, onBack }: PlannedProps) {
   const t = useT()
   const cluster = useClusterId()
   const router = useRouter()
   const { keep } = useStartedHere()
-  const view = usePlan(wanted, (id) => {
+  const view = usePlan(runRequest, (id) => {
     keep(id)
     onStarted?.()
     void router.navigate(paths.run(cluster, id))
   })
   const { plan, error } = view
-  if (plan) return <Shown view={view} plan={plan} wanted={wanted} onBack={onBack} />
+  if (plan) return <Shown view={view} plan={plan} runRequest={runRequest} onBack={onBack} />
   return (
     <>
       <RunCrumbs />
@@ -102,15 +102,15 @@ export function PlanLoader({ wanted, onStarted, onBack }: PlannedProps) {
 type Props = {
   view: PlanView
   plan: NonNullable<PlanView['plan']>
-  wanted: RunRequest
+  runRequest: RunRequest
   onBack: PlannedProps['onBack'] | undefined
 }
 
-function Shown({ view, plan, wanted, onBack }: Props) {
+function Shown({ view, plan, runRequest, onBack }: Props) {
   const t = useT()
   const title = sayRun(t, plan.title)
   const again = (
-    <Button look="quiet" size="small" icon="restart" busy={view.isReading} onClick={view.again}>
+    <Button variant="quiet" size="small" icon="restart" busy={view.isReading} onClick={view.again}>
       {t('run:planAgain')}
     </Button>
   )
@@ -143,7 +143,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
           {plan.saves && <SaveFirst vmids={plan.saves} title={title} onSaved={view.again} />}
           {plan.runbook === 'many' && <PerNode />}
           {big.has(plan.runbook) && <TryOnCopy />}
-          {plan.runbook === 'guest-rollback' && <StartAfter wanted={wanted} />}
+          {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
           <StartBar plan={plan} view={view} mayWait={plan.runbook !== 'save-point'}>
             {onBack && <Button onClick={onBack}>{t('run:askBack')}</Button>}
           </StartBar>
@@ -152,7 +152,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
       {!showsValues && steps}
       {plan.steps.length > 0 && (
         <Section label={t('run:exportTitle')}>
-          <ExportSection wanted={wanted} />
+          <ExportSection runRequest={runRequest} />
         </Section>
       )}
     </>
@@ -202,10 +202,10 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
  * The option to start the guest afterwards. It is stored in the URL and changes the plan. Hidden if the snapshot
  * includes the memory.
  */
-function StartAfter({ wanted }: { wanted: RunRequest }) {
+function StartAfter({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
   const { change } = useAddress()
-  const input: Readonly<Record<string, unknown>> = Object(wanted.input)
+  const input: Readonly<Record<string, unknown>> = Object(runRequest.input)
   if (typeof input['start'] !== 'boolean') return null
   return (
     <CheckField

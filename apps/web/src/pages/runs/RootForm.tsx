@@ -34,7 +34,7 @@ export function RootForm({ run }: { run: RunReply }) {
         <RootFields given={given} onChange={setGiven} />
         <FormError error={submit.error} />
         <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" look="primary" icon="lock" busy={submit.busy}>
+          <Button type="submit" variant="primary" icon="lock" busy={submit.busy}>
             {t('run:rootGo')}
           </Button>
         </div>

@@ -26,49 +26,51 @@ const marks: Record<RailLook, string> = {
 export function RunRail({ run }: { run: RunReply }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const looks = railOf(run)
-  function noteOf(step: RunReply['steps'][number], look: RailLook): string {
-    if (step.startedAt === null || look === 'wait') return ''
+  const variants = railOf(run)
+  function noteOf(step: RunReply['steps'][number], variant: RailLook): string {
+    if (step.startedAt === null || variant === 'wait') return ''
     const until = step.endedAt ?? now
-    if (look === 'now') return t('run:stepSoFar', { time: formatDuration(until - step.startedAt, locale, true) })
-    if (look === 'stop' && run.pausedFor === 'pve') return t('run:paused-pve')
-    if (look === 'stop') return t('run:stepStopped', { time: formatClock(step.endedAt ?? step.startedAt, true) })
+    if (variant === 'now') return t('run:stepSoFar', { time: formatDuration(until - step.startedAt, locale, true) })
+    if (variant === 'stop' && run.pausedFor === 'pve') return t('run:paused-pve')
+    if (variant === 'stop') return t('run:stepStopped', { time: formatClock(step.endedAt ?? step.startedAt, true) })
     return formatDuration(until - step.startedAt, locale, true)
   }
   return (
     <div className={cx('@container', run.steps.length > stepsInRow && 'max-w-140')}>
       <ol className="grid pb-7 text-sm leading-[1.35] @xl:auto-cols-[minmax(0,1fr)] @xl:grid-flow-col">
         {run.steps.map((step, index) => {
-          const look = looks[index] ?? 'wait'
+          const variant = variants[index] ?? 'wait'
           return (
             <li
               key={step.id}
               className="relative @max-xl:min-h-touch @max-xl:ps-8.5 @max-xl:pb-4 @xl:pe-4 @xl:pt-7.5"
-              aria-current={look === 'now' ? 'step' : undefined}
+              aria-current={variant === 'now' ? 'step' : undefined}
             >
               {index < run.steps.length - 1 && (
                 <span
                   className={cx(
                     'absolute @max-xl:inset-y-0 @max-xl:left-[9px] @max-xl:w-[3px] @xl:inset-x-0 @xl:top-[9px] @xl:h-[3px]',
-                    ways[look],
+                    ways[variant],
                   )}
                 />
               )}
               <span
                 className={cx(
                   'absolute top-0 left-0 grid size-5.25 place-items-center border-3 leading-none',
-                  marks[look],
+                  marks[variant],
                 )}
               >
-                {look === 'done' && <Icon name="check" size={12} />}
-                {look === 'stop' && '!'}
-                {look === 'now' && <span className="size-1.75 rounded-full bg-accent" />}
+                {variant === 'done' && <Icon name="check" size={12} />}
+                {variant === 'stop' && '!'}
+                {variant === 'now' && <span className="size-1.75 rounded-full bg-accent" />}
               </span>
-              <span className={cx('block text-balance wrap-anywhere', look === 'wait' ? 'text-ink-2' : 'font-medium')}>
+              <span
+                className={cx('block text-balance wrap-anywhere', variant === 'wait' ? 'text-ink-2' : 'font-medium')}
+              >
                 {sayRun(t, step.title)}
               </span>
-              <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, look)}</span>
-              <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, look) })}</span>
+              <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, variant)}</span>
+              <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, variant) })}</span>
             </li>
           )
         })}

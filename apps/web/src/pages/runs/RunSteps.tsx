@@ -21,7 +21,7 @@ const drawn = {
 
 /** Each step with its state, and errors with both Steward's and PVE's message. */
 export function RunSteps({ run }: { run: RunReply }) {
-  const looks = railOf(run)
+  const variants = railOf(run)
   return (
     <Steps>
       {run.steps.map((step, index) => (
@@ -29,7 +29,7 @@ export function RunSteps({ run }: { run: RunReply }) {
           key={step.id}
           step={stillTrue(step, run)}
           number={index + 1}
-          look={looks[index] ?? 'wait'}
+          variant={variants[index] ?? 'wait'}
           aside={
             <StepState
               step={step}
@@ -86,19 +86,19 @@ function Found({ step: { found } }: { step: RunStepView }) {
   ))
 }
 
-function Problem({ step: { problem, words, state, act } }: { step: RunStepView }) {
+function Problem({ step: { problem, words: pveMessage, state, act } }: { step: RunStepView }) {
   const t = useT()
-  if (!problem && words === null) return null
-  const isSaid = repeatsWords({ problem, words })
+  if (!problem && pveMessage === null) return null
+  const isSaid = repeatsWords({ problem, words: pveMessage })
   // A read-only step shows what it found, and a clone step shows how to sign in.
   const isResult = state === 'done' && (act.kind === 'look' || (problem?.key.startsWith('clone.sign-in') ?? false))
   return (
     <div className={cx('mt-3 grid gap-1 border-s-3 ps-3', isResult ? 'border-line-2' : 'border-warn-fill')}>
       {problem && <p>{sayRun(t, problem)}</p>}
-      {words !== null && words !== '' && !isSaid && (
+      {pveMessage !== null && pveMessage !== '' && !isSaid && (
         <p className="text-xs">
           <span className="text-ink-3">{t('run:pveSays')}: </span>
-          <Quote text={words} max={600} mono />
+          <Quote text={pveMessage} max={600} mono />
         </p>
       )}
     </div>

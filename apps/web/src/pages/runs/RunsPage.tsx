@@ -22,7 +22,7 @@ function Runs() {
   const { rows, isLoading, error, again } = useRuns()
   return (
     <>
-      <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezePart />} />
+      <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezeControl />} />
       {error ? (
         <ErrorNotice error={error} onAgain={again} />
       ) : isLoading ? (
@@ -72,20 +72,25 @@ function Pile({ label, small, runs }: { label: string; small?: string; runs: rea
 const FreezeDialog = lazy(() => import('./FreezeDialog.tsx').then((module) => ({ default: module.FreezeDialog })))
 
 /** The button that pauses all changes. Its dialog has a URL, so that menus and the palette can link to it. */
-function FreezePart() {
+function FreezeControl() {
   const t = useT()
   const cluster = useClusterId()
-  const { facts } = useCluster()
+  const { clusterStatus: source } = useCluster()
   const { search, change } = useAddress()
   const administers = useAdministers(cluster)
   const name = useSession()?.clusters.find(({ id }) => id === cluster)?.name ?? cluster
-  if (!administers || !facts) return null
+  if (!administers || !source) return null
   return (
     <>
-      <Button onClick={() => change({ do: 'freeze' })}>{t(facts.freeze ? 'run:thaw' : 'run:freeze')}</Button>
+      <Button onClick={() => change({ do: 'freeze' })}>{t(source.freeze ? 'run:thaw' : 'run:freeze')}</Button>
       {search.do === 'freeze' && (
         <Suspense fallback={null}>
-          <FreezeDialog cluster={cluster} name={name} freeze={facts.freeze} onClose={() => change({ do: undefined })} />
+          <FreezeDialog
+            cluster={cluster}
+            name={name}
+            freeze={source.freeze}
+            onClose={() => change({ do: undefined })}
+          />
         </Suspense>
       )}
     </>

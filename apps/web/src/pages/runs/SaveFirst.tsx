@@ -36,7 +36,7 @@ export function SaveFirst({ vmids, title, onSaved }: Props) {
       </Button>
       {isAsked && (
         <PlanDialog
-          wanted={{ runbook: 'save-point', input: { label, vmids } }}
+          runRequest={{ runbook: 'save-point', input: { label, vmids } }}
           title={t('actions:save-point')}
           onClose={() => setAsked(false)}
           onStarted={(id) => {

@@ -18,7 +18,7 @@ export function StartedAlready({ id, onAnew }: { id: number; onAnew: () => void 
         {...(run && { lead: sayRun(t, run.title) })}
       />
       <div className="flex flex-wrap items-center gap-2">
-        <ButtonLink {...paths.run(cluster, id)} look="primary">
+        <ButtonLink {...paths.run(cluster, id)} variant="primary">
           {t('run:busyOpen', { id: runName(id) })}
         </ButtonLink>
         <Button onClick={onAnew}>{t('run:planAnew')}</Button>

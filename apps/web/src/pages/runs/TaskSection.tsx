@@ -9,21 +9,28 @@ import { downloadSize, LogView, parseProgress, useTask, useTaskLog } from '../ac
 
 /** The live log of PVE's own task. */
 export function TaskSection({ upid }: { upid: string }) {
-  const parts = parseUpid(upid)
-  return parts && <Task upid={upid} parts={parts} />
+  const parsedUpid = parseUpid(upid)
+  return parsedUpid && <Task upid={upid} parsedUpid={parsedUpid} />
 }
 
-function Task({ upid, parts }: { upid: string; parts: Upid }) {
+function Task({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
   const t = useT()
   const cluster = useClusterId()
-  const { task, isAway, running, endSeenAt } = useTask(upid, parts)
+  const { task, isAway, running, endSeenAt } = useTask(upid, parsedUpid)
   return (
-    <Section label={t('run:task')} small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parts.node })} heavy>
+    <Section
+      label={t('run:task')}
+      small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parsedUpid.node })}
+      heavy
+    >
       <div className="grid content-start gap-2">
         {isAway ? (
           <Unknown why={t('run:taskAway')} />
         ) : (
-          <Log of={{ node: parts.node, upid, running, endSeenAt }} fileName={`${task.type}-${parts.starttime}`} />
+          <Log
+            of={{ node: parsedUpid.node, upid, running, endSeenAt }}
+            fileName={`${task.type}-${parsedUpid.starttime}`}
+          />
         )}
         <Link {...paths.task(cluster, upid)} className="link text-xs">
           <Quote text={upid} max={200} mono />

@@ -78,9 +78,9 @@ function OpenShell({ node }: { node: string }) {
 function BySsh({ node }: { node: string | null }) {
   const t = useT()
   const cluster = useClusterId()
-  const mayLook = useAdministers(cluster)
-  const { data, isPending } = useQuery({ ...q('readChannel', { params: { cluster } }), enabled: mayLook })
-  if (!mayLook || isPending) return null
+  const mayView = useAdministers(cluster)
+  const { data, isPending } = useQuery({ ...q('readChannel', { params: { cluster } }), enabled: mayView })
+  if (!mayView || isPending) return null
   // A manual step stays manual even with SSH access.
   if (node === null && data?.nodes.every(({ state }) => state === 'proven')) return null
   if (data?.nodes.some((one) => one.node === node && one.state === 'proven'))
@@ -104,7 +104,7 @@ function SignIn({ run }: { run: RunReply }) {
         <p>{t('run:signInWhy', { user: run.user })}</p>
         {own && (
           <div className="flex flex-wrap items-center gap-2">
-            <ButtonLink {...paths.signIn({ from: currentAppPath() })} onClick={signInHere} look="primary">
+            <ButtonLink {...paths.signIn({ from: currentAppPath() })} onClick={signInHere} variant="primary">
               {t('run:signIn')}
             </ButtonLink>
           </div>
@@ -116,7 +116,7 @@ function SignIn({ run }: { run: RunReply }) {
 
 function Frozen() {
   const { t, locale } = useSpeech()
-  const freeze = useCluster().facts?.freeze
+  const freeze = useCluster().clusterStatus?.freeze
   return (
     <Section label={t('run:state-paused')} heavy>
       <div className="grid content-start gap-2">
@@ -134,7 +134,7 @@ function Frozen() {
 function Away({ returnsAt }: { returnsAt: number | undefined }) {
   const t = useT()
   const left = Math.ceil((returnsAt ?? 0) - useNow())
-  const connection = useCluster().facts?.connection
+  const connection = useCluster().clusterStatus?.connection
   return (
     <Section label={t('run:state-paused')} heavy>
       <div className="grid content-start gap-2">

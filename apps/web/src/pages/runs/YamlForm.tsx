@@ -49,7 +49,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const typed = useDeferredValue(text)
   const read = useMemo(() => readDocument(typed), [typed])
   const [told, setTold] = useState<{ same: Said | null; wrong: readonly Wrong[] }>({ same: null, wrong: [] })
-  const [wanted, setWanted] = useState<RunRequest | null>(null)
+  const [runRequest, setRunRequest] = useState<RunRequest | null>(null)
   const change = (next: string) => {
     setText(next)
     setTold({ same: null, wrong: [] })
@@ -57,7 +57,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const submit = useSubmit(async (anyDigest: boolean) => {
     const now = readDocument(text)
     if (!now.guests) return
-    const asked = toWanted(now.guests, anyDigest)
+    const asked = toYamlRunRequest(now.guests, anyDigest)
     const plan = await api.planRun({ params: { cluster }, body: asked })
     const same = plan.checks.find(({ id, level }) => id === 'same' && level === 'block')
     const wrong = same ? [] : wrongIn(plan, now)
@@ -65,11 +65,11 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     if (same || wrong.length > 0) return
     const next = uncheckedRequest(plan)
     queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, plan)
-    setWanted(next)
+    setRunRequest(next)
     // Add a history entry, so that Back returns to the document as it was left.
     void router.navigate({ to: '.', search: (before) => ({ ...before, step: 'plan' }) })
   })
-  if (wanted && step === 'plan') return <PlanLoader wanted={wanted} onBack={() => router.history.back()} />
+  if (runRequest && step === 'plan') return <PlanLoader runRequest={runRequest} onBack={() => router.history.back()} />
   const [only] = guests
   const name = guests.length === 1 && only ? inSentence(only.name ?? only.id, 63) : null
   const isOld = told.wrong.some(({ says }) => says.key === 'wanted.old')
@@ -92,7 +92,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
           <FormError error={submit.error} />
           <div className="flex flex-wrap items-center gap-2">
             <Button
-              look="primary"
+              variant="primary"
               busy={submit.busy}
               off={read.wrong.length > 0 ? t('yaml:wrong') : null}
               onClick={() => submit.run(false)}
@@ -155,7 +155,7 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
 }
 
 /** Builds the run request: a single run for one guest, or a bulk run with a child run per guest. */
-function toWanted(guests: Guests, anyDigest: boolean): RunRequest {
+function toYamlRunRequest(guests: Guests, anyDigest: boolean): RunRequest {
   const asked = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
     vmid: Number(vmid),
     guest: { ...guest, ...(digest !== undefined && !anyDigest && { digest }) },

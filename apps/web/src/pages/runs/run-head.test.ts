@@ -20,7 +20,7 @@ const run = {
 
 test('the headline says what a child run waits for, with the number of finished ones below', () => {
   const said = ((key: string, params: object) => `${key} ${JSON.stringify(params)}`) as unknown as T
-  const part = { state: 'paused', pausedFor: 'person', waitsOn: 'attic', user: 'lena@pve', told: null } as RunRow
+  const childRun = { state: 'paused', pausedFor: 'person', waitsOn: 'attic', user: 'lena@pve', told: null } as RunRow
   const many = {
     ...run,
     left: null,
@@ -28,19 +28,19 @@ test('the headline says what a child run waits for, with the number of finished 
     state: 'running',
     children: { total: 3, ended: 1, failed: 0 },
   } as const
-  const waiting = { ...many, runs: [part, { ...part, state: 'running', pausedFor: null } as RunRow] }
+  const waiting = { ...many, runs: [childRun, { ...childRun, state: 'running', pausedFor: null } as RunRow] }
   expect(headOf(waiting, said, 'en')).toBe('run:head-person {"node":"attic"}')
   expect(leadsOf(waiting, said, 'en')).toEqual(['run:headMany {"done":1,"total":3}'])
-  expect(headOf({ ...many, runs: [part, part] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
+  expect(headOf({ ...many, runs: [childRun, childRun] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
   expect(headOf(many, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
   const resumed = { ...waiting, state: 'paused', pausedFor: 'sign-in' } as const
   expect(headOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
 })
 
 test('the reason of a single failed child run is the headline', () => {
-  const part = { state: 'needs-attention', told: { key: 'engine.no-space' } } as RunRow
+  const childRun = { state: 'needs-attention', told: { key: 'engine.no-space' } } as RunRow
   const problem = { key: 'many.all-failed' }
-  const partly = { ...run, left: null, problem, state: 'partly' as const, runs: [part] }
+  const partly = { ...run, left: null, problem, state: 'partly' as const, runs: [childRun] }
   expect(headOf({ ...partly, children: { total: 1, ended: 0, failed: 1 } }, t, 'en')).toBe('runs:engine.no-space')
   expect(headOf({ ...partly, children: { total: 2, ended: 0, failed: 2 } }, t, 'en')).toBe('runs:many.all-failed')
 })

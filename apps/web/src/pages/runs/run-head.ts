@@ -60,8 +60,8 @@ export function headOf(run: Said, t: T, locale: Locale): string {
 const doneOf = ({ ended, total }: NonNullable<Said['children']>, t: T) => t('run:headMany', { done: ended, total })
 
 /** If a child run needs a user, that is the headline of the whole run: the others continue by themselves. */
-function waitingHead(parts: readonly RunRow[], t: T): string | null {
-  const waiting = parts.filter(needsUser)
+function waitingHead(childRuns: readonly RunRow[], t: T): string | null {
+  const waiting = childRuns.filter(needsUser)
   const [first] = waiting
   if (!first) return null
   if (waiting.length > 1) return t('run:nowNeeds', { count: waiting.length })

@@ -21,7 +21,7 @@ export function AddClusterPage() {
         <AddConnection
           before={0}
           finish={({ id, name }) => ({
-            words: t('setup:doneOpen', { name }),
+            label: t('setup:doneOpen', { name }),
             lead: t('setup:doneLead', { name }),
             go: async () => {
               await refreshSession()

@@ -33,8 +33,8 @@ export function AddressesForm({ connection, onChange }: Props) {
     )
     setRows(null)
   })
-  const change = (key: number, part: Partial<Row>) =>
-    setRows(shown.map((row) => (row.key === key ? { ...row, ...part } : row)))
+  const change = (key: number, patch: Partial<Row>) =>
+    setRows(shown.map((row) => (row.key === key ? { ...row, ...patch } : row)))
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
     if (!submit.busy && rows) submit.run()
@@ -85,10 +85,10 @@ export function AddressesForm({ connection, onChange }: Props) {
         </Button>
         {rows && (
           <>
-            <Button type="submit" look="primary" busy={submit.busy}>
+            <Button type="submit" variant="primary" busy={submit.busy}>
               {t('save')}
             </Button>
-            <Button look="quiet" onClick={() => setRows(null)}>
+            <Button variant="quiet" onClick={() => setRows(null)}>
               {t('cancel')}
             </Button>
           </>

@@ -141,8 +141,8 @@ function Calls({ calls }: { calls: AuditRow['calls'] }) {
 
 export function AuditPage() {
   const { t, locale } = useSpeech()
-  const [words, setWords] = useState('')
-  const text = useDeferredValue(words.trim())
+  const [searchText, setSearchText] = useState('')
+  const text = useDeferredValue(searchText.trim())
   const query = useInfiniteQuery({
     queryKey: ['listAudit', text],
     queryFn: ({ pageParam, signal }) =>
@@ -154,7 +154,7 @@ export function AuditPage() {
     getNextPageParam: (page) => page.at(-1)?.seq ?? null,
   })
   const rows = query.data?.pages.flat() ?? []
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
@@ -166,14 +166,14 @@ export function AuditPage() {
       <Section label={t('settings:audit')} small={t('settings:auditAbout')} heavy>
         <FilterBar>
           <SearchBox
-            words={words}
-            onWords={setWords}
+            searchText={searchText}
+            onSearch={setSearchText}
             placeholder={t('settings:auditSearch')}
             label={t('settings:auditSearchLabel')}
           />
           <SaveButton text={text} />
         </FilterBar>
-        <ClusterFrame facts={facts}>
+        <ClusterFrame source={source}>
           {rows.length === 0 ? (
             <Empty title={t(text === '' ? 'settings:auditEmpty' : 'settings:auditNoMatch')} />
           ) : (

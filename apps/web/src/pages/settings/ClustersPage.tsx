@@ -45,13 +45,13 @@ export function ClustersPage() {
   const t = useT()
   const session = useSession()?.session
   const query = useQuery(q('listConnections'))
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
   }
   const add = (
-    <ButtonLink {...paths.addCluster()} look="primary">
+    <ButtonLink {...paths.addCluster()} variant="primary">
       <Icon name="plus" size={14} />
       {t('settings:add')}
     </ButtonLink>
@@ -64,7 +64,7 @@ export function ClustersPage() {
         aside={session?.admin ? add : session?.mode !== 'known' && <p>{t('settings:notAdmin')}</p>}
       />
       <Section label={t('settings:clusters')} heavy>
-        <ClusterFrame facts={facts}>
+        <ClusterFrame source={source}>
           {query.data?.length === 0 ? (
             <Empty title={t('settings:noClusters')}>{t('settings:noClustersTail')}</Empty>
           ) : (

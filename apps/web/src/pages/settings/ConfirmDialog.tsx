@@ -24,10 +24,10 @@ export function ConfirmDialog({ label, title, lead, act }: Props) {
         <Dialog open onClose={() => setAsks(false)} title={title} lead={<p>{lead}</p>}>
           <FormError error={submit.error} />
           <div className="flex flex-wrap items-center justify-end gap-2">
-            <Button look="quiet" onClick={() => setAsks(false)}>
+            <Button variant="quiet" onClick={() => setAsks(false)}>
               {t('cancel')}
             </Button>
-            <Button look="danger" busy={submit.busy} onClick={() => submit.run()}>
+            <Button variant="danger" busy={submit.busy} onClick={() => submit.run()}>
               {label}
             </Button>
           </div>

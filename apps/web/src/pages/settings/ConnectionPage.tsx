@@ -114,7 +114,7 @@ function ConnectionSettings({ connection, admin, onChange }: Props) {
         label={t('settings:parts')}
         small={t('settings:partsSmall', { used: connection.requestsPerMinute, budget: connection.requestBudget })}
       >
-        <PartsTable parts={connection.parts} />
+        <SectionsTable sections={connection.parts} />
       </Section>
       {admin && (
         <Section label={t('settings:disconnect')}>
@@ -161,7 +161,7 @@ function Disconnect({ connection }: { connection: Connection }) {
     <div className="grid content-start gap-4">
       <p className="text-sm text-ink-2">{t('settings:disconnectLead')}</p>
       <div className="flex flex-wrap items-center gap-2">
-        <Button look="danger" onClick={() => setAsking(true)}>
+        <Button variant="danger" onClick={() => setAsking(true)}>
           {t('settings:disconnect')}
         </Button>
       </div>
@@ -175,7 +175,7 @@ function Disconnect({ connection }: { connection: Connection }) {
 }
 
 const columnsOf = (t: T): Column<SectionStatus>[] => [
-  { id: 'part', head: t('settings:part'), cell: ({ part }) => t(`settings:part-${part}`) },
+  { id: 'part', head: t('settings:part'), cell: ({ part: section }) => t(`settings:part-${section}`) },
   { id: 'read', head: t('settings:readAt'), onPhone: 'beside', cell: ({ readAt }) => <ReadAt at={readAt} /> },
   {
     id: 'trouble',
@@ -191,9 +191,16 @@ const columnsOf = (t: T): Column<SectionStatus>[] => [
 ]
 
 /** Each kind of data, with its last time of reading or its error. */
-function PartsTable({ parts }: { parts: readonly SectionStatus[] }) {
+function SectionsTable({ sections }: { sections: readonly SectionStatus[] }) {
   const t = useT()
-  return <DataTable label={t('settings:parts')} columns={columnsOf(t)} rows={parts} keyOf={({ part }) => part} />
+  return (
+    <DataTable
+      label={t('settings:parts')}
+      columns={columnsOf(t)}
+      rows={sections}
+      keyOf={({ part: section }) => section}
+    />
+  )
 }
 
 function ReadAt({ at }: { at: number | null }) {

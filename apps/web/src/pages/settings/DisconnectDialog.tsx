@@ -49,10 +49,10 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
       {removeReader && plan.isPending && <Loading />}
       <FormError error={submit.error} />
       <div className="flex flex-wrap items-center gap-2 justify-end">
-        <Button look="quiet" onClick={onClose}>
+        <Button variant="quiet" onClick={onClose}>
           {t('settings:keep')}
         </Button>
-        <Button look="danger" busy={submit.busy} onClick={() => submit.run()}>
+        <Button variant="danger" busy={submit.busy} onClick={() => submit.run()}>
           {t('settings:disconnectGo', { name })}
         </Button>
       </div>

@@ -58,7 +58,7 @@ export function ProofForm({ error, busy, onProof }: Props) {
       )}
       {error.code !== 'proof-needed' && <FormError error={error} />}
       <div className="flex flex-wrap items-center gap-2">
-        <Button look="primary" busy={busy} onClick={go}>
+        <Button variant="primary" busy={busy} onClick={go}>
           {t('session:confirm')}
         </Button>
       </div>

@@ -11,7 +11,7 @@ import { ProofForm, wantsProof } from './ProofForm.tsx'
 
 type Changed = NonNullable<ReturnType<typeof changedEndpoint>>
 type Props = { connection: Connection; onChange: (connection: Connection) => void }
-type PartProps = { changed: Changed; busy: boolean; error: ReactNode; onTrust: (fingerprint: string) => void }
+type TrustProps = { changed: Changed; busy: boolean; error: ReactNode; onTrust: (fingerprint: string) => void }
 
 /** Confirms a changed certificate after the user has compared its fingerprint, as during setup. */
 export function Repin({ connection, onChange }: Props) {
@@ -31,19 +31,19 @@ export function Repin({ connection, onChange }: Props) {
   ) : (
     <FormError error={pin.error} />
   )
-  const part = { changed, busy: pin.busy, error, onTrust: pin.run }
+  const trustProps = { changed, busy: pin.busy, error, onTrust: pin.run }
   return (
     <Section label={t('settings:repinTitle', { endpoint: changed.address })} heavy>
       <div className="grid content-start gap-4">
         <Notice tone="critical">{t('settings:repinLead')}</Notice>
-        {isTerminal ? <SeenPrint {...part} /> : <LookedAt {...part} />}
+        {isTerminal ? <SeenPrint {...trustProps} /> : <ProbedCertificate {...trustProps} />}
       </div>
     </Section>
   )
 }
 
 /** Reads the certificate again, with all its details. */
-function LookedAt({ changed, busy, error, onTrust }: PartProps) {
+function ProbedCertificate({ changed, busy, error, onTrust }: TrustProps) {
   const probe = useQuery({
     queryKey: ['probe', changed.address],
     queryFn: () => api.probeAddress({ body: { address: changed.address } }),
@@ -64,7 +64,7 @@ function LookedAt({ changed, busy, error, onTrust }: PartProps) {
 }
 
 /** A terminal session may not probe addresses, so this shows the fingerprint that stopped the polling. */
-function SeenPrint({ changed, busy, error, onTrust }: PartProps) {
+function SeenPrint({ changed, busy, error, onTrust }: TrustProps) {
   const t = useT()
   return (
     <>

@@ -18,7 +18,7 @@ type Stage =
   | { at: 'reading'; connection: Connection; address: string }
   | { at: 'done'; connection: Connection; check: PermissionCheck | null }
 
-type Finish = { words: string; lead: string; go: () => Promise<void> }
+type Finish = { label: string; lead: string; go: () => Promise<void> }
 type Props = {
   /** The number of preceding steps, for "2 of 4". */
   before: number
@@ -43,7 +43,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
     setStage({ at: 'reading', connection, address: `${host.includes(':') ? `[${host}]` : host}:${port}` })
   }
   const create = useSubmit(connect)
-  const look = useSubmit(async (typed: string) => {
+  const probeAction = useSubmit(async (typed: string) => {
     const isInstalled = typed === installed?.address
     const told = isInstalled ? installed : readJoinText(typed)
     const probe = await api.probeAddress({ body: { address: told?.address ?? typed } })
@@ -52,7 +52,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
   })
   const hasBegun = useRef(false)
   const begin = useEffectEvent(() => {
-    if (installed && stage.at === 'connecting' && !hasBegun.current) look.run(installed.address)
+    if (installed && stage.at === 'connecting' && !hasBegun.current) probeAction.run(installed.address)
     hasBegun.current = true
   })
   useEffect(() => begin(), [])
@@ -60,16 +60,16 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
   switch (stage.at) {
     case 'connecting':
     case 'address':
-      if (stage.at === 'connecting' && !look.error) return <Loading />
+      if (stage.at === 'connecting' && !probeAction.error) return <Loading />
       return (
         <Section label={t('setup:addressTitle')} small={step(1)}>
           <AddressForm
             suggested={installed?.address ?? ''}
-            busy={look.busy}
-            error={<FormError error={look.error} />}
+            busy={probeAction.busy}
+            error={<FormError error={probeAction.error} />}
             onEnter={(address) => {
               setStage({ at: 'address' })
-              look.run(address)
+              probeAction.run(address)
             }}
           />
         </Section>
@@ -93,7 +93,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
         <Section label={t('setup:readTitle')} small={step(3)}>
           <p className="mb-4 flex flex-wrap items-center gap-x-3">
             <Quote text={stage.address} mono />
-            <Button look="quiet" size="small" onClick={() => setStage({ at: 'address' })}>
+            <Button variant="quiet" size="small" onClick={() => setStage({ at: 'address' })}>
               {t('setup:certOther')}
             </Button>
           </p>
@@ -129,8 +129,8 @@ function Done({ check, finish }: { check: PermissionCheck | null; finish: Finish
             {finish.lead}
           </p>
           <div className="flex flex-wrap items-center gap-2">
-            <Button look="primary" busy={go.busy} onClick={() => go.run()}>
-              {finish.words}
+            <Button variant="primary" busy={go.busy} onClick={() => go.run()}>
+              {finish.label}
             </Button>
           </div>
           <FormError error={go.error} />

@@ -35,7 +35,7 @@ export function AddressForm({ suggested, busy, error, onEnter }: Props) {
       />
       {error}
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" busy={busy}>
+        <Button type="submit" variant="primary" busy={busy}>
           {t('setup:addressGo')}
         </Button>
       </div>

@@ -95,11 +95,11 @@ export function CompareAndTrust({ command, mustCompare, busy, error, onTrust, on
       )}
       {error}
       <div className="flex flex-wrap items-center gap-2">
-        <Button look="primary" busy={busy} off={isReady ? null : t('setup:certFirst')} onClick={onTrust}>
+        <Button variant="primary" busy={busy} off={isReady ? null : t('setup:certFirst')} onClick={onTrust}>
           {t('setup:certGo')}
         </Button>
         {onOther && (
-          <Button look="quiet" onClick={onOther}>
+          <Button variant="quiet" onClick={onOther}>
             {t('setup:certOther')}
           </Button>
         )}

@@ -29,7 +29,7 @@ export function MakeReader({ cluster, onDone, onSignedIn }: ReadingProps) {
     <div className="grid content-start gap-4">
       {made ? (
         <div className="flex flex-wrap items-center gap-2">
-          <Button look="primary" onClick={() => onDone(made.check)}>
+          <Button variant="primary" onClick={() => onDone(made.check)}>
             {t('next')}
           </Button>
         </div>
@@ -88,7 +88,7 @@ function AdminSignIn({ cluster, signIn, onReply }: SignInProps) {
       <FormError error={submit.error} />
       {hasFailed && !submit.error && <Notice tone="critical">{t('setup:makeFailed')}</Notice>}
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" busy={submit.busy}>
+        <Button type="submit" variant="primary" busy={submit.busy}>
           {t('setup:makeGo')}
         </Button>
       </div>

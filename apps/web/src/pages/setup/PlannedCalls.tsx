@@ -23,7 +23,7 @@ export function PlannedCalls({ calls, results }: Props) {
           <Step
             key={call.command}
             number={index + 1}
-            look={result?.outcome === 'done' || result?.outcome === 'already-there' ? 'done' : 'wait'}
+            variant={result?.outcome === 'done' || result?.outcome === 'already-there' ? 'done' : 'wait'}
             title={t(`setup:purpose-${call.purpose}`)}
             aside={result && <State {...drawn[result.outcome]}>{t(`setup:outcome-${result.outcome}`)}</State>}
           >

@@ -46,7 +46,7 @@ export function ReadingChoice({ cluster, onDone, onSignedIn }: ReadingProps) {
         <div className="grid content-start gap-2">
           <FormError error={signIn.error} />
           <div className="flex flex-wrap items-center gap-2">
-            <Button look="primary" busy={signIn.busy} onClick={() => signIn.run()}>
+            <Button variant="primary" busy={signIn.busy} onClick={() => signIn.run()}>
               {t('setup:signInGo')}
             </Button>
           </div>
@@ -79,7 +79,7 @@ function PasteToken({ cluster, onDone }: { cluster: string; onDone: (check: Perm
       />
       <FormError error={submit.error} />
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" busy={submit.busy}>
+        <Button type="submit" variant="primary" busy={submit.busy}>
           {t('setup:pasteGo')}
         </Button>
       </div>

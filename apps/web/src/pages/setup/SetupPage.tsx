@@ -29,7 +29,7 @@ export function SetupPage() {
             await navigate({ ...paths.overview(id), replace: true })
           }}
           finish={(connection) => ({
-            words: t('setup:doneGo'),
+            label: t('setup:doneGo'),
             lead: t('setup:doneLead', { name: connection.name }),
             go: async () => {
               await refreshSession()
@@ -69,7 +69,7 @@ function UnlockForm() {
         />
         <FormError error={submit.error} />
         <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" look="primary" busy={submit.busy}>
+          <Button type="submit" variant="primary" busy={submit.busy}>
             {t('setup:codeGo')}
           </Button>
         </div>

@@ -24,7 +24,7 @@ export function EnterDemo({ demo, cluster, onDone, onFill }: Props) {
     <Section label={t('shell:demo')} small={t('session:demoSmall')}>
       <div className="grid max-w-120 gap-3">
         {root && (
-          <Button look="primary" size="field" busy={submit.busy} onClick={() => submit.run(root.password)}>
+          <Button variant="primary" size="field" busy={submit.busy} onClick={() => submit.run(root.password)}>
             {t('session:demoEnter')}
           </Button>
         )}

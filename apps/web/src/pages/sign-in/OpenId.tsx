@@ -22,14 +22,14 @@ export function OpenIdButtons({ cluster, from }: ButtonsProps) {
     location.assign(url)
   })
   useEffect(() => {
-    const look = () => {
+    const checkReturn = () => {
       setBackWithout(sessionStorage.getItem(awayMark) !== null)
       sessionStorage.removeItem(awayMark)
     }
-    look()
+    checkReturn()
     // Check again when the page is restored from the back/forward cache.
-    addEventListener('pageshow', look)
-    return () => removeEventListener('pageshow', look)
+    addEventListener('pageshow', checkReturn)
+    return () => removeEventListener('pageshow', checkReturn)
   }, [])
   if (openId.length === 0) return null
   return (

@@ -59,7 +59,7 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
         <CredentialFields cluster={cluster} value={typed} onChange={setTyped} />
         <FormError error={submit.error} />
         <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" look="primary" busy={submit.busy}>
+          <Button type="submit" variant="primary" busy={submit.busy}>
             {t('session:title')}
           </Button>
           {isLate && (

@@ -55,10 +55,10 @@ export function SecondFactorForm({ challenge: { challenge, methods, unsupported 
       )}
       <FormError error={submit.error} />
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" busy={submit.busy}>
+        <Button type="submit" variant="primary" busy={submit.busy}>
           {t('session:confirm')}
         </Button>
-        <Button look="quiet" onClick={onBack}>
+        <Button variant="quiet" onClick={onBack}>
           {t('back')}
         </Button>
       </div>

@@ -24,7 +24,7 @@ export function SignInPage() {
   const t = useT()
   const router = useRouter()
   const client = useQueryClient()
-  const { cluster: wanted, from, openid } = route.useSearch()
+  const { cluster: requested, from, openid } = route.useSearch()
   const state = useQuery({ ...q('readSession'), refetchOnMount: 'always' })
   const enterAt = async (to: string | undefined, first: string) => {
     // Earlier data belongs to another user, or to none.
@@ -42,8 +42,8 @@ export function SignInPage() {
     if (!before) return
     void refreshSession().then(
       ({ session, clusters }) => {
-        if (accessOf(session, wanted) > accessOf(before.session, wanted))
-          void enterAt(from, wanted ?? currentCluster(clusters) ?? '')
+        if (accessOf(session, requested) > accessOf(before.session, requested))
+          void enterAt(from, requested ?? currentCluster(clusters) ?? '')
       },
       // Without a connection, the form stays as it is.
       () => undefined,
@@ -64,7 +64,7 @@ export function SignInPage() {
     )
   const { clusters, demo, setup } = state.data
   if (setup !== 'done' && clusters.length === 0) return <Navigate {...paths.setup()} />
-  const cluster = clusters.find(({ id }) => id === wanted)?.id ?? currentCluster(clusters) ?? ''
+  const cluster = clusters.find(({ id }) => id === requested)?.id ?? currentCluster(clusters) ?? ''
 
   const signedIn = async (to: string | undefined, first: string) => {
     tellOthers()
@@ -82,7 +82,7 @@ export function SignInPage() {
       <Level worst="fine" />
       {/* An earlier answer may be the session that this tab has just ended. */}
       {state.isFetchedAfterMount && (
-        <SignedInAlready state={state.data} cluster={wanted} onEnter={() => enterAt(from, cluster)} />
+        <SignedInAlready state={state.data} cluster={requested} onEnter={() => enterAt(from, cluster)} />
       )}
       {state.data.replaced && <Notice>{t('session:replaced')}</Notice>}
       {demo && !challenge && <EnterDemo demo={demo} cluster={cluster} onDone={enter} onFill={setFilled} />}

@@ -51,7 +51,7 @@ export function ContentSection({ row }: { row: StorageRow }) {
                 <span>{t('storage:readAt', { time: formatClock(readAt, true) })}</span>
                 <Button
                   size="small"
-                  look="quiet"
+                  variant="quiet"
                   icon="restart"
                   busy={query.isFetching}
                   onClick={() => void query.refetch()}

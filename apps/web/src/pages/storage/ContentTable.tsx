@@ -35,8 +35,8 @@ export function ContentTable({ volumes, place }: { volumes: readonly StorageVolu
     <>
       <FilterBar>
         <SearchBox
-          words={search.q ?? ''}
-          onWords={(q) => change({ q })}
+          searchText={search.q ?? ''}
+          onSearch={(q) => change({ q })}
           placeholder={t('storage:searchHint')}
           label={t('storage:search')}
         />

@@ -41,7 +41,7 @@ export function GuestTotals({ volumes }: { volumes: readonly StorageVolume[] }) 
 }
 
 const size = (bytes: number) =>
-  bytes === 0 ? <span className="text-ink-3">–</span> : <FigureText figure={sizeFigure(bytes)} />
+  bytes === 0 ? <span className="text-ink-3">–</span> : <FigureText quantity={sizeFigure(bytes)} />
 
 const toColumns = (t: T, cluster: string, names: GuestNames): Column<GuestTotal>[] => [
   {

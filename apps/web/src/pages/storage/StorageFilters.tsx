@@ -25,8 +25,8 @@ export function StorageFilters({ view: { all, search, grouping, change } }: { vi
   return (
     <FilterBar>
       <SearchBox
-        words={search.q ?? ''}
-        onWords={(q) => change({ q })}
+        searchText={search.q ?? ''}
+        onSearch={(q) => change({ q })}
         placeholder={t('storage:placeholder')}
         label={t('storage:searchLabel')}
       />

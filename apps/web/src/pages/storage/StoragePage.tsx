@@ -39,15 +39,15 @@ export function StoragePage() {
   const t = useT()
   const cluster = useClusterId()
   const { node = '', storage = '' } = useParams({ strict: false })
-  const facts = useStorages()
-  const row = facts.rows.find((one) => one.node === node && one.storage === storage)
-  const views = useMemo(() => facts.rows.filter((one) => one.storage === storage), [facts.rows, storage])
+  const source = useStorages()
+  const row = source.rows.find((one) => one.node === node && one.storage === storage)
+  const views = useMemo(() => source.rows.filter((one) => one.storage === storage), [source.rows, storage])
   if (row) return <OneStorage key={row.id} row={row} views={views} />
   const said = t('storage:missing', { storage: inSentence(storage), node: inSentence(node) })
   return (
     <>
-      <PageHead title={facts.isLoading || facts.error ? inSentence(storage) : said} />
-      <ClusterFrame facts={facts}>
+      <PageHead title={source.isLoading || source.error ? inSentence(storage) : said} />
+      <ClusterFrame source={source}>
         <Empty
           title={said}
           action={
@@ -133,7 +133,7 @@ function Head({ row }: { row: StorageRow }) {
           )
         }
         actions={<StorageActions storage={row} />}
-        facts={[
+        values={[
           {
             label: t('storage:kind'),
             value: row.shared
@@ -165,7 +165,7 @@ function Fill({ row, fraction }: FillProps) {
         )}
       >
         <p className={cx('text-3xl leading-[1.1] tracking-[-0.03em]', tone && toneText[tone])}>
-          <FigureText figure={fraction === null ? null : meterFigure(fraction, free === null)} />
+          <FigureText quantity={fraction === null ? null : meterFigure(fraction, free === null)} />
         </p>
         <div className="grid content-start gap-2">
           <Meter fraction={fraction} isMinimum={free === null} tone={tone} mark={mark} label={t('storage:filled')} />

@@ -12,12 +12,12 @@ import { kindWord } from './words.ts'
 export function StoragesPage() {
   const t = useT()
   const view = useStorageView()
-  const { facts, rows } = view
+  const { source, rows } = view
   return (
     <>
       <PageHead title={t('storage:title')} lead={<StorageSums view={view} />} />
-      <ClusterFrame facts={facts}>
-        {facts.rows.length === 0 ? (
+      <ClusterFrame source={source}>
+        {source.rows.length === 0 ? (
           <Empty title={t('storage:none')}>{t('storage:noneWhy')}</Empty>
         ) : (
           <>
@@ -98,7 +98,7 @@ function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
         return {
           key: state,
           count,
-          words: t(`storage:n_${state}`, { count }),
+          label: t(`storage:n_${state}`, { count }),
           tone: state === 'full' ? 'warn' : 'unknown',
           onPick: () => change({ state }),
         }

@@ -40,12 +40,12 @@ type Filter = {
 }
 
 export function filterVolumes(volumes: readonly StorageVolume[], { q = '', content, guest }: Filter): StorageVolume[] {
-  const words = q.toLowerCase().split(/\s+/).filter(Boolean)
+  const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return volumes.filter((volume) => {
     if (content !== undefined && volume.content !== content) return false
     if (guest !== undefined && String(volume.vmid) !== guest) return false
     const text = `${volume.volid}\n${volume.notes ?? ''}\n${volume.format ?? ''}`.toLowerCase()
-    return words.every((word) => text.includes(word))
+    return terms.every((word) => text.includes(word))
   })
 }
 

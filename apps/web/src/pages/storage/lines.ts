@@ -44,16 +44,16 @@ type Filter = {
 export function filterLines(
   lines: readonly StorageLine[],
   { q = '', state, node, kind, content }: Filter,
-  words: (line: StorageLine) => string,
+  textOf: (line: StorageLine) => string,
 ): readonly StorageLine[] {
-  const wanted = q.toLowerCase().split(/\s+/).filter(Boolean)
+  const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return lines.filter((line) => {
     if (state !== undefined && stateOf(line) !== state) return false
     if (node !== undefined && !line.nodes.includes(node)) return false
     if (kind !== undefined && line.kind !== kind) return false
     if (content !== undefined && !line.content.includes(content)) return false
-    const text = [words(line), line.storage, ...line.nodes, line.kind, ...line.content].join('\n').toLowerCase()
-    return wanted.every((word) => text.includes(word))
+    const text = [textOf(line), line.storage, ...line.nodes, line.kind, ...line.content].join('\n').toLowerCase()
+    return terms.every((word) => text.includes(word))
   })
 }
 

@@ -11,20 +11,20 @@ const byName = { column: 'storage', descending: false }
 /** The filtered and sorted storages as the URL asks for them, and functions to change that. */
 export function useStorageView() {
   const t = useT()
-  const facts = useStorages()
+  const source = useStorages()
   const { search, settled, change } = useAddress()
   const findings = useOwnFindings()
-  const all = useMemo(() => toLines(facts.rows, findings), [facts.rows, findings])
+  const all = useMemo(() => toLines(source.rows, findings), [source.rows, findings])
   const shown = useMemo(() => {
-    const words = (line: StorageLine) =>
+    const textOf = (line: StorageLine) =>
       [kindWord(line.kind, t), ...line.content.map((one) => contentWord(one, t))].join('\n')
-    return filterLines(all, settled, words)
+    return filterLines(all, settled, textOf)
   }, [all, settled, t])
   const sort = useMemo(() => toSort(search.sort, isSortable) ?? byName, [search.sort])
   const grouping = groupings.find((one) => one === search.group) ?? 'none'
   const rows = useMemo(() => arrangeLines(shown, sort, grouping), [shown, sort, grouping])
   return {
-    facts,
+    source,
     findings,
     all,
     rows,

@@ -53,7 +53,7 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
       align: 'end',
       cell: ({ size, used }) => (
         <span title={used === undefined ? undefined : t('storage:sizeUsed', { used: formatSize(used) })}>
-          <FigureText figure={size === undefined ? null : sizeFigure(size)} />
+          <FigureText quantity={size === undefined ? null : sizeFigure(size)} />
         </span>
       ),
     },
@@ -72,14 +72,14 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
 function Marks({ volume }: { volume: StorageVolume }) {
   const t = useT()
   const verified = volume.verification?.state
-  const words = [
+  const labels = [
     volume.protected === 1 && t('storage:protected'),
     volume.encrypted !== undefined && t('storage:encrypted'),
     verified === 'ok' && t('storage:verified'),
   ].filter((word) => word !== false)
   return (
     <>
-      {words.map((word) => (
+      {labels.map((word) => (
         <span key={word} className="ms-1.5">
           <Tag text={word} />
         </span>

@@ -17,7 +17,7 @@ export function TemplatesPage() {
   const canMake = useOffered().has('template-create') && signedIn
   const query = useTemplates()
   const { rows = [], unreadGuests = 0 } = query.data ?? {}
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
@@ -33,14 +33,14 @@ export function TemplatesPage() {
               <ButtonLink {...paths.askRun(cluster, { runbook: 'template-from-guest' })}>
                 {t('templates:convert')}
               </ButtonLink>
-              <ButtonLink look="primary" {...paths.askRun(cluster, { runbook: 'template-create' })}>
+              <ButtonLink variant="primary" {...paths.askRun(cluster, { runbook: 'template-create' })}>
                 {t('actions:create-template')}
               </ButtonLink>
             </span>
           )
         }
       />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {rows.length === 0 ? (
           <Empty title={t('templates:none')}>{t('templates:noneWhy')}</Empty>
         ) : (

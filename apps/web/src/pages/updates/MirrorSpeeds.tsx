@@ -65,7 +65,7 @@ function Row({ measured: { name, speed } }: { measured: Measured }) {
       {speed.bytesPerSec !== null && (
         <>
           {' · '}
-          <FigureText figure={rateFigure(speed.bytesPerSec)} />
+          <FigureText quantity={rateFigure(speed.bytesPerSec)} />
         </>
       )}
     </li>

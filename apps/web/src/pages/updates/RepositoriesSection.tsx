@@ -27,7 +27,7 @@ export function RepositoriesSection({ node: { name, version }, named = false }: 
   return (
     <Section
       label={named ? node : t('node:repositories')}
-      small={subscription && `${t('node:subscription')}: ${subscriptionWords(subscription, t)}`}
+      small={subscription && `${t('node:subscription')}: ${subscriptionLabel(subscription, t)}`}
     >
       <PveAnswer query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
         {(told) => <Repositories told={told} subscription={subscription?.status} node={node} />}
@@ -44,7 +44,7 @@ export function RepositoriesSection({ node: { name, version }, named = false }: 
 }
 
 /** Mentioned only once and without a warning: a missing subscription is not an error. */
-function subscriptionWords(told: Subscription, t: T): string {
+function subscriptionLabel(told: Subscription, t: T): string {
   const status = told.status.toLowerCase()
   if (status === 'notfound' || status === 'new') return t('node:subscriptionNone')
   if (status === 'active')

@@ -19,9 +19,9 @@ export function UpdatesPage() {
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(updateTabs)
-  const facts = useNodes()
+  const source = useNodes()
   const nodes = sortRows(
-    facts.rows.filter(({ ghost }) => !ghost),
+    source.rows.filter(({ ghost }) => !ghost),
     ({ name }) => name,
     false,
   )
@@ -33,9 +33,9 @@ export function UpdatesPage() {
   const options = choices.map((value) => ({ value, label: t(`updates:guests-${value}`) }))
   return (
     <>
-      <Head found={found} isLoading={facts.isLoading || found.isLoading} choice={choice} />
+      <Head found={found} isLoading={source.isLoading || found.isLoading} choice={choice} />
       <PageTabs tabs={tabs} current={tab} />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {tab === 'available' && (
           <Section
             label={t('updates:nodes')}
@@ -94,7 +94,7 @@ function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean
             )}
             {offered.has('cluster-update') && (
               <ButtonLink
-                look={count > 0 ? 'primary' : 'plain'}
+                variant={count > 0 ? 'primary' : 'plain'}
                 {...paths.planRun(cluster, toSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
               >
                 {t('updates:all')}

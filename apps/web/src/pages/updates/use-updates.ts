@@ -79,10 +79,10 @@ function useMissed(nodes: readonly NodeRow[]) {
 /** The changelogs, read one after another while the page is open. */
 function useNews(updates: readonly Update[]) {
   const cluster = useClusterId()
-  const wanted = updates.flatMap(({ name, to: [version], nodes: [node], from }) =>
+  const requested = updates.flatMap(({ name, to: [version], nodes: [node], from }) =>
     node === undefined || version === undefined ? [] : [{ name, version, node, from }],
   )
-  const options = wanted.map(({ name, version, node }) => ({
+  const options = requested.map(({ name, version, node }) => ({
     ...pve(cluster, 'packageChangelog', { node }, { name, version }),
     staleTime: Infinity,
     retry: false,
@@ -91,10 +91,10 @@ function useNews(updates: readonly Update[]) {
   const settled = known.filter(({ data, error }) => data !== undefined || error !== null).length
   useQueries({ queries: options.slice(0, settled + readAtOnce) })
   const found = new Map<string, News | null>(
-    wanted.flatMap(({ name, from }, at): [string, News | null][] => {
+    requested.flatMap(({ name, from }, at): [string, News | null][] => {
       const { data, error } = known[at] ?? {}
       return data ? [[name, newsIn(data.data, from)]] : error ? [[name, null]] : []
     }),
   )
-  return { found, isReading: settled < wanted.length }
+  return { found, isReading: settled < requested.length }
 }

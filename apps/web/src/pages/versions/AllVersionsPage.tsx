@@ -49,7 +49,7 @@ function Loaded() {
         tab="versions"
         lead={t('versions:lead')}
         aside={
-          <Button look="quiet" icon="restart" busy={found.isFetching} onClick={() => void found.refetch()}>
+          <Button variant="quiet" icon="restart" busy={found.isFetching} onClick={() => void found.refetch()}>
             {t('versions:refresh')}
           </Button>
         }

@@ -58,7 +58,7 @@ function Check({ line }: { line: CheckLine }) {
         <CheckText check={line} />
         {of.length > 0 && <SaidOf ids={of} />}
         {command !== undefined && <CodeLine command={command} />}
-        {instead && <Instead wanted={uncheckedRequest(instead)} of={of} />}
+        {instead && <Instead runRequest={uncheckedRequest(instead)} of={of} />}
       </span>
     </li>
   )
@@ -73,10 +73,10 @@ const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' |
 ])
 
 /** Offers an alternative run where this one is blocked. In a bulk run, it covers all guests that failed this check. */
-function Instead({ wanted, of }: { wanted: RunRequest; of: readonly string[] }) {
+function Instead({ runRequest, of }: { runRequest: RunRequest; of: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const act = acts.get(wanted.runbook) ?? null
+  const act = acts.get(runRequest.runbook) ?? null
   if (act === null) return null
   return (
     <span className="block pt-1">
@@ -84,7 +84,9 @@ function Instead({ wanted, of }: { wanted: RunRequest; of: readonly string[] }) 
         size="small"
         {...paths.planRun(
           cluster,
-          of.length > 0 && (act === 'rescue' || act === 'stop') ? manySearch(act, of.map(Number)) : toSearch(wanted),
+          of.length > 0 && (act === 'rescue' || act === 'stop')
+            ? manySearch(act, of.map(Number))
+            : toSearch(runRequest),
         )}
       >
         {t(`actions:${act}`)}

@@ -12,27 +12,27 @@ import { PlanSummary } from './PlanSummary.tsx'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
 
-type Props = { wanted: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
+type Props = { runRequest: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
 /** Confirms a change where its button was pressed. */
-export function PlanDialog({ wanted: first, title, onClose, onStarted }: Props) {
+export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const formId = useId()
-  const [wanted, setWanted] = useState(first)
-  const view = usePlan(wanted, onStarted)
+  const [runRequest, setRunRequest] = useState(first)
+  const view = usePlan(runRequest, onStarted)
   const { plan, error } = view
-  const fullPlan = paths.planRun(cluster, toSearch(wanted))
+  const fullPlan = paths.planRun(cluster, toSearch(runRequest))
   if (plan && needsFullPlan(plan)) return <Navigate {...fullPlan} />
   const cancel = <Button onClick={onClose}>{t('cancel')}</Button>
   return (
     <Dialog open onClose={onClose} title={plan ? sayRun(t, plan.title) : title}>
-      <PlanField wanted={wanted} formId={formId} onChange={setWanted} />
+      <PlanField runRequest={runRequest} formId={formId} onChange={setRunRequest} />
       {plan ? (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
           <PlanSummary plan={plan} showsValues={plan.runbook.endsWith('-put-back')} />
-          <PlanChoice wanted={wanted} onChange={setWanted} />
+          <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
           <StartBar plan={plan} view={view} formId={formId} stacked>
             {cancel}
           </StartBar>

@@ -5,14 +5,14 @@ import { paths } from '../../routes/index.ts'
 import { CheckField, TextField } from '../../ui/index.ts'
 import type { RunRequest } from '../run-request.ts'
 
-type Props = { wanted: RunRequest; formId: string; onChange: (wanted: RunRequest) => void }
+type Props = { runRequest: RunRequest; formId: string; onChange: (runRequest: RunRequest) => void }
 
 /** The field that a dialog shows above its plan. */
-export function PlanField({ wanted, formId, onChange }: Props) {
+export function PlanField({ runRequest, formId, onChange }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  if (wanted.runbook !== 'guest-snapshot') return null
-  const { input } = wanted
+  if (runRequest.runbook !== 'guest-snapshot') return null
+  const { input } = runRequest
   const { name } = input
   return (
     <div className="grid gap-1.5">
@@ -24,10 +24,10 @@ export function PlanField({ wanted, formId, onChange }: Props) {
         spellCheck={false}
         autoCapitalize="none"
         onFocus={({ target }) => target.select()}
-        onChange={({ target }) => onChange({ ...wanted, input: { ...input, name: target.value } })}
+        onChange={({ target }) => onChange({ ...runRequest, input: { ...input, name: target.value } })}
       />
       <Link
-        {...paths.askRun(cluster, { runbook: wanted.runbook, vmid: String(input.vmid), given: { name } })}
+        {...paths.askRun(cluster, { runbook: runRequest.runbook, vmid: String(input.vmid), given: { name } })}
         className="link-action justify-self-start text-sm"
       >
         {t('actions:moreOptions')}
@@ -37,15 +37,17 @@ export function PlanField({ wanted, formId, onChange }: Props) {
 }
 
 /** The choice that a dialog shows above its button. */
-export function PlanChoice({ wanted, onChange }: Omit<Props, 'formId'>) {
+export function PlanChoice({ runRequest, onChange }: Omit<Props, 'formId'>) {
   const t = useT()
-  if (wanted.runbook !== 'guest-rescue') return null
-  const { input } = wanted
+  if (runRequest.runbook !== 'guest-rescue') return null
+  const { input } = runRequest
   return (
     <CheckField
       label={t('run:startAfter')}
       checked={input.after === 'start'}
-      onChange={({ target }) => onChange({ ...wanted, input: { ...input, after: target.checked ? 'start' : 'off' } })}
+      onChange={({ target }) =>
+        onChange({ ...runRequest, input: { ...input, after: target.checked ? 'start' : 'off' } })
+      }
     />
   )
 }

@@ -39,7 +39,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
   const [later, setLater] = useState<Times | null>(null)
   const { planned, problem } = later ? checkTimes(later, serverNow()) : {}
   const from = useLocation({ select: ({ href }) => href })
-  const frozen = useCluster().facts?.freeze ?? null
+  const frozen = useCluster().clusterStatus?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const { mayOverride } = plan
   const isOverridden = plan.checks.some(({ overridden }) => overridden)
@@ -86,7 +86,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
         <FormError error={view.startError} />
       )}
       <div className={stacked ? 'grid gap-2 *:[span]:grid' : 'flex flex-wrap items-center gap-2'}>
-        <Button type="submit" look="primary" wrap busy={view.busy} off={off}>
+        <Button type="submit" variant="primary" wrap busy={view.busy} off={off}>
           {planned ? t('run:laterGo', { time: formatMoment(planned.from, locale) }) : (label ?? sayRun(t, plan.title))}
         </Button>
         {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}

@@ -33,9 +33,9 @@ type Given = {
  */
 export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
-  const { wanted, isTyping } = useSettled(latest)
+  const { runRequest, isTyping } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
-  const asked = override ? { ...wanted, override } : wanted
+  const asked = override ? { ...runRequest, override } : runRequest
   const query = useQuery({
     ...q('planRun', { params: { cluster }, body: asked }),
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
@@ -114,17 +114,17 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
 }
 
 /** Debounces the input, because each plan reads from PVE. */
-function useSettled(latest: RunRequest): { wanted: RunRequest; isTyping: boolean } {
-  const [wanted, setWanted] = useState(latest)
+function useSettled(latest: RunRequest): { runRequest: RunRequest; isTyping: boolean } {
+  const [runRequest, setRunRequest] = useState(latest)
   const text = JSON.stringify(latest)
-  const isTyping = text !== JSON.stringify(wanted)
+  const isTyping = text !== JSON.stringify(runRequest)
   useEffect(() => {
     if (!isTyping) return undefined
-    const timer = setTimeout(setWanted, typingMs, latest)
+    const timer = setTimeout(setRunRequest, typingMs, latest)
     return () => clearTimeout(timer)
     // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the input
   }, [text, isTyping])
-  return { wanted, isTyping }
+  return { runRequest, isTyping }
 }
 
 type Pressed = { plan: RunPlan | undefined; pressed: { first: number; last: number }; isAsked: boolean }

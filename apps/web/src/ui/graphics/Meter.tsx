@@ -19,8 +19,8 @@ const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 
 
 /** A percentage, with "≥" if the real one may be higher. */
 export function meterFigure(fraction: number, isMinimum: boolean): ReturnType<typeof percentFigure> {
-  const figure = percentFigure(fraction)
-  return isMinimum && !figure.value.startsWith('<') ? { ...figure, value: `≥${figure.value}` } : figure
+  const quantity = percentFigure(fraction)
+  return isMinimum && !quantity.value.startsWith('<') ? { ...quantity, value: `≥${quantity.value}` } : quantity
 }
 
 export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props) {
@@ -43,12 +43,18 @@ export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props)
 }
 
 /** A value with its unit in smaller type; "?" if it is unknown. */
-export function FigureText({ figure, tone }: { figure: { value: string; unit: string } | null; tone?: Props['tone'] }) {
-  if (!figure) return <span className="text-ink-3">?</span>
+export function FigureText({
+  quantity,
+  tone,
+}: {
+  quantity: { value: string; unit: string } | null
+  tone?: Props['tone']
+}) {
+  if (!quantity) return <span className="text-ink-3">?</span>
   return (
     <>
-      {tone ? <span className={cx('font-semibold', toneText[tone])}>{figure.value}</span> : figure.value}
-      <span className="ms-[0.18em] text-[0.86em] text-ink-3">{figure.unit}</span>
+      {tone ? <span className={cx('font-semibold', toneText[tone])}>{quantity.value}</span> : quantity.value}
+      <span className="ms-[0.18em] text-[0.86em] text-ink-3">{quantity.unit}</span>
     </>
   )
 }
@@ -64,7 +70,7 @@ export function MeterPair(props: Props) {
           props.tone && `font-semibold ${toneText[props.tone]}`,
         )}
       >
-        <FigureText figure={props.fraction === null ? null : meterFigure(props.fraction, props.isMinimum ?? false)} />
+        <FigureText quantity={props.fraction === null ? null : meterFigure(props.fraction, props.isMinimum ?? false)} />
       </span>
     </span>
   )

@@ -18,14 +18,14 @@ export function Clauses({ text }: { text: string }) {
   return text.split(/(?<=[，。；：])/).map((clause, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the clauses of one sentence have no identity but their place
     <span key={index} className="inline-block">
-      {clause.split(/(\b[a-z0-9]+(?:-[a-z0-9]+)+\b[,:;.]?)/).map((part, place) =>
+      {clause.split(/(\b[a-z0-9]+(?:-[a-z0-9]+)+\b[,:;.]?)/).map((segment, place) =>
         place % 2 === 1 ? (
           // oxlint-disable-next-line react/no-array-index-key -- as above
           <span key={place} className="inline-block max-w-full">
-            {part}
+            {segment}
           </span>
         ) : (
-          part
+          segment
         ),
       )}
     </span>

@@ -17,11 +17,11 @@ type Props = {
   /** Up to three buttons and the menu. */
   actions: ReactNode
   /** Up to six key values. */
-  facts: readonly HeadValue[]
+  values: readonly HeadValue[]
 }
 
 /** The header of a guest, node or storage. It stays in place while the tabs below it change. */
-export function ObjectHead({ name, state, actions, facts }: Props) {
+export function ObjectHead({ name, state, actions, values }: Props) {
   useWindowTitle(inSentence(name, 63))
   return (
     <div className="pb-3">
@@ -38,7 +38,7 @@ export function ObjectHead({ name, state, actions, facts }: Props) {
         <div className="min-h-control max-sm:min-h-14.5">{actions}</div>
       </div>
       <dl className="mt-4.5 flex flex-wrap gap-x-11 gap-y-2 max-xl:gap-x-7 max-sm:mt-3.5 max-sm:grid max-sm:grid-cols-2 max-sm:gap-x-4 max-sm:pb-1">
-        {facts.map(({ label, value, onPhone = false }) => (
+        {values.map(({ label, value, onPhone = false }) => (
           <div key={label} className={cx('min-w-0', !onPhone && 'max-sm:hidden')}>
             <dt className="text-xs text-ink-3">{label}</dt>
             <dd className="flex min-h-6.5 flex-wrap items-center gap-x-1.5 wrap-anywhere">{value}</dd>

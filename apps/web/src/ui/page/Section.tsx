@@ -58,6 +58,6 @@ const cards = {
  * A bordered box. Use it only for the next safe step, for locked content and for empty states; separate everything else
  * with lines.
  */
-export function Card({ look = 'plain', children }: { look?: keyof typeof cards; children: ReactNode }) {
-  return <div className={cx('grid justify-items-start gap-2 rounded-md', cards[look])}>{children}</div>
+export function Card({ variant = 'plain', children }: { variant?: keyof typeof cards; children: ReactNode }) {
+  return <div className={cx('grid justify-items-start gap-2 rounded-md', cards[variant])}>{children}</div>
 }

@@ -19,9 +19,9 @@ const places = {
   never: 'tabular-nums max-sm:hidden',
   pick: 'max-sm:hidden max-sm:group-data-picking/table:absolute max-sm:group-data-picking/table:inset-0 max-sm:group-data-picking/table:z-2 max-sm:group-data-picking/table:block',
 }
-const cellLook =
+const cellBaseClass =
   'border-line py-1 pe-3 align-middle wrap-anywhere last:pe-0 group-last/row:border-b-0 max-sm:p-0 sm:border-b'
-const rowLook =
+const rowClass =
   'group/row hover:bg-hover max-sm:relative max-sm:grid max-sm:min-h-touch max-sm:grid-cols-[minmax(0,1fr)_auto] max-sm:items-center max-sm:gap-x-3 max-sm:gap-y-0.5 max-sm:border-b max-sm:border-line max-sm:py-2.5 max-sm:group-data-picking/table:ps-9'
 
 export type Column<Row> = {
@@ -86,7 +86,7 @@ const roomAfter = (before: { align?: 'end' } | undefined, { align }: { align?: '
 
 const cellClass = <Row,>({ onPhone, from, align }: Column<Row>, dense: boolean) =>
   cx(
-    cellLook,
+    cellBaseClass,
     dense ? 'sm:h-row-dense sm:py-0' : 'sm:h-row',
     places[onPhone ?? 'name'],
     from && widths[from],
@@ -169,7 +169,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     return (
       <tr
         key={line.key}
-        className={cx(rowLook, old && 'text-ink-3', isPicked?.(line.row) && 'bg-selected')}
+        className={cx(rowClass, old && 'text-ink-3', isPicked?.(line.row) && 'bg-selected')}
         role="row"
         data-index={index}
         ref={measure}

@@ -19,7 +19,7 @@ export function FilterBar({ children }: { children: ReactNode }) {
 export const searchFrame = cx(inputBox, 'min-w-0 flex-[1_1_16rem] text-sm max-sm:basis-full')
 export const searchInput = cx(inputInside, 'min-w-32 flex-1 [&::-webkit-search-cancel-button]:appearance-none')
 
-type Sum = { key: string; count: number; words: string; tone?: Tone; onPick: () => void }
+type Sum = { key: string; count: number; label: string; tone?: Tone; onPick: () => void }
 
 /** The totals above a list: how many rows are shown, and how many in each state. Each filters by its state. */
 export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
@@ -28,7 +28,7 @@ export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
       {shown}
       {sums
         .filter(({ count }) => count > 0)
-        .map(({ key, words, tone = 'plain', onPick }) => (
+        .map(({ key, label: searchText, tone = 'plain', onPick }) => (
           <Fragment key={key}>
             <span className="text-ink-3" aria-hidden="true">
               {' · '}
@@ -42,7 +42,7 @@ export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
               )}
               onClick={onPick}
             >
-              {words}
+              {searchText}
             </button>
           </Fragment>
         ))}
@@ -50,24 +50,24 @@ export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
   )
 }
 
-type SearchProps = { words: string; onWords: (words: string) => void; placeholder: string; label: string }
+type SearchProps = { searchText: string; onSearch: (searchText: string) => void; placeholder: string; label: string }
 
-export function SearchBox({ words: given, onWords, placeholder, label }: SearchProps) {
-  const [words, setWords] = useTyped(given)
+export function SearchBox({ searchText: given, onSearch, placeholder, label }: SearchProps) {
+  const [searchText, setSearchText] = useTyped(given)
   return (
     <div className={searchFrame}>
       <Icon name="search" size={14} />
       <input
         type="search"
         className={searchInput}
-        value={words}
+        value={searchText}
         placeholder={placeholder}
         aria-label={label}
         autoComplete="off"
         spellCheck={false}
         onChange={({ target }) => {
-          setWords(target.value)
-          onWords(target.value.trim())
+          setSearchText(target.value)
+          onSearch(target.value.trim())
         }}
       />
     </div>
@@ -78,13 +78,13 @@ export function SearchBox({ words: given, onWords, placeholder, label }: SearchP
  * Local state for a search field. The URL follows each keystroke, and overrides the field when it changes by itself.
  */
 export function useTyped(given: string) {
-  const [words, setWords] = useState(given)
+  const [searchText, setSearchText] = useState(given)
   const [followed, setFollowed] = useState(given)
   if (given !== followed) {
     setFollowed(given)
-    if (given !== words.trim()) setWords(given)
+    if (given !== searchText.trim()) setSearchText(given)
   }
-  return [words, setWords] as const
+  return [searchText, setSearchText] as const
 }
 
 type PickProps = {

@@ -21,7 +21,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
   const query = useQuery({ ...q('listBackups', { params: { cluster, vmid: guest.id } }), enabled: signedIn })
   const { rows = [], unread = [] } = query.data ?? {}
   const isHidden = hasOwnGuests || unread.includes('?')
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
@@ -46,7 +46,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
     )
   return (
     <Section label={t('guest:backups')} action={action}>
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {rows.length === 0 && !(isHidden && unread.length > 0) && (
           <p className="text-sm text-ink-2">{t('guest:noBackups')}</p>
         )}
@@ -81,7 +81,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
     isProtected && t('guest:backupProtected'),
     isEncrypted && t('guest:backupEncrypted'),
     verified === 'ok' && t('guest:backupVerified'),
-  ].filter((part) => part !== false)
+  ].filter((phrase) => phrase !== false)
   return (
     <li className="flex flex-wrap items-baseline gap-x-4 border-t border-line py-2 first:border-t-0">
       <time className="min-w-26 font-medium tabular-nums">

@@ -22,7 +22,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
     { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
     { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
   ]
-  const facts: HeadValue[] = [
+  const values: HeadValue[] = [
     ...(guest.template ? [] : reachable),
     {
       label: t('guestSettings:headSystem'),
@@ -58,7 +58,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
         name={guest.name ?? guest.id}
         state={<TrueState guest={guest} />}
         actions={<GuestActions guest={guest} />}
-        facts={facts}
+        values={values}
       />
     </>
   )
@@ -97,7 +97,7 @@ function Tags({ guest }: { guest: GuestRow }) {
         <Link
           {...paths.guest(cluster, guest.id, 'options')}
           search={{ edit: 'tags' }}
-          className={buttonClass({ size: 'small', look: 'quiet', square: true })}
+          className={buttonClass({ size: 'small', variant: 'quiet', square: true })}
           aria-label={t('guestSettings:editTags')}
         >
           <Icon name="plus" size={14} />

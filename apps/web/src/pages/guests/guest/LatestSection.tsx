@@ -51,7 +51,7 @@ function Event({ event: { time, text, user, task, run, undo } }: { event: GuestE
   const now = useNow()
   const mayRun = useMayRun()
   const state = task && stateOf(task)
-  const words = state && state !== 'ok' && taskState({ state, exit: task.status ?? null, unconfirmed: false }, t)
+  const display = state && state !== 'ok' && taskState({ state, exit: task.status ?? null, unconfirmed: false }, t)
   return (
     <li className="flex min-h-8.5 items-center gap-3 border-t border-line py-1 touch:min-h-touch">
       <time className="w-23 flex-none text-ink-3 tabular-nums zh:w-28">{formatMoment(time, locale, now)}</time>
@@ -68,9 +68,9 @@ function Event({ event: { time, text, user, task, run, undo } }: { event: GuestE
         ) : (
           <Quote text={text} max={160} />
         )}
-        {words && (
-          <State mark={words.mark} tone={words.tone}>
-            {words.word}
+        {display && (
+          <State mark={display.mark} tone={display.tone}>
+            {display.word}
           </State>
         )}
         {undo && mayRun(undo.runbook) && (

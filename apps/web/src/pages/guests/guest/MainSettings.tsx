@@ -60,7 +60,7 @@ export function MainSettings({ guest }: { guest: GuestRow }) {
                 <Link
                   {...paths.guest(cluster, guest.id, setting?.tab)}
                   search={{ edit: edit.id }}
-                  className={buttonClass({ size: 'small', look: 'quiet', square: true })}
+                  className={buttonClass({ size: 'small', variant: 'quiet', square: true })}
                   aria-label={t('guestSettings:verbOf', { verb: edit.verb, label })}
                   onPointerEnter={() => void loadEditor()}
                 >

@@ -29,7 +29,7 @@ function Memory({ guest, config, input }: Props) {
   const configured = Number(memoryIn(config)) * 1024 ** 2
   const isRunning = guest.state === 'running'
   const now = isRunning ? (guest.memoryMax ?? configured) : configured
-  const wanted = typeof input?.['memory'] === 'number' ? input['memory'] * 1024 ** 2 : null
+  const requested = typeof input?.['memory'] === 'number' ? input['memory'] * 1024 ** 2 : null
   return (
     <>
       <p className="-mt-1.5 text-ink-3">
@@ -44,7 +44,7 @@ function Memory({ guest, config, input }: Props) {
           {...{ used, max }}
           kind="memory"
           // A stopped guest takes all of it at its next start.
-          after={wanted === null ? used : Math.max(0, used + wanted - (isRunning ? now : 0))}
+          after={requested === null ? used : Math.max(0, used + requested - (isRunning ? now : 0))}
         />
       )}
     </>

@@ -79,7 +79,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
   const label =
     moment === 'pending' ? (edit.button ?? t('guestSettings:apply')) : t(`guestSettings:apply-${moment}`, { time })
   const cancel = (
-    <Button look="quiet" onClick={onClose}>
+    <Button variant="quiet" onClick={onClose}>
       {t('cancel')}
     </Button>
   )
@@ -115,7 +115,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
       <div className="grid grid-cols-1 content-start gap-3 border-line max-lg:border-t max-lg:pt-3 lg:ms-3 lg:border-s lg:ps-7">
         {asked ? (
           <RowPlan
-            wanted={uncheckedRequest({
+            runRequest={uncheckedRequest({
               runbook: edit.runbook,
               input: { ...asked, ...(moment !== 'pending' && { reboot: true }) },
             })}
@@ -134,7 +134,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
 }
 
 type PlanProps = {
-  wanted: RunRequest
+  runRequest: RunRequest
   label: string
   formId: string
   startAt: { from: number; until: number } | undefined
@@ -149,10 +149,10 @@ function withUndo(plan: RunPlan): RunPlan {
   return { ...plan, checks: [...plan.checks, { id: 'undo', level: 'ok', says: { key: 'config.can-undo' } }] }
 }
 
-function RowPlan({ wanted, cancel, onClose, ...start }: PlanProps) {
+function RowPlan({ runRequest, cancel, onClose, ...start }: PlanProps) {
   const t = useT()
   const cluster = useClusterId()
-  const view = usePlan(wanted, (id) => {
+  const view = usePlan(runRequest, (id) => {
     followRun(cluster, id)
     onClose()
   })

@@ -140,7 +140,7 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
           <Menu
             size="small"
             label={t('guestSettings:verbOf', { verb: t('more'), label })}
-            parts={() => [{ items: others.map((edit) => ({ label: edit.verb, onChoose: () => choose(edit) })) }]}
+            groups={() => [{ items: others.map((edit) => ({ label: edit.verb, onChoose: () => choose(edit) })) }]}
           />
         ) : (
           <span className="w-6.5 max-sm:hidden" />

@@ -34,8 +34,8 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
     refetchInterval: 15_000,
   })
   const before = useTasksElsewhere(guest)
-  const { facts } = useCluster()
-  const none = facts !== null && seesOwnTasksOnly(facts) ? 'guest:noOwnTasks' : 'guest:noTasks'
+  const { clusterStatus: source } = useCluster()
+  const none = source !== null && seesOwnTasksOnly(source) ? 'guest:noOwnTasks' : 'guest:noTasks'
   const columns = useMemo(() => toColumns(t, cluster, guest.id), [t, cluster, guest.id])
   return (
     <Section label={t('guest:tasks')}>
@@ -79,14 +79,14 @@ function toColumns(t: T, cluster: string, guest: string): Column<PveTask>[] {
       head: t('overview:state'),
       onPhone: 'below',
       cell: (task) => {
-        const words = taskState({ state: stateOf(task), exit: task.status ?? null, unconfirmed: false }, t)
+        const display = taskState({ state: stateOf(task), exit: task.status ?? null, unconfirmed: false }, t)
         return (
-          <State wrap mark={words.mark} tone={words.tone}>
-            {words.word} {stateOf(task) === 'running' && <StopTask task={task} guest={guest} />}
-            {words.reason !== null && words.reason !== 'RUNNING' && (
+          <State wrap mark={display.mark} tone={display.tone}>
+            {display.word} {stateOf(task) === 'running' && <StopTask task={task} guest={guest} />}
+            {display.reason !== null && display.reason !== 'RUNNING' && (
               <span className="text-ink-3">
                 {' · '}
-                <Quote text={words.reason} max={120} />
+                <Quote text={display.reason} max={120} />
               </span>
             )}
           </State>

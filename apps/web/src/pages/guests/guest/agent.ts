@@ -17,7 +17,7 @@ const refusals: readonly [RegExp, AgentRefusal][] = [
 export function refusalOf(error: ApiError): AgentRefusal | null {
   if (error.code === 'pve-timeout') return 'timeout'
   const said = error.body?.pve?.message ?? error.message
-  return refusals.find(([words]) => words.test(said))?.[1] ?? null
+  return refusals.find(([pveMessage]) => pveMessage.test(said))?.[1] ?? null
 }
 
 export type Told = { name: string; mac: string | null; addresses: string[] }

@@ -11,8 +11,8 @@ import { useOffered, useRuns } from '../../../runs/index.ts'
 export function useGuest() {
   const params = useParams({ strict: false })
   const vmid = 'vmid' in params ? params.vmid : undefined
-  const facts = useGuests()
-  return { vmid: vmid ?? '', facts, guest: facts.rows.find((row) => row.id === vmid) ?? null }
+  const source = useGuests()
+  return { vmid: vmid ?? '', source, guest: source.rows.find((row) => row.id === vmid) ?? null }
 }
 
 export const addressOf = ({ node, kind, vmid }: GuestRow) => ({ node, kind, vmid })

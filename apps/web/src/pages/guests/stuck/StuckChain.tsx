@@ -4,16 +4,16 @@ import { useSpeech } from '../../../messages/index.ts'
 import { cx, Icon, type IconName } from '../../../ui/index.ts'
 
 type Station = StuckReply['stations'][number]
-type Look = { icon: IconName; dot: string; way: string; word: string }
+type Variant = { icon: IconName; dot: string; way: string; word: string }
 
-const fine: Look = {
+const fine: Variant = {
   icon: 'check',
   dot: 'rounded-full border-ink-3 text-ink-2',
   way: 'border-ink-3',
   word: 'font-medium',
 }
 const held = { way: 'border-dashed border-critical', word: 'font-medium text-critical' }
-const looks: Record<Station['state'], Look> = {
+const variants: Record<Station['state'], Variant> = {
   fine,
   'not-needed': fine,
   'not-in-use': { ...fine, icon: 'minus' },
@@ -36,7 +36,7 @@ export function StuckChain({ stations }: { stations: readonly Station[] }) {
   return (
     <ol className="grid pt-2 lg:auto-cols-[minmax(0,1fr)] lg:grid-flow-col">
       {stations.map((station, index) => {
-        const { icon, dot, way, word } = looks[station.state]
+        const { icon, dot, way, word } = variants[station.state]
         const said = station.say === 'not-checked' ? 'not-checked' : `${station.name}-${station.say}`
         return (
           <li key={station.name} className="relative max-lg:ps-9 max-lg:pb-4 lg:pe-4 lg:pt-8.5">

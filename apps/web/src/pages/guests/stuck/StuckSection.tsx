@@ -103,10 +103,10 @@ const commandNames = (guest: GuestRow, { params }: StuckReply) => ({
 function NextStep({ fix, guest, reply }: { fix: string; guest: GuestRow; reply: StuckReply }) {
   const t = useT()
   return (
-    <Card look="next">
+    <Card variant="next">
       <p className="text-sm font-medium">{sayStuck(t, 'next')}</p>
       <p className="font-medium">{stuckGuideTitle(t, fix)}</p>
-      <FixLink fixes={[fix]} vmid={guest.vmid} look="primary" />
+      <FixLink fixes={[fix]} vmid={guest.vmid} variant="primary" />
       {stuckGuide(t, fix, commandNames(guest, reply)).map((line) =>
         line.startsWith('$ ') ? (
           <CodeLine key={line} command={line.slice(2)} />

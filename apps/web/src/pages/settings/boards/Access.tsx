@@ -68,7 +68,7 @@ function OneAccess({ board, access: { cluster, name, state, calls } }: { board: 
       </p>
       {state !== 'ready' && (
         <>
-          <Button look="primary" busy={make.busy} onClick={() => make.run()}>
+          <Button variant="primary" busy={make.busy} onClick={() => make.run()}>
             {t('boards:accessMake')}
           </Button>
           <FormError error={make.error} />

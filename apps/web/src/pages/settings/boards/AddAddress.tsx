@@ -47,7 +47,7 @@ export function AddAddress({ pages, onAdd }: Props) {
       </div>
       {pages.map((page) => (
         <div key={page.url}>
-          <Button look="quiet" icon="plus" wrap onClick={() => submit.run(page, false)}>
+          <Button variant="quiet" icon="plus" wrap onClick={() => submit.run(page, false)}>
             {t('boards:urlOfGuest', { url: cleanText(page.url, 120).plain })}
           </Button>
         </div>

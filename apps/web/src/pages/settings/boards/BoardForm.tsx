@@ -48,8 +48,8 @@ export function BoardForm({ saved, first = () => [] }: Props) {
   const [makesToken, setMakesToken] = useState(true)
   const pairs = saved === null && pairing.code.trim() !== ''
   const [isSaved, setSaved] = useState(false)
-  const change = (part: Partial<Board>) => {
-    setBoard({ ...board, ...part })
+  const change = (patch: Partial<Board>) => {
+    setBoard({ ...board, ...patch })
     setSaved(false)
   }
   const allowsActions = board.tiles.some(({ actions }) => actions.length > 0)
@@ -116,7 +116,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
           {!isWhole && <p className="text-sm text-ink-2">{t('boards:notYet')}</p>}
           <FormError error={submit.error} />
           <div className="flex flex-wrap items-center gap-2">
-            <Button type="submit" look="primary" busy={submit.busy}>
+            <Button type="submit" variant="primary" busy={submit.busy}>
               {t(saved ? 'save' : pairs ? 'boards:createAndPair' : 'boards:create')}
             </Button>
             {saved && submit.error === null && isSaved && (
@@ -148,7 +148,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
 
 type OwnFieldsProps = {
   board: Board
-  onChange: (part: Partial<Board>) => void
+  onChange: (patch: Partial<Board>) => void
   /** null: no tile allows an action, so no PIN is needed. */
   pin: string | null
   onPin: (pin: string) => void

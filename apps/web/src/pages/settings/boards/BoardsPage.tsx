@@ -34,7 +34,7 @@ export function BoardsPage() {
   const query = useQuery(q('listBoards'))
   const { code } = route.useSearch()
   const boards = query.data ?? []
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
@@ -46,14 +46,14 @@ export function BoardsPage() {
         lead={t('boards:lead')}
         aside={
           boards.length > 0 && (
-            <ButtonLink {...paths.board('new')} look="primary">
+            <ButtonLink {...paths.board('new')} variant="primary">
               <Icon name="plus" size={14} />
               {t('boards:add')}
             </ButtonLink>
           )
         }
       />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {boards.length === 0 ? (
           <NewBoard />
         ) : (

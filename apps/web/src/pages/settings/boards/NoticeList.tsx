@@ -10,8 +10,8 @@ type Props = { notices: readonly BoardNotice[]; onChange: (notices: BoardNotice[
 /** Announcements for the household with their times. They disappear when their time is over. */
 export function NoticeList({ notices, onChange }: Props) {
   const t = useT()
-  const change = (at: number, part: Partial<BoardNotice>) =>
-    onChange(notices.map((one, index) => (index === at ? { ...one, ...part } : one)))
+  const change = (at: number, patch: Partial<BoardNotice>) =>
+    onChange(notices.map((one, index) => (index === at ? { ...one, ...patch } : one)))
   return (
     <div className="grid gap-4">
       {notices.length > 0 && (

@@ -42,7 +42,7 @@ export function PhotoField({ photo, onChange }: Props) {
         />
         <Button onClick={() => input.current?.click()}>{t('boards:photoChoose')}</Button>
         {photo !== null && (
-          <Button look="quiet" onClick={() => onChange(null)}>
+          <Button variant="quiet" onClick={() => onChange(null)}>
             {t('boards:photoRemove')}
           </Button>
         )}

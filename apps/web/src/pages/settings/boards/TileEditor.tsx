@@ -28,7 +28,7 @@ export function TileEditor({ tile, choices, onChange, onRemove }: Props) {
     id: tile.id,
   })
   const name = cleanText(tile.name, 40).plain
-  const change = (part: Partial<BoardTile>) => onChange({ ...tile, ...part })
+  const change = (patch: Partial<BoardTile>) => onChange({ ...tile, ...patch })
   const isPicture = (text: string) => tilePictures.find((one) => one === text)
   return (
     <li
@@ -80,7 +80,7 @@ export function TileEditor({ tile, choices, onChange, onRemove }: Props) {
   )
 }
 
-type DetailsProps = Pick<Props, 'tile' | 'choices'> & { change: (part: Partial<BoardTile>) => void }
+type DetailsProps = Pick<Props, 'tile' | 'choices'> & { change: (patch: Partial<BoardTile>) => void }
 
 function TileDetails({ tile, choices, change }: DetailsProps) {
   const t = useT()

@@ -17,8 +17,8 @@ const known: readonly [RegExp, TilePicture][] = [
 
 /** Turns "home-assistant" into "Home assistant", as an initial tile name. */
 function friendly(name: string): string {
-  const words = name.replaceAll(/[-_.]+/g, ' ').trim()
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}`.slice(0, 40)
+  const spaced = name.replaceAll(/[-_.]+/g, ' ').trim()
+  return `${spaced.charAt(0).toUpperCase()}${spaced.slice(1)}`.slice(0, 40)
 }
 
 /** The tile kinds that matter most to a household, first. "Tools" covers what it rarely notices, such as a database. */

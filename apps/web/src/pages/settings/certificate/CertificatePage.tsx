@@ -18,7 +18,7 @@ export function CertificatePage() {
   const t = useT()
   const query = useQuery(q('readCertificate'))
   const isSignedIn = Boolean(useSession()?.session)
-  const facts = {
+  const listState = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
@@ -30,14 +30,14 @@ export function CertificatePage() {
         lead={query.data?.root && t('certificate:lead')}
         aside={
           isSignedIn && (
-            <ButtonLink {...paths.settings()} look="quiet">
+            <ButtonLink {...paths.settings()} variant="quiet">
               <Icon name="left" size={14} />
               {t('settings:title')}
             </ButtonLink>
           )
         }
       />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={listState}>
         {query.data?.root ? (
           <Install certificate={query.data} root={query.data.root} isSignedIn={isSignedIn} />
         ) : (
@@ -89,7 +89,7 @@ function Install({ certificate, root, isSignedIn }: Props) {
   return (
     <>
       {isSignedIn && !certificate.isForHere && (
-        <Card look="next">
+        <Card variant="next">
           <p className="font-medium">{t('certificate:notHere', { host: location.hostname })}</p>
           <p className="text-sm text-ink-2">{t('certificate:notHereWhy')}</p>
           <ReplaceRoot file={systems.find(({ id }) => id === here)?.file ?? 'crt'} />

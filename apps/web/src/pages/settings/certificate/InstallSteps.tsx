@@ -15,7 +15,7 @@ export function InstallSteps({ system, root }: { system: System; root: RootCerti
         <Step key={step} number={at + 1} title={t(`certificate:${step}`, { name: root.name })}>
           {at === 0 && file && (
             <p className="pt-2">
-              <a className={buttonClass({ look: 'primary' })} href={fullAddress(rootFilePath(file))}>
+              <a className={buttonClass({ variant: 'primary' })} href={fullAddress(rootFilePath(file))}>
                 {t('certificate:download')}
               </a>
             </p>

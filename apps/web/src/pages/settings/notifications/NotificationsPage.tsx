@@ -96,14 +96,14 @@ export function NotificationsPage() {
   const clusters = useQuery(q('listConnections'))
   const unread = (clusters.data ?? []).filter(({ reading }) => reading === 'sign-in').map(({ name }) => name)
   const nameOf = (id: string) => targets.data?.find((target) => target.id === id)?.name ?? id
-  const facts = {
+  const source = {
     isLoading: targets.isPending,
     error: targets.data === undefined && targets.error ? toApiError(targets.error) : null,
     again: () => void targets.refetch(),
   }
   const isFirst = targets.data?.length === 0
   const add = (
-    <ButtonLink {...paths.notificationTarget('new')} look="primary">
+    <ButtonLink {...paths.notificationTarget('new')} variant="primary">
       <Icon name="plus" size={14} />
       {t('notifications:add')}
     </ButtonLink>
@@ -115,7 +115,7 @@ export function NotificationsPage() {
         lead={t('notifications:lead')}
         aside={targets.data && !isFirst && add}
       />
-      <ClusterFrame facts={facts}>
+      <ClusterFrame source={source}>
         {isFirst && <TargetForm target={null} />}
         <Section label={t('notifications:targets')} heavy={!isFirst}>
           {isFirst ? (

@@ -5,7 +5,7 @@ import { q } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { cleanText, CheckField, SelectField, TextField } from '../../../ui/index.ts'
 
-type Props = { route: Route; hasAreas?: boolean; onChange: (part: Partial<Route>) => void }
+type Props = { route: Route; hasAreas?: boolean; onChange: (patch: Partial<Route>) => void }
 
 /** The filter for the problems of a target. Without one, it receives all. */
 export function RouteFields({ route, hasAreas = true, onChange }: Props) {

@@ -6,7 +6,7 @@ import { RouteFields } from './RouteFields.tsx'
 
 const repeats = [1, 4, 12, 24]
 
-type Props = { choices: TargetChoices; onChange: (part: Partial<TargetChoices>) => void }
+type Props = { choices: TargetChoices; onChange: (patch: Partial<TargetChoices>) => void }
 
 /** The problems that a target receives, at which times, and in which language. */
 export function SentFields({
@@ -30,7 +30,7 @@ export function SentFields({
           </option>
         ))}
       </SelectField>
-      <RouteFields route={route} onChange={(part) => onChange({ route: { ...route, ...part } })} />
+      <RouteFields route={route} onChange={(patch) => onChange({ route: { ...route, ...patch } })} />
       <CheckField
         label={t('notifications:quiet')}
         checked={quiet !== null}

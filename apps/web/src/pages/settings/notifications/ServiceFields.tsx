@@ -19,7 +19,7 @@ type Props = {
   /** null until the target is saved. */
   target: NotificationTarget | null
   choices: TargetChoices
-  onChange: (part: Partial<TargetChoices>) => void
+  onChange: (patch: Partial<TargetChoices>) => void
   secrets: Secrets
   onSecrets: (secrets: Secrets) => void
 }

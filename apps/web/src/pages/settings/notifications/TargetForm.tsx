@@ -21,7 +21,7 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
   const [choices, setChoices] = useState<TargetChoices>(target ?? firstChoices(locale))
   const [secrets, setSecrets] = useState<Record<string, string>>({})
   const [reply, setReply] = useState<TestReply | null>(null)
-  const change = (part: Partial<TargetChoices>) => setChoices((before) => ({ ...before, ...part }))
+  const change = (patch: Partial<TargetChoices>) => setChoices((before) => ({ ...before, ...patch }))
 
   const asked = () => ({
     params: { target: id },
@@ -57,7 +57,7 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
               <RouteFields
                 route={choices.route}
                 hasAreas={false}
-                onChange={(part) => change({ route: { ...choices.route, ...part } })}
+                onChange={(patch) => change({ route: { ...choices.route, ...patch } })}
               />
             </>
           ) : (
@@ -84,7 +84,7 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
             </p>
           )}
           <div className="flex flex-wrap items-center gap-2">
-            <Button type="submit" look="primary" busy={save.busy}>
+            <Button type="submit" variant="primary" busy={save.busy}>
               {t('save')}
             </Button>
             <Button busy={test.busy} onClick={() => test.run()}>

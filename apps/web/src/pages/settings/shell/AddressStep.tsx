@@ -61,7 +61,7 @@ function AddressForm({ cluster, node, onDone }: StepProps) {
       <p className="text-sm text-ink-2">{t('channel:lookWhy')}</p>
       <FormError error={act.error} />
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look={node.state === 'off' ? 'primary' : 'plain'} busy={act.busy}>
+        <Button type="submit" variant={node.state === 'off' ? 'primary' : 'plain'} busy={act.busy}>
           {t('channel:look')}
         </Button>
       </div>

@@ -50,13 +50,13 @@ function Nodes({ cluster }: { cluster: string }) {
   // Polled, because the live stream does not report another user's change or a run's failed attempt.
   const query = useQuery({ ...q('readChannel', { params: { cluster } }), refetchInterval: 15_000 })
   const { data } = query
-  const facts = {
+  const source = {
     isLoading: query.isPending,
     error: data === undefined && query.error ? toApiError(query.error) : null,
     again: () => void query.refetch(),
   }
   return (
-    <ClusterFrame facts={facts}>
+    <ClusterFrame source={source}>
       {data?.nodes.length === 0 && <Empty title={t('channel:noNodes')}>{t('channel:noNodesWhy')}</Empty>}
       {data?.nodes.map((node) => (
         <NodeChannel key={node.node} cluster={cluster} node={node} commands={data} />

@@ -35,7 +35,7 @@ function Compare({ cluster, node, commands, onDone, fingerprint }: StepProps & {
   const [same, setSame] = useState(false)
   const params = { cluster, node: node.node }
   const confirm = useChannelAct(cluster, onDone)
-  const look = useChannelAct(cluster, onDone)
+  const probeAction = useChannelAct(cluster, onDone)
   const isChanged = node.state === 'host-key-changed'
   return (
     <>
@@ -44,10 +44,10 @@ function Compare({ cluster, node, commands, onDone, fingerprint }: StepProps & {
         <CodeLine command={commands.compare} />
       </div>
       <CheckField label={t('channel:keySame')} checked={same} onChange={(event) => setSame(event.target.checked)} />
-      <FormError error={confirm.error ?? look.error} />
+      <FormError error={confirm.error ?? probeAction.error} />
       <div className="flex flex-wrap items-center gap-2">
         <Button
-          look={isChanged ? 'danger' : 'primary'}
+          variant={isChanged ? 'danger' : 'primary'}
           busy={confirm.busy}
           off={same ? null : t('channel:keyFirst')}
           onClick={() => confirm.run(() => api.confirmHostKey({ params, body: { fingerprint } }))}
@@ -55,9 +55,11 @@ function Compare({ cluster, node, commands, onDone, fingerprint }: StepProps & {
           {t(isChanged ? 'channel:changedGo' : 'channel:keyGo')}
         </Button>
         <Button
-          look="quiet"
-          busy={look.busy}
-          onClick={() => look.run(() => api.setUpChannel({ params, body: { host: node.host, port: node.port } }))}
+          variant="quiet"
+          busy={probeAction.busy}
+          onClick={() =>
+            probeAction.run(() => api.setUpChannel({ params, body: { host: node.host, port: node.port } }))
+          }
         >
           {t('channel:lookAgain')}
         </Button>

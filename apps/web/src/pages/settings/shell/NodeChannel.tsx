@@ -23,7 +23,7 @@ import { ProbeList } from './ProbeList.tsx'
 import type { StepProps } from './step-props.ts'
 import { useChannelAct } from './use-channel-act.ts'
 
-const parts: Record<Step, (props: StepProps) => ReactNode> = {
+const stepComponents: Record<Step, (props: StepProps) => ReactNode> = {
   address: AddressStep,
   key: KeyStep,
   install: InstallStep,
@@ -34,7 +34,7 @@ const parts: Record<Step, (props: StepProps) => ReactNode> = {
 export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow' | 'onDone'>) {
   const t = useT()
   const verdict = useRef<HTMLHeadingElement>(null)
-  const look = lookOf(node)
+  const variant = lookOf(node)
   const now = currentSteps(node)
   const shown = { cluster, node, commands, onDone: () => verdict.current?.focus() }
   const isPast = (step: Step) => steps.indexOf(step) < steps.indexOf(now[0] ?? 'prove')
@@ -42,7 +42,7 @@ export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow'
     <Section
       heavy
       label={<Quote text={node.node} max={63} />}
-      small={<State {...drawn[look]}>{t(`channel:state-${look}`)}</State>}
+      small={<State {...drawn[variant]}>{t(`channel:state-${variant}`)}</State>}
     >
       <div className="grid content-start gap-4">
         <div>
@@ -51,37 +51,37 @@ export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow'
             tabIndex={-1}
             ref={verdict}
           >
-            {t(`channel:say-${look}`)}
+            {t(`channel:say-${variant}`)}
           </h3>
           <Proven at={node.provenAt} />
-          {(look === 'host-key-changed' || look === 'not-proven' || look === 'outdated') && (
+          {(variant === 'host-key-changed' || variant === 'not-proven' || variant === 'outdated') && (
             <p className="text-sm text-ink-2">{t('channel:noneSent')}</p>
           )}
         </div>
         <LastTry node={node} />
         <Steps label={t('channel:steps', { node: node.node })}>
           {steps.map((step, index) => {
-            const Part = parts[step]
+            const StepComponent = stepComponents[step]
             const isNow = now.includes(step)
             const isDone = now.length === 0 || isPast(step)
             return (
               <StepItem
                 key={step}
                 number={index + 1}
-                look={isNow ? 'now' : isDone ? 'done' : 'wait'}
+                variant={isNow ? 'now' : isDone ? 'done' : 'wait'}
                 as="h4"
                 title={t(`channel:step-${step}`)}
               >
                 {(isNow || isDone) && (
                   <div className="grid content-start gap-2 pt-1">
-                    <Part {...shown} isNow={isNow} />
+                    <StepComponent {...shown} isNow={isNow} />
                   </div>
                 )}
               </StepItem>
             )
           })}
         </Steps>
-        <RemovePart {...shown} />
+        <RemoveSection {...shown} />
       </div>
     </Section>
   )
@@ -108,7 +108,7 @@ function LastTry({ node }: { node: ChannelNode }) {
         </State>
       </p>
       <p>
-        <Quote text={problem.words} max={300} mono />
+        <Quote text={problem.message} max={300} mono />
       </p>
       {problem.kind === 'key-refused' && <p>{t('channel:keyCheck')}</p>}
       {problem.kind !== 'key-refused' && problem.kind !== 'refused-address' && <p>{t('channel:awayCheck')}</p>}
@@ -159,7 +159,7 @@ function ProveStep({ cluster, node, isNow, onDone }: StepProps) {
       <FormError error={act.error} />
       <div className="flex flex-wrap items-center gap-2">
         <Button
-          look={isNow ? 'primary' : 'plain'}
+          variant={isNow ? 'primary' : 'plain'}
           busy={act.busy}
           onClick={() => act.run(() => api.proveChannel({ params: { cluster, node: node.node } }))}
         >
@@ -174,7 +174,7 @@ function ProveStep({ cluster, node, isNow, onDone }: StepProps) {
  * Removes SSH access: the commands to run on the node, and then Steward's own entry. The commands stay visible after
  * the entry is gone.
  */
-function RemovePart({ cluster, node, commands, onDone }: Omit<StepProps, 'isNow'>) {
+function RemoveSection({ cluster, node, commands, onDone }: Omit<StepProps, 'isNow'>) {
   const t = useT()
   const act = useChannelAct(cluster, onDone)
   const isOff = node.state === 'off'
@@ -186,7 +186,7 @@ function RemovePart({ cluster, node, commands, onDone }: Omit<StepProps, 'isNow'
       {!isOff && (
         <div className="flex flex-wrap items-center gap-2">
           <Button
-            look="danger"
+            variant="danger"
             busy={act.busy}
             onClick={() => act.run(() => api.removeChannel({ params: { cluster, node: node.node } }))}
           >

@@ -57,7 +57,7 @@ function Lines({ probes, label }: { probes: readonly ChannelProbe[]; label: stri
   )
 }
 
-function ProbeLine({ probe: { what, expects, ok, words } }: { probe: ChannelProbe }) {
+function ProbeLine({ probe: { what, expects, ok, words: pveMessage } }: { probe: ChannelProbe }) {
   const t = useT()
   return (
     <li className="grid grid-cols-[6.5rem_minmax(0,1fr)] items-start gap-3 border-t border-line py-1.75">
@@ -72,9 +72,9 @@ function ProbeLine({ probe: { what, expects, ok, words } }: { probe: ChannelProb
             {t(`channel:probe-${expects}${ok ? '' : '-not'}`)}
           </span>
         )}
-        {!ok && words !== '' && (
+        {!ok && pveMessage !== '' && (
           <span className="block text-xs text-ink-3">
-            {t('channel:nodeSaid')} <Quote text={words} max={300} mono />
+            {t('channel:nodeSaid')} <Quote text={pveMessage} max={300} mono />
           </span>
         )}
       </span>

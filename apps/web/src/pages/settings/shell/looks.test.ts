@@ -24,9 +24,9 @@ test('a try without a response does not take a proof away, nor hide a changed ke
 test('values of an unknown kind are shown unchanged', () => {
   expect(problemOf({ ...node, problem: 'unreachable: EHOSTUNREACH' })).toEqual({
     kind: 'unreachable',
-    words: 'EHOSTUNREACH',
+    message: 'EHOSTUNREACH',
   })
-  expect(problemOf({ ...node, problem: 'new-kind: words' })).toEqual({ kind: null, words: 'new-kind: words' })
+  expect(problemOf({ ...node, problem: 'new-kind: words' })).toEqual({ kind: null, message: 'new-kind: words' })
 })
 
 test('the key comes after the address that shows one', () => {

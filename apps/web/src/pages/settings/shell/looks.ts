@@ -17,7 +17,7 @@ export const drawn = {
 } as const satisfies Record<Look, { mark: MarkName; tone: Tone }>
 
 const kinds = ['unreachable', 'refused-address', 'key-refused', 'lost', 'timeout'] as const
-export type Problem = { kind: (typeof kinds)[number] | null; words: string }
+export type Problem = { kind: (typeof kinds)[number] | null; message: string }
 
 /**
  * Parses the server's "kind: message". The message comes from the node and is untrusted. A changed host key is a
@@ -26,7 +26,7 @@ export type Problem = { kind: (typeof kinds)[number] | null; words: string }
 export function problemOf({ problem, state }: Pick<ChannelNode, 'problem' | 'state'>): Problem | null {
   if (problem === null || state === 'host-key-changed') return null
   const kind = kinds.find((word) => problem.startsWith(`${word}: `)) ?? null
-  return { kind, words: kind === null ? problem : problem.slice(kind.length + 2) }
+  return { kind, message: kind === null ? problem : problem.slice(kind.length + 2) }
 }
 
 /** The display state of a node's SSH access. A verified node stays verified after one attempt without a response. */
