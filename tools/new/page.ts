@@ -58,7 +58,7 @@ const columnsOf = (t: T, cluster: string): readonly Column<NodeRow>[] => [
     / {2}clusterPage\('rules'/,
     `  clusterPage('${id}', () => import('./pages/${id}/${Name}Page.tsx'), '${Name}Page'),\n`,
   )
-  before(`${web}/messages/en/cluster.ts`, /\} as const[^\n]*\n$/, `  ${name}Title: '${title}',\n`)
-  before(`${web}/messages/zh-CN/cluster.ts`, /\}\)\n$/, `  ${name}Title: '【待翻译】${title}',\n`)
+  before(`${web}/messages/en/startup/cluster.ts`, /\} as const[^\n]*\n$/, `  ${name}Title: '${title}',\n`)
+  before(`${web}/messages/zh-CN/startup/cluster.ts`, /\}\)\n$/, `  ${name}Title: '【待翻译】${title}',\n`)
   before('e2e/routes.ts', / {2}'\/settings',/, `  '/c/{cluster}/${id}',\n`)
 }

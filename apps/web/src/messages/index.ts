@@ -1,4 +1,4 @@
-export type { ActionName } from './en/actions.ts'
+export type { ActionName } from './en/startup/actions.ts'
 export type { T } from './i18n.ts'
 export {
   loadApiReferenceTexts,

@@ -1,12 +1,12 @@
-import { actions } from './actions.ts'
-import { addresses } from './addresses.ts'
-import { cluster } from './cluster.ts'
-import { common } from './common.ts'
-import { errors } from './errors.ts'
-import { facts } from './facts.ts'
-import { findings } from './findings.ts'
-import { overview } from './overview.ts'
-import { shell } from './shell.ts'
+import { actions } from './startup/actions.ts'
+import { addresses } from './startup/addresses.ts'
+import { cluster } from './startup/cluster.ts'
+import { common } from './startup/common.ts'
+import { errors } from './startup/errors.ts'
+import { facts } from './startup/facts.ts'
+import { findings } from './startup/findings.ts'
+import { overview } from './startup/overview.ts'
+import { shell } from './startup/shell.ts'
 
 /** The strings that are loaded at start-up. */
 export const en = {

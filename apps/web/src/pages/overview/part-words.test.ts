@@ -1,6 +1,6 @@
 import { rules } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
-import { findings } from '../../messages/en/findings.ts'
+import { findings } from '../../messages/en/startup/findings.ts'
 
 test('each reading that a rule may lack has a translation', () => {
   const said: Record<string, string> = { ...findings }
