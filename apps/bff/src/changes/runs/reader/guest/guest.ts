@@ -63,6 +63,7 @@ export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids
     lockFile: (guest) => readLockFile(look, shell, guest),
     stuck: (vmid) =>
       asked(async () => {
+        await waitUntilPolled(look, String(vmid))
         const rights = cluster.userAccess.get(user)?.rights ?? {}
         const stuck = await readStuck({ clusterView: clusterView(), api: api(), rights, vmid: String(vmid), clock })
         return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
@@ -112,3 +113,15 @@ const snapshotReads = ({ api, asked }: Look): Pick<GuestReader, 'snapshots' | 's
       return (await api().call(call, { node, vmid, feature: 'snapshot' })).data.hasFeature === 1
     }),
 })
+
+/** Longer than the interval at which guests are polled while a client is asking. */
+const pollWaitMs = 20_000
+
+/** A plan finds a new guest in PVE before the poller does, but the diagnosis needs the poller's row. */
+async function waitUntilPolled({ clock, clusterView }: Look, vmid: string): Promise<void> {
+  const isPolled = () => clusterView().poller.picture().guests.has(vmid)
+  if (isPolled()) return
+  clusterView().poller.attend()
+  const deadline = clock.monotonic() + pollWaitMs
+  while (!isPolled() && clock.monotonic() < deadline) await clock.sleep(250)
+}
