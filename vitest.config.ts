@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { basename } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { compileCache } from './packages/testing/src/compile-cache.ts'
+import { compileCacheDirectory } from './packages/testing/src/compile-cache.ts'
 
 const packages = [
   'contracts',
@@ -49,7 +49,7 @@ const projects = process.argv.some((arg) => arg.startsWith('--project'))
 export default defineConfig(({ mode }) => ({
   test: {
     environment: 'node',
-    env: { NODE_COMPILE_CACHE: compileCache },
+    env: { NODE_COMPILE_CACHE: compileCacheDirectory },
     sequence: { sequencer: LongestFirst },
     // Most tests wait for a simulated cluster, not for the processor.
     maxWorkers: Math.max(4, availableParallelism()),

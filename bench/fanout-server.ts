@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http'
 import { createInterface } from 'node:readline'
 import type { LiveMessage } from '@steward/contracts'
-import { createHub } from '../apps/bff/src/pve/live/hub.ts'
+import { createEventStreamHub } from '../apps/bff/src/pve/live/hub.ts'
 
 /**
  * A server for the fan-out benchmark. `hub` uses Steward's event hub, and `bare` writes the same bytes to each
@@ -21,7 +21,7 @@ const message: LiveMessage = {
   },
 }
 const bytes = Buffer.from(`data: ${JSON.stringify(message)}\n\n`)
-const hub = createHub()
+const hub = createEventStreamHub()
 const bare: ServerResponse[] = []
 
 const server = createServer((_request, response) => {

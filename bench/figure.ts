@@ -1,16 +1,27 @@
 /** One benchmark result, printed as a line of JSON. `better` says in which direction it improves. */
-export type Figure = { figure: string; value: number; unit: string; bound: number | null; better: 'higher' | 'lower' }
+export type BenchmarkResult = {
+  figure: string
+  value: number
+  unit: string
+  bound: number | null
+  better: 'higher' | 'lower'
+}
 /** A benchmark produces one or more results. Both sides of a ratio are measured alternately in the same run. */
-export type Benchmark = { figures: readonly string[]; run(): Promise<Figure[]> }
+export type Benchmark = { figures: readonly string[]; run(): Promise<BenchmarkResult[]> }
 
-export const atLeast = (figure: string, value: number, bound: number, unit = 'ratio'): Figure => ({
+export const resultWithMinimum = (figure: string, value: number, bound: number, unit = 'ratio'): BenchmarkResult => ({
   figure,
   value: round(value),
   unit,
   bound,
   better: 'higher',
 })
-export const atMost = (figure: string, value: number, bound: number | null, unit = 'ratio'): Figure => ({
+export const resultWithMaximum = (
+  figure: string,
+  value: number,
+  bound: number | null,
+  unit = 'ratio',
+): BenchmarkResult => ({
   figure,
   value: round(value),
   unit,
@@ -28,7 +39,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** Times two functions alternately, and returns the median of each in milliseconds. */
-export function alternate(one: () => unknown, two: () => unknown, rounds: number): { one: number; two: number } {
+export function timeAlternately(one: () => unknown, two: () => unknown, rounds: number): { one: number; two: number } {
   const times: { one: number[]; two: number[] } = { one: [], two: [] }
   for (let index = 0; index < rounds; index += 1) {
     times.one.push(timed(one))

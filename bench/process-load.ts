@@ -13,7 +13,7 @@ function statusMib(pid: number, field: string): number {
 const ticksPerSec = 100
 
 /** The user and system CPU time that a process has used since it started, in seconds. */
-export function processorSec(pid: number): number {
+export function cpuSecondsUsed(pid: number): number {
   const text = readFileSync(`/proc/${pid}/stat`, 'utf8')
   // The program's name is in parentheses, and may itself contain spaces and parentheses.
   const fields = text.slice(text.lastIndexOf(') ') + 2).split(' ')

@@ -1,24 +1,24 @@
-import { boardTile } from './figures/board.ts'
-import { consoleEcho } from './figures/console.ts'
-import { diagnose } from './figures/diagnose.ts'
-import { fanout } from './figures/fanout.ts'
-import { firstLooks } from './figures/first-look.ts'
-import { guests } from './figures/guests.ts'
-import { history } from './figures/history.ts'
-import { guestPageCalls, layoutShift, navigation } from './figures/navigation.ts'
-import { notices } from './figures/notice.ts'
-import { notificationDelay } from './figures/notifications.ts'
-import { memory, requests, startTime } from './figures/process.ts'
-import { memorySmall, quietLarge, quietSmall } from './figures/quiet.ts'
-import { packageFiles } from './figures/package.ts'
-import { cloning, runs, savePoints } from './figures/runs.ts'
-import { manyClusters, memoryGrowth, scrapeRatio } from './figures/scale.ts'
-import { scenarioChange } from './figures/scenario.ts'
-import { liveBytes, snapshotBuild } from './figures/snapshot.ts'
-import { uploads } from './figures/uploads.ts'
-import { versions } from './figures/versions.ts'
-import { views } from './figures/views.ts'
-import { formOpen, webList, webSize } from './figures/web.ts'
+import { boardTileBenchmark } from './figures/board.ts'
+import { consoleLatencyBenchmark } from './figures/console.ts'
+import { rulesBenchmark } from './figures/diagnose.ts'
+import { fanoutBenchmark } from './figures/fanout.ts'
+import { initialScanBenchmarks } from './figures/first-look.ts'
+import { guestListBenchmark } from './figures/guests.ts'
+import { historyBenchmark } from './figures/history.ts'
+import { guestPageCallsBenchmark, layoutShiftBenchmark, navigationBenchmark } from './figures/navigation.ts'
+import { detectionDelayBenchmarks } from './figures/notice.ts'
+import { notificationDelayBenchmark } from './figures/notifications.ts'
+import { packageFileCountBenchmark } from './figures/package.ts'
+import { peakMemoryBenchmark, pveRequestRateBenchmark, startTimeBenchmark } from './figures/process.ts'
+import { homeLabMemoryBenchmark, largeIdleCpuBenchmark, smallIdleCpuBenchmark } from './figures/quiet.ts'
+import { cloningBenchmark, runOverheadBenchmark, savePointBenchmark } from './figures/runs.ts'
+import { manyClustersBenchmark, memoryGrowthBenchmark, metricsScrapeBenchmark } from './figures/scale.ts'
+import { scenarioChangeBenchmark } from './figures/scenario.ts'
+import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/snapshot.ts'
+import { uploadBenchmark } from './figures/uploads.ts'
+import { versionStoreBenchmark } from './figures/versions.ts'
+import { quorumViewsBenchmark } from './figures/views.ts'
+import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './figures/web.ts'
 
 /**
  * Runs the benchmarks, and prints one JSON line per result. `--only NAME` runs the benchmark that measures NAME. Ratios
@@ -26,40 +26,40 @@ import { formOpen, webList, webSize } from './figures/web.ts'
  * each value with its bound.
  */
 const all = [
-  packageFiles,
-  webSize,
-  snapshotBuild,
-  liveBytes,
-  diagnose,
-  fanout,
-  startTime,
-  ...firstLooks,
-  scenarioChange,
-  guests,
-  webList,
-  formOpen,
-  navigation,
-  layoutShift,
-  guestPageCalls,
-  boardTile,
-  consoleEcho,
-  runs,
-  views,
-  cloning,
-  savePoints,
-  uploads,
-  history,
-  versions,
-  notificationDelay,
-  ...notices,
-  scrapeRatio,
-  memoryGrowth,
-  manyClusters,
-  memory,
-  memorySmall,
-  quietSmall,
-  quietLarge,
-  requests,
+  packageFileCountBenchmark,
+  pageSizeBenchmark,
+  clusterStateBuildBenchmark,
+  patchSizeBenchmark,
+  rulesBenchmark,
+  fanoutBenchmark,
+  startTimeBenchmark,
+  ...initialScanBenchmarks,
+  scenarioChangeBenchmark,
+  guestListBenchmark,
+  guestListPageBenchmark,
+  formOpenBenchmark,
+  navigationBenchmark,
+  layoutShiftBenchmark,
+  guestPageCallsBenchmark,
+  boardTileBenchmark,
+  consoleLatencyBenchmark,
+  runOverheadBenchmark,
+  quorumViewsBenchmark,
+  cloningBenchmark,
+  savePointBenchmark,
+  uploadBenchmark,
+  historyBenchmark,
+  versionStoreBenchmark,
+  notificationDelayBenchmark,
+  ...detectionDelayBenchmarks,
+  metricsScrapeBenchmark,
+  memoryGrowthBenchmark,
+  manyClustersBenchmark,
+  peakMemoryBenchmark,
+  homeLabMemoryBenchmark,
+  smallIdleCpuBenchmark,
+  largeIdleCpuBenchmark,
+  pveRequestRateBenchmark,
 ]
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
 const chosen = only === undefined ? all : all.filter((benchmark) => benchmark.figures.includes(only))

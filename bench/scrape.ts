@@ -4,7 +4,12 @@ import type { RunningSteward } from './steward-process.ts'
 type Target = { steward: RunningSteward; simulator: Simulator; cluster?: string; encoding?: 'gzip' | 'identity' }
 
 /** Reads the metrics as Prometheus does, with a token and without a page. */
-export async function scrape({ steward, simulator, cluster = 'cluster', encoding = 'gzip' }: Target): Promise<Buffer> {
+export async function scrapeMetrics({
+  steward,
+  simulator,
+  cluster = 'cluster',
+  encoding = 'gzip',
+}: Target): Promise<Buffer> {
   const response = await fetch(`${steward.url}/api/clusters/${cluster}/metrics`, {
     headers: { authorization: `PVEAPIToken=${simulator.readingToken}`, 'accept-encoding': encoding },
   })

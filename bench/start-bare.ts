@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 
 /** Starts a server that only sends these bytes. */
-export async function startBare(body: Buffer): Promise<{ url: string; stop(): void }> {
+export async function startBaselineServer(body: Buffer): Promise<{ url: string; stop(): void }> {
   const file = join(mkdtempSync(join(tmpdir(), 'steward-bare-')), 'body.json')
   writeFileSync(file, body)
   const child = spawn(process.execPath, [join(import.meta.dirname, 'bare-server.ts'), file], {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { endWithUs } from '@steward/testing/end-with-parent'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { storeConnections } from './store-connections.ts'
 
@@ -49,9 +49,9 @@ export async function startSteward(
     },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  endWithUs(child)
+  killChildOnExit(child)
   const url = await urlOf(child)
-  await untilReady(url)
+  await waitUntilReady(url)
   return {
     url,
     pid: child.pid ?? 0,
@@ -78,7 +78,7 @@ async function urlOf(child: ChildProcess): Promise<string> {
   throw new Error('Steward did not start')
 }
 
-export async function untilReady(url: string) {
+export async function waitUntilReady(url: string) {
   for (let tries = 0; tries < 6000; tries += 1) {
     const response = await fetch(`${url}/readyz`).catch(() => null)
     if (response?.ok) return

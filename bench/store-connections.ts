@@ -1,5 +1,5 @@
 import { openDatabase } from '../apps/bff/src/data/store/database.ts'
-import { openSeal } from '../apps/bff/src/data/store/seal.ts'
+import { loadSecretCipher } from '../apps/bff/src/data/store/seal.ts'
 import { connectionStore } from '../apps/bff/src/data/store/tables/connections.ts'
 import type { Simulator } from '@steward/testing/start-simulator'
 
@@ -12,7 +12,7 @@ export async function storeConnections(
   ids: readonly string[],
   dataDir: string,
 ) {
-  const seal = openSeal(dataDir, null)
+  const seal = loadSecretCipher(dataDir, null)
   const database = await openDatabase(dataDir)
   const endpoints = nodes.map(({ name, host, port, fingerprint }) => ({
     node: name,

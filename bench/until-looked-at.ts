@@ -3,7 +3,7 @@ import type { ClusterStatus } from '@steward/contracts'
 import type { RunningSteward } from './steward-process.ts'
 
 /** Waits until the overview no longer says that it is checking, then ends the session that it used. */
-export async function untilLookedAt(steward: RunningSteward) {
+export async function waitForInitialScan(steward: RunningSteward) {
   const { url } = steward
   const headers = { cookie: await steward.cookie(), 'x-steward': '1' }
   for (;;) {

@@ -2,7 +2,7 @@ import { createApi, createTransport, signIn } from '@steward/pve-client'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 /** Runs a benchmark against a simulated world, and always stops the simulator afterwards. */
-export async function withWorld<T>(
+export async function withSimulator<T>(
   scenario: string,
   work: (simulator: Simulator) => Promise<T>,
   args: readonly string[] = [],
@@ -16,7 +16,7 @@ export async function withWorld<T>(
 }
 
 /** The text of `/cluster/resources` as PVE sends it. */
-export async function resourcesText(simulator: Simulator): Promise<string> {
+export async function fetchResourcesJson(simulator: Simulator): Promise<string> {
   const transport = createTransport({ endpoints: simulator.nodes.slice(0, 1) })
   try {
     const reply = await createApi(transport, { kind: 'token', token: simulator.readingToken }).callRaw({
@@ -29,7 +29,7 @@ export async function resourcesText(simulator: Simulator): Promise<string> {
   }
 }
 
-export async function asRoot(simulator: Simulator) {
+export async function signInAsRoot(simulator: Simulator) {
   const transport = createTransport({ endpoints: simulator.nodes })
   const ticket = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
   if (ticket.kind !== 'ticket') throw new Error('root has a second factor')

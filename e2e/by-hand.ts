@@ -4,7 +4,7 @@ import type { Simulator } from '@steward/testing/start-simulator'
 type Change = { method: 'POST' | 'PUT'; path: string; args: Record<string, string> }
 
 /** Changes the simulated PVE as an administrator would, without Steward. */
-export async function changeByHand({ nodes: [node] }: Simulator, { method, path, args }: Change): Promise<void> {
+export async function changeDirectlyInPve({ nodes: [node] }: Simulator, { method, path, args }: Change): Promise<void> {
   const api = `https://${node?.host}:${node?.port}/api2/json`
   const pve = await request.newContext({ ignoreHTTPSErrors: true })
   const send = async (address: string, options: Parameters<typeof pve.fetch>[1]) => {

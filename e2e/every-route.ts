@@ -1,20 +1,20 @@
 import type { Page } from '@playwright/test'
 import axe, { type RunOptions } from 'axe-core'
-import { followRequests } from './follow-requests.ts'
-import { fill, homeLab, routes } from './routes.ts'
+import { trackPendingRequests } from './follow-requests.ts'
+import { fillRouteParams, homeLabRouteParams, routes } from './routes.ts'
 import { expect } from './world.ts'
 
 /** Opens each route, waits for its heading, and passes the page to the check. */
 export async function onEveryRoute(
   page: Page,
   check: (route: string) => Promise<void>,
-  { place = homeLab, only = routes }: { place?: typeof homeLab; only?: readonly string[] } = {},
+  { place = homeLabRouteParams, only = routes }: { place?: typeof homeLabRouteParams; only?: readonly string[] } = {},
 ) {
   const values = { ...place, task: await latestTask(page, place.cluster) }
-  const loaded = followRequests(page)
+  const loaded = trackPendingRequests(page)
   let before = ''
   for (const route of only) {
-    const path = fill(route, values)
+    const path = fillRouteParams(route, values)
     // Navigates within the app where possible, because reloading it for each page would take longer than all checks
     // together.
     const isNear = before !== '' && kindOf(route) !== kindOf(before) && ![route, before].includes('/board')
@@ -55,7 +55,10 @@ const contrast = 'color-contrast'
  * Returns the serious accessibility violations on a page. `about` limits the checks, because a theme only changes
  * colors, and a language everything else.
  */
-export async function seriousFindings(page: Page, about: 'all' | 'colours' | 'words' = 'all'): Promise<string[]> {
+export async function accessibilityViolations(
+  page: Page,
+  about: 'all' | 'colours' | 'words' = 'all',
+): Promise<string[]> {
   // Loading axe takes longer than most of its checks, so it is injected once per document.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
   const options: RunOptions = {
@@ -72,14 +75,14 @@ export async function seriousFindings(page: Page, about: 'all' | 'colours' | 'wo
 }
 
 /** Whether the page fits the window without horizontal scrolling. */
-export const isNotTooWide = (page: Page) =>
+export const fitsViewportWidth = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth + 1)
 
 /**
  * Finds controls that are too small to tap: 19 px from their center, something else is hit. Links inside text are
  * exempt.
  */
-export const smallTargets = (page: Page): Promise<string[]> =>
+export const smallTouchTargets = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const reach = 19
     const isHit = (element: Element, x: number, y: number) => {

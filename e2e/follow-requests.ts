@@ -11,7 +11,7 @@ const isLoadingAfterRender = `scheduler.postTask(() => new Promise(requestAnimat
 /**
  * Returns a function that waits until the page's requests have finished and their responses have triggered no new ones.
  */
-export function followRequests(page: Page): () => Promise<void> {
+export function trackPendingRequests(page: Page): () => Promise<void> {
   const pending = new Set<Request>()
   let started = 0
   let isReplacing = false

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
-import { compileCache } from '@steward/testing/compile-cache'
+import { compileCacheDirectory } from '@steward/testing/compile-cache'
 import { findBrowser } from './find-browser.ts'
 
-process.env['NODE_COMPILE_CACHE'] = compileCache
+process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory
 process.env['OPENSSL_CONF'] = join(import.meta.dirname, '../tools/testing/tls.cnf')
 
 const executablePath = findBrowser()

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect } from './world.ts'
 
 /** Imitates putting a phone away: the service worker has installed, and the last state is cached. */
-export async function putAway(page: Page) {
+export async function waitForOfflineCache(page: Page) {
   const isActive = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state)
   await expect.poll(isActive).toBe('activated')
   const isKept = () =>

@@ -73,9 +73,9 @@ export const routes = [
   '/setup',
 ]
 
-export const fill = (route: string, values: Record<string, string>) =>
+export const fillRouteParams = (route: string, values: Record<string, string>) =>
   route.replace(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
-export const homeLab = {
+export const homeLabRouteParams = {
   cluster: 'home-lab',
   node: 'alder',
   guest: '103',

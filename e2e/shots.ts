@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium, expect, type Browser, type BrowserContextOptions, type Page } from '@playwright/test'
-import { endWithUs } from '@steward/testing/end-with-parent'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { findBrowser } from './find-browser.ts'
 
 /** Takes the documentation's screenshots from the demo. Pass names as arguments to take only those. */
@@ -74,7 +74,7 @@ async function startDemo(scenario: string) {
     env: { ...process.env, STEWARD_PORT: '0' },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  endWithUs(demo)
+  killChildOnExit(demo)
   const baseURL = await new Promise<string>((settle, fail) => {
     demo.stdout.on('data', (chunk: Buffer) => {
       const [, url] = /Steward is at (\S+)/.exec(chunk.toString()) ?? []

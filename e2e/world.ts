@@ -4,14 +4,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test as base, type Page } from '@playwright/test'
-import { endWithUs } from '@steward/testing/end-with-parent'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 
 export { expect } from '@playwright/test'
 
 /** Matches the overview's headline while no problem is known. The first full scan takes a while. */
-export const calm = /^(Checking|No problems)/
+export const noProblemsHeadline = /^(Checking|No problems)/
 
 export type Server = { url: string; output: () => string; stop(): Promise<void> }
 
@@ -33,7 +33,7 @@ export async function startServer(
     env: { ...ownEnv, ...settings(dataDir), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   })
-  endWithUs(child)
+  killChildOnExit(child)
   let output = ''
   const url = await new Promise<string>((settle, fail) => {
     const collect = (chunk: Buffer) => {
@@ -73,7 +73,7 @@ let host: ChildProcess | null = null
 async function tellHost(env: Record<string, string>): Promise<string> {
   if (host?.exitCode !== null) {
     host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), { env: ownEnv, execArgv: [] })
-    endWithUs(host)
+    killChildOnExit(host)
   }
   const done = new AbortController()
   const answered = once(host, 'message', done)
@@ -123,7 +123,7 @@ export const test = base.extend<World>({
       dispatcher,
       ...(withPast ? ['--with-past'] : []),
     ]
-    const simulator = await openSimulator(args)
+    const simulator = await acquireSimulator(args)
     await use(simulator)
     await simulator.stop()
   },

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, globSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { aptGet } from '@steward/testing/apt-get'
+import { installDebianPackage } from '@steward/testing/apt-get'
 
 /**
  * Builds dist/apt from the Debian packages in dist/: an apt repository for any web server, signed with your key. Usage:
@@ -11,7 +11,7 @@ type Wanted = { key: string; from: string; to: string }
 
 const about = ['Origin=Steward', 'Label=Steward', 'Suite=stable', 'Description=Packages of Steward']
 
-export function makeAptFolder({ key, from, to }: Wanted): void {
+export function buildAptRepository({ key, from, to }: Wanted): void {
   // Names such as steward.deb are only links to one of these versioned files.
   const packages = globSync('steward_*.deb', { cwd: from })
   if (packages.length === 0) fail(`There is no package in ${from}. Make one first: npx -y pnpm@12 package`)
@@ -19,7 +19,7 @@ export function makeAptFolder({ key, from, to }: Wanted): void {
   if (publicKey.error) fail('This needs gpg. On Debian: sudo apt install gnupg')
   if (spawnSync('gpg', ['--list-secret-keys', '--', key]).status !== 0)
     fail(`gpg has no secret key "${key}". Make one: gpg --quick-generate-key "${key}" ed25519 sign never`)
-  if (spawnSync('apt-ftparchive', ['--version']).error) aptGet('apt-utils')
+  if (spawnSync('apt-ftparchive', ['--version']).error) installDebianPackage('apt-utils')
   if (spawnSync('apt-ftparchive', ['--version']).error)
     fail('This needs apt-ftparchive. On Debian: sudo apt install apt-utils')
 
@@ -57,6 +57,6 @@ if (import.meta.main) {
 Make one with: gpg --quick-generate-key you@example.org ed25519 sign never`,
     )
   const dist = resolve(import.meta.dirname, '../dist')
-  makeAptFolder({ key, from: dist, to: join(dist, 'apt') })
+  buildAptRepository({ key, from: dist, to: join(dist, 'apt') })
   console.log(join(dist, 'apt'))
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { build } from 'vite'
 import { packWebFiles } from '../apps/bff/src/http/plugins/web-files.ts'
-import { rebuild } from './packaging/made-of.ts'
+import { rebuildIfChanged } from './packaging/made-of.ts'
 
 /** Builds the web app if any of its sources has changed since the last build. */
 const web = join(import.meta.dirname, '../apps/web')
@@ -15,7 +15,7 @@ const sources = [
   'tsconfig.base.json',
 ]
 
-await rebuild(dist, sources, async () => {
+await rebuildIfChanged(dist, sources, async () => {
   await build({ root: web, logLevel: 'warn' })
   await packWebFiles(dist, join(dist, 'web.db'))
 })

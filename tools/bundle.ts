@@ -1,9 +1,9 @@
 import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
-import { asciiCode } from './packaging/ascii-code.ts'
+import { escapeNonAscii } from './packaging/ascii-code.ts'
 import './build-web.ts'
-import { rebuild } from './packaging/made-of.ts'
+import { rebuildIfChanged } from './packaging/made-of.ts'
 import { readRelease } from './packaging/release.ts'
 
 /**
@@ -33,7 +33,7 @@ const sources = [
 ]
 const unused = ['@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler']
 
-await rebuild(folder, sources, async (digest) => {
+await rebuildIfChanged(folder, sources, async (digest) => {
   rmSync(folder, { recursive: true, force: true })
   await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12) })
   for (const [from, to] of [
@@ -75,7 +75,7 @@ async function bundle(outDir: string, identity: { hash: string }) {
     // CommonJS modules need `__dirname`.
     define: { __dirname: 'import.meta.dirname', STEWARD_BUILD: JSON.stringify(identity) },
     // `cpu-features` only lets SSH choose a faster cipher, and is never installed.
-    plugins: [{ name: 'ascii', renderChunk: (code) => ({ code: asciiCode(code), map: null }) }],
+    plugins: [{ name: 'ascii', renderChunk: (code) => ({ code: escapeNonAscii(code), map: null }) }],
     resolve: {
       alias: Object.fromEntries(unused.map((name) => [name, join(import.meta.dirname, 'unused-compiler.cjs')])),
     },

@@ -1,21 +1,21 @@
 import {
-  atMirror,
-  catalog,
-  findRelease,
-  isReady,
-  mirrors,
-  systems,
-  waysTo,
-  type Image,
-  type System,
+  mirrorUrlOf,
+  imageCatalog,
+  findNewestRelease,
+  isDirectDownload,
+  imageMirrors,
+  prebuiltSystems,
+  buildLookupStrategies,
+  type CloudImage,
+  type PrebuiltSystem,
 } from '@steward/images'
-import type { Outside } from '@steward/runbooks'
-import { createOutside } from '../apps/bff/src/outbound/internet/outside.ts'
+import type { ExternalClient } from '@steward/runbooks'
+import { createWebClient } from '../apps/bff/src/outbound/internet/outside.ts'
 
 /** Checks that a catalog image is still available from its vendor and mirrors. */
-export async function checkImage(image: Image, outside: Outside): Promise<string[]> {
+export async function checkImageAvailability(image: CloudImage, outside: ExternalClient): Promise<string[]> {
   const wrong: string[] = []
-  for (const { what, find } of waysTo(image, (url) => outside.text(url))) {
+  for (const { what, find } of buildLookupStrategies(image, (url) => outside.text(url))) {
     try {
       const build = await find()
       await outside.find(build.url)
@@ -27,9 +27,12 @@ export async function checkImage(image: Image, outside: Outside): Promise<string
   return wrong
 }
 
-async function mirrorsWithout(build: { url: string; build: string | null }, outside: Outside): Promise<string[]> {
-  const asked = mirrors
-    .flatMap(({ id }) => atMirror(id, build) ?? [])
+async function mirrorsWithout(
+  build: { url: string; build: string | null },
+  outside: ExternalClient,
+): Promise<string[]> {
+  const asked = imageMirrors
+    .flatMap(({ id }) => mirrorUrlOf(id, build) ?? [])
     .map(async (url) => {
       const found = await outside.find(url).catch(() => null)
       return found ? [] : [`not found at ${url}`]
@@ -37,10 +40,12 @@ async function mirrorsWithout(build: { url: string; build: string | null }, outs
   return (await Promise.all(asked)).flat()
 }
 
-export async function checkSystem(system: System, outside: Outside): Promise<string[]> {
+export async function checkSystemAvailability(system: PrebuiltSystem, outside: ExternalClient): Promise<string[]> {
   try {
     const { from } = system
-    const url = isReady(from) ? (await findRelease(system, from, (one) => outside.text(one))).url : from.page
+    const url = isDirectDownload(from)
+      ? (await findNewestRelease(system, from, (one) => outside.text(one))).url
+      : from.page
     await outside.find(url)
     return []
   } catch (error) {
@@ -49,9 +54,9 @@ export async function checkSystem(system: System, outside: Outside): Promise<str
 }
 
 async function main(): Promise<void> {
-  const outside = createOutside()
-  for (const image of catalog) tell(image.name, await checkImage(image, outside))
-  for (const system of systems) tell(system.name, await checkSystem(system, outside))
+  const outside = createWebClient()
+  for (const image of imageCatalog) tell(image.name, await checkImageAvailability(image, outside))
+  for (const system of prebuiltSystems) tell(system.name, await checkSystemAvailability(system, outside))
 }
 
 function tell(name: string, wrong: readonly string[]): void {

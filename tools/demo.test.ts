@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { endWithUs } from '@steward/testing/end-with-parent'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
 
 const script = join(import.meta.dirname, 'demo.ts')
 
@@ -31,7 +31,7 @@ async function startDemo() {
   const starter = `require('node:child_process').spawn(process.execPath, [${JSON.stringify(script)}], { stdio: 'inherit' })`
   const env = { ...process.env, TMPDIR: temporary, STEWARD_PORT: '0', npm_lifecycle_event: 'demo' }
   const parent = spawn(process.execPath, ['-e', starter], { env, stdio: ['ignore', 'pipe', 'inherit'] })
-  endWithUs(parent)
+  killChildOnExit(parent)
   await new Promise<void>((ready) =>
     parent.stdout.on('data', (chunk: Buffer) => chunk.includes('Steward is at') && ready()),
   )

@@ -1,12 +1,12 @@
 import { join } from 'node:path'
-import { createChildren } from '../apps/cli/src/demo/children.ts'
+import { createChildProcessGroup } from '../apps/cli/src/demo/children.ts'
 
 /**
  * Runs the development setup: the demo's server on port 8088 with automatic reload, and Vite's dev server in front of
  * it.
  */
 const root = join(import.meta.dirname, '..')
-const children = createChildren()
+const children = createChildProcessGroup()
 if (process.env['npm_lifecycle_event'] !== undefined) await import('../apps/cli/src/demo/end-with-parent.ts')
 
 const watched = [

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { safeText } from '../apps/bff/src/pve/diagnosis/safe-text.ts'
-import { asJson, asText } from '../apps/cli/src/diagnose/print.ts'
+import { toPrintableText } from '../apps/bff/src/pve/diagnosis/safe-text.ts'
+import { formatJsonReport, formatTextReport } from '../apps/cli/src/diagnose/print.ts'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 type Run = { code: number | null; out: string; err: string }
@@ -151,9 +151,9 @@ describe('hostile text', () => {
   const hostile = 'web\u001b]0;owned\u0007\u001b[2J\u009b31m\nCRITICAL\u202Efake\u200b'
 
   test('no sequence, control character or reordering mark is left', () => {
-    expect(safeText(hostile)).toBe('web CRITICAL fake')
-    expect(safeText('\u001b]0;never ends')).toBe('')
-    expect(safeText('a\u001bcb')).toBe('ab')
+    expect(toPrintableText(hostile)).toBe('web CRITICAL fake')
+    expect(toPrintableText('\u001b]0;never ends')).toBe('')
+    expect(toPrintableText('a\u001bcb')).toBe('ab')
   })
 
   test('neither in a finding’s values nor in its evidence, as text and as JSON', async () => {
@@ -170,8 +170,8 @@ describe('hostile text', () => {
       roots: [{ cause, folded: [cause] }],
       outcomes: [{ rule: 'node-offline', state: 'crashed', message: hostile } as const],
     }
-    const text = await asText(judgement, { locale: 'en', evidence: true })
-    const json = await asJson(judgement, { locale: 'en' })
+    const text = await formatTextReport(judgement, { locale: 'en', evidence: true })
+    const json = await formatJsonReport(judgement, { locale: 'en' })
     for (const shown of [text, json, JSON.stringify(JSON.parse(json))]) {
       expect(shown).toContain('web CRITICAL fake')
       // oxlint-disable-next-line no-control-regex -- control characters are what this pattern is for

@@ -1,4 +1,4 @@
-import { run } from '../apps/cli/src/commands.ts'
+import { runCli } from '../apps/cli/src/commands.ts'
 
 /** Runs `steward diagnose` from the sources, without a build. */
-await run(['diagnose', ...process.argv.slice(2)])
+await runCli(['diagnose', ...process.argv.slice(2)])

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { aptGet } from '@steward/testing/apt-get'
+import { installDebianPackage } from '@steward/testing/apt-get'
 
 /** Installs ansible-core and proxmoxer, with which exported plans are run. Without them, these tests are skipped. */
 const works = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
@@ -10,7 +10,7 @@ const missing = () => [
   ...(works('/usr/bin/python3', '-c', 'import requests') ? [] : ['python3-requests']),
 ]
 
-for (const name of missing()) aptGet(name)
+for (const name of missing()) installDebianPackage(name)
 const left = missing()
 if (left.length > 0)
   console.error(`\nCould not find or install: ${left.join(', ')}. On Debian: sudo apt-get install ${left.join(' ')}\n`)

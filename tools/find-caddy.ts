@@ -1,4 +1,4 @@
-import { getProgram } from '@steward/testing/find-program'
+import { ensureProgramInstalled } from '@steward/testing/find-program'
 
 /** Installs Caddy, which the reverse proxy tests start on loopback. */
-getProgram('caddy', 'caddy')
+ensureProgramInstalled('caddy', 'caddy')

@@ -1,4 +1,4 @@
-import { getProgram } from '@steward/testing/find-program'
+import { ensureProgramInstalled } from '@steward/testing/find-program'
 
 /** Installs certutil, which a browser test uses to add a root certificate to Chromium. */
-getProgram('certutil', 'libnss3-tools')
+ensureProgramInstalled('certutil', 'libnss3-tools')

@@ -1,4 +1,4 @@
-import { getProgram } from '@steward/testing/find-program'
+import { ensureProgramInstalled } from '@steward/testing/find-program'
 
 /** Installs the MQTT broker that the sensor tests start on loopback. */
-getProgram('mosquitto', 'mosquitto')
+ensureProgramInstalled('mosquitto', 'mosquitto')

@@ -1,4 +1,4 @@
-import { getProgram } from '@steward/testing/find-program'
+import { ensureProgramInstalled } from '@steward/testing/find-program'
 
 /** Installs nginx, which the reverse proxy tests start on loopback. */
-getProgram('nginx', 'nginx')
+ensureProgramInstalled('nginx', 'nginx')

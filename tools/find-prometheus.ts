@@ -1,4 +1,4 @@
-import { getProgram } from '@steward/testing/find-program'
+import { ensureProgramInstalled } from '@steward/testing/find-program'
 
 /** Installs Prometheus and promtool for the metrics tests. */
-getProgram('prometheus', 'prometheus')
+ensureProgramInstalled('prometheus', 'prometheus')

@@ -2,9 +2,9 @@ import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
-import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
+import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
 import { joinDispatcher } from './generate/dispatcher.ts'
-import { code, page, table } from './generate/markdown.ts'
+import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 
@@ -25,43 +25,47 @@ const accessLabels: Record<RouteAccess, string> = {
 }
 
 const pages: Record<string, string> = {
-  'errors.md': page(
+  'errors.md': generatedPage(
     'Error codes',
     'Every error of the API has one of these codes. `retry`: the same request may succeed later.',
-    table(
+    markdownTable(
       ['Code', 'HTTP status', 'Retry'],
-      Object.entries(errorCodes).map(([name, entry]) => [code(name), String(entry.status), entry.retry ? 'yes' : 'no']),
+      Object.entries(errorCodes).map(([name, entry]) => [
+        inlineCode(name),
+        String(entry.status),
+        entry.retry ? 'yes' : 'no',
+      ]),
     ),
   ),
-  'endpoints.md': page(
+  'endpoints.md': generatedPage(
     'Endpoints',
     'Requests other than GET must not come from another site, and need the header `x-steward` unless they have an API token. An administrator has Sys.Modify on `/`; during the initial setup, the setup code is enough. See [API](../api.md).',
-    `${table(
+    `${markdownTable(
       ['Name', 'Method', 'Path', 'Access', 'Summary'],
-      listEndpoints().map((one) => [one.name, one.method, code(one.path), accessLabels[one.access], one.summary]),
-    )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the user’s own ticket.\n\n${table(
+      listEndpoints().map((one) => [one.name, one.method, inlineCode(one.path), accessLabels[one.access], one.summary]),
+    )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the user’s own ticket.\n\n${markdownTable(
       ['Name', 'Path'],
-      Object.entries(passThrough).map(([name, entry]) => [name, code(entry.path)]),
+      Object.entries(passThrough).map(([name, entry]) => [name, inlineCode(entry.path)]),
     )}`,
   ),
-  'pve-calls.md': page(
+  'pve-calls.md': generatedPage(
     'PVE calls',
     'Every call that Steward’s client can make, what plans send, and what differs by version.',
-    `${table(
+    `${markdownTable(
       ['Name', 'Method', 'Path', 'Since'],
-      Object.entries(calls).map(([name, call]) => [
+      Object.entries(pveCalls).map(([name, call]) => [
         name,
         call.method,
-        code(call.path),
+        inlineCode(call.path),
         'since' in call && typeof call.since === 'string' ? call.since : '',
       ]),
-    )}\n\n## What plans send\n\nPVE checks these inside its methods too. The simulator does as they do.\n\n${table(
+    )}\n\n## What plans send\n\nPVE checks these inside its methods too. The simulator does as they do.\n\n${markdownTable(
       ['Method', 'Path', 'Inner checks'],
-      Object.entries(innerChecks).map(([key, place]) => {
+      Object.entries(pveValidationMethods).map(([key, place]) => {
         const [method = '', path = ''] = key.split(' ')
-        return [method, code(path), place]
+        return [method, inlineCode(path), place]
       }),
-    )}\n\n## What differs by version\n\n${table(
+    )}\n\n## What differs by version\n\n${markdownTable(
       ['Topic', 'From', 'Behaviour', 'Source'],
       versionDifferences.map((row) =>
         [row.topic, row.from, row.behaviour, row.source].map((cell) => String(cell).replaceAll('|', '\\|')),

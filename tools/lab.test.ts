@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
-  calls,
+  pveCalls,
   createApi,
   createTransport,
-  parseAddress,
+  parseHostAndPort,
   PveError,
   type CallName,
   type PveApi,
@@ -36,10 +36,10 @@ const left = new Set<CallName>([
   'taskLog',
   'accessTicket',
 ])
-const isCall = (name: string): name is CallName => name in calls
-const reading = Object.keys(calls)
+const isCall = (name: string): name is CallName => name in pveCalls
+const reading = Object.keys(pveCalls)
   .filter(isCall)
-  .filter((name) => calls[name].method === 'GET' && !left.has(name))
+  .filter((name) => pveCalls[name].method === 'GET' && !left.has(name))
 
 describe.each(targets)('%s', (name) => {
   let simulator: Simulator | null = null
@@ -48,7 +48,7 @@ describe.each(targets)('%s', (name) => {
 
   beforeAll(async () => {
     if (target) {
-      const address = parseAddress(target)
+      const address = parseHostAndPort(target)
       transport = createTransport({
         endpoints: [{ name: address.host, ...address, fingerprint: process.env['PVE_FINGERPRINT']?.trim() ?? null }],
       })
@@ -90,7 +90,7 @@ describe.each(targets)('%s', (name) => {
 type World = { node: string; qemu: number | undefined; lxc: number | undefined; storage: string | undefined }
 
 async function attempt(api: PveApi, name: CallName, world: World): Promise<string> {
-  const { path } = calls[name]
+  const { path } = pveCalls[name]
   const vmid = path.includes('/lxc/') ? world.lxc : world.qemu
   if (path.includes('{vmid}') && vmid === undefined) return 'no such guest here'
   const args: Record<string, string | number> = {
@@ -106,7 +106,7 @@ async function attempt(api: PveApi, name: CallName, world: World): Promise<strin
   try {
     await api
       .callRaw({ method: 'GET', path, args: chosen }, { timeoutMs: 35_000 })
-      .then((reply) => calls[name].reply.parse(reply.data))
+      .then((reply) => pveCalls[name].reply.parse(reply.data))
     return 'ok'
   } catch (error) {
     if (error instanceof PveError && ['forbidden', 'not-in-this-version', 'failed', 'bad-request'].includes(error.kind))

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { parseArgs } from 'node:util'
-import { aptGet } from '@steward/testing/apt-get'
+import { installDebianPackage } from '@steward/testing/apt-get'
 import { writeChecksums } from './packaging/checksums.ts'
 
 /**
@@ -63,7 +63,8 @@ function fail(message: string): never {
 
 async function requirePrograms(programs: readonly string[]) {
   const missing = programs.filter(isMissing)
-  if (missing.length > 0 && isRoot && (await mayInstall(missing))) for (const program of missing) aptGet(program)
+  if (missing.length > 0 && isRoot && (await mayInstall(missing)))
+    for (const program of missing) installDebianPackage(program)
   if (programs.some(isMissing))
     fail(`This needs ${programs.join(' and ')}, on Debian: sudo apt install ${programs.join(' ')}
 On other systems, install from the node's own shell: docs/install.md`)

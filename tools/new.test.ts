@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { edit } from './new/edit.ts'
+import { createSourceEditor } from './new/edit.ts'
 import { newEndpoint } from './new/endpoint.ts'
 import { newPage } from './new/page.ts'
 import { newRule } from './new/rule.ts'
@@ -30,26 +30,28 @@ afterEach(() => rmSync(copy, { recursive: true, force: true }))
 const textOf = (file: string) => readFileSync(join(copy, file), 'utf8')
 
 test('a rule is four files: itself, its test, and its strings in both languages', () => {
-  const changes = edit(copy)
+  const changes = createSourceEditor(copy)
   newRule(changes, ['guest-tried-here', 'guest'])
   expect(changes.save()).toHaveLength(4)
   expect(textOf('packages/diagnostics/src/messages/zh-CN/guest.ts')).toContain("'guest-tried-here.says'")
-  expect(() => newRule(edit(copy), ['guest-tried-here', 'guest'])).toThrow('already exists')
-  expect(() => newRule(edit(copy), ['Wrong'])).toThrow('A rule is named')
+  expect(() => newRule(createSourceEditor(copy), ['guest-tried-here', 'guest'])).toThrow('already exists')
+  expect(() => newRule(createSourceEditor(copy), ['Wrong'])).toThrow('A rule is named')
 })
 
 test('a runbook with a form is five files: itself, the registry, its strings in both languages, and a test world', () => {
-  const changes = edit(copy)
+  const changes = createSourceEditor(copy)
   newRunbook(changes, ['guest-tried-here'])
   expect(changes.save()).toHaveLength(5)
   expect(textOf('packages/runbooks/src/registry.ts')).toContain(
     "import { guestTriedHere } from './guest/config/tried-here.ts'",
   )
-  expect(() => newRunbook(edit(copy), ['guest-lock'])).toThrow('already has strings that begin with "lock."')
+  expect(() => newRunbook(createSourceEditor(copy), ['guest-lock'])).toThrow(
+    'already has strings that begin with "lock."',
+  )
 })
 
 test('an endpoint is three files: its route, its types and its handler', () => {
-  const changes = edit(copy)
+  const changes = createSourceEditor(copy)
   newEndpoint(changes, ['readTriedHere'])
   expect(changes.save()).toHaveLength(3)
   const sections = textOf('packages/contracts/src/routes.ts').split('\n\n')
@@ -60,7 +62,7 @@ test('an endpoint is three files: its route, its types and its handler', () => {
 
 test('an endpoint in each kind of file', () => {
   for (const area of ['boards', 'channel', 'connections', 'drafts', 'findings', 'notifications', 'runs', 'session']) {
-    const changes = edit(copy)
+    const changes = createSourceEditor(copy)
     newEndpoint(changes, ['readTriedHere', area])
     const [, schemas = '', ...others] = changes.save()
     expect(others).toHaveLength(1)
@@ -70,7 +72,7 @@ test('an endpoint in each kind of file', () => {
 })
 
 test('a page is six files: itself, its path, its route, its strings in both languages, and the list for browser tests', () => {
-  const changes = edit(copy)
+  const changes = createSourceEditor(copy)
   newPage(changes, ['tried-here'])
   expect(changes.save()).toHaveLength(6)
   expect(textOf('e2e/routes.ts')).toContain("'/c/{cluster}/tried-here'")

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { edit, NotPossible, type Edit } from './new/edit.ts'
+import { createSourceEditor, GeneratorError, type SourceEditor } from './new/edit.ts'
 import { newEndpoint } from './new/endpoint.ts'
 import { newPage } from './new/page.ts'
 import { newRule } from './new/rule.ts'
@@ -10,7 +10,7 @@ import { newRunbook } from './new/runbook.ts'
  * Implements `pnpm new:rule`, `new:runbook`, `new:endpoint` and `new:page`. Each writes a working example that passes
  * `pnpm check` as it is.
  */
-const kinds: Readonly<Record<string, (edit: Edit, words: readonly string[]) => void>> = {
+const kinds: Readonly<Record<string, (edit: SourceEditor, words: readonly string[]) => void>> = {
   rule: newRule,
   endpoint: newEndpoint,
   runbook: newRunbook,
@@ -21,13 +21,13 @@ const root = join(import.meta.dirname, '..')
 const [kind = '', ...words] = process.argv.slice(2)
 const make = kinds[kind]
 if (!make) throw new Error(`Kinds: ${Object.keys(kinds).join(', ')}`)
-const changes = edit(root)
+const changes = createSourceEditor(root)
 let written: string[] = []
 try {
   make(changes, words)
   written = changes.save()
 } catch (error) {
-  if (!(error instanceof NotPossible)) throw error
+  if (!(error instanceof GeneratorError)) throw error
   console.error(error.message)
   process.exit(1)
 }

@@ -8,7 +8,7 @@ import { writeChecksums } from './packaging/checksums.ts'
 import { normalizeModes } from './packaging/file-modes.ts'
 import { fetchOfficialNode } from './packaging/official-node.ts'
 import { readRelease } from './packaging/release.ts'
-import { writeProgram } from './program-folder.ts'
+import { writeProgramDirectory } from './program-folder.ts'
 
 /**
  * Builds the Debian package and the archive in dist/, each with everything in it, including Node, and their checksums. The
@@ -34,7 +34,7 @@ const work = mkdtempSync(join(tmpdir(), 'steward-package-'))
 const folder = join(work, 'package')
 try {
   const app = join(folder, 'usr/lib/steward')
-  writeProgram(app, { node: await findNode() })
+  writeProgramDirectory(app, { node: await findNode() })
   const files = [makeArchive(app), makePackage()]
   writeChecksums(join(root, 'dist'))
   // The newest files also get a fixed name that commands can rely on. Earlier files are kept for downgrades.

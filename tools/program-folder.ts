@@ -20,7 +20,7 @@ const earlier = {
 /** `node` is a directory with `bin/node` and `LICENSE` to include. */
 type Options = { node?: string; architectures?: readonly string[] }
 
-export function writeProgram(to: string, { node, architectures = [process.arch] }: Options = {}): void {
+export function writeProgramDirectory(to: string, { node, architectures = [process.arch] }: Options = {}): void {
   cpSync(join(root, 'dist/steward'), to, { recursive: true, filter: (path) => !path.endsWith('.made-of') })
   copySqlite(join(to, 'node_modules/better-sqlite3'), architectures)
   for (const [name, text] of Object.entries(earlier)) {
@@ -63,5 +63,5 @@ function copySqlite(to: string, architectures: readonly string[]) {
 if (import.meta.main) {
   const [, , folder] = process.argv
   if (folder === undefined) throw new Error('Specify the output directory.')
-  writeProgram(folder)
+  writeProgramDirectory(folder)
 }

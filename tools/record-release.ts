@@ -2,11 +2,11 @@ import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { namesIn } from '../apps/bff/src/testing/compatibility/names.ts'
-import { play, type Step } from '../apps/bff/src/testing/compatibility/play.ts'
-import { type Shape, shapeOf } from '../apps/bff/src/testing/compatibility/shape.ts'
-import { dataSteps, programSteps } from './testing/record-steps.ts'
-import { createSend, givenBy, startProgram } from './testing/release-session.ts'
+import { publicNamesOfRelease } from '../apps/bff/src/testing/compatibility/names.ts'
+import { replayRequests, type ApiRequestStep } from '../apps/bff/src/testing/compatibility/play.ts'
+import { type ResponseShape, responseShapeOf } from '../apps/bff/src/testing/compatibility/shape.ts'
+import { dataFixtureSteps, apiClientSteps } from './testing/record-steps.ts'
+import { createStepClient, placeholderValues, startProgram } from './testing/release-session.ts'
 
 /**
  * Records a release for the compatibility tests (apps/bff/src/testing/compatibility): its API responses, and a data
@@ -38,19 +38,19 @@ const greeting = await steward.found(/code:\s+\S+\n/)
 const url = /Steward is at (\S+)/.exec(greeting)?.[1] ?? ''
 
 const cookies = new Map<string, string>()
-const send = createSend({ url, control: world.control }, cookies)
-const given = givenBy(world, greeting)
-const answers: { step: Step; status: number; shape: Shape }[] = []
-const note = (step: Step, status: number, body: unknown) => {
+const send = createStepClient({ url, control: world.control }, cookies)
+const given = placeholderValues(world, greeting)
+const answers: { step: ApiRequestStep; status: number; shape: ResponseShape }[] = []
+const note = (step: ApiRequestStep, status: number, body: unknown) => {
   console.log(status, step.call, status >= 400 ? JSON.stringify(body) : '')
 }
-await play(programSteps, given, send, (step, { status, body }) => {
+await replayRequests(apiClientSteps, given, send, (step, { status, body }) => {
   note(step, status, body)
   // Routes that this release does not have yet are ignored.
-  if (status < 400) answers.push({ step, status, shape: shapeOf(body) })
+  if (status < 400) answers.push({ step, status, shape: responseShapeOf(body) })
 })
 let last: unknown = null
-await play(dataSteps, given, send, (step, { status, body }) => {
+await replayRequests(dataFixtureSteps, given, send, (step, { status, body }) => {
   note(step, status, body)
   if (status >= 400) throw new Error(`refused after ${JSON.stringify(last)}`)
   last = body
@@ -63,7 +63,13 @@ const files = Object.fromEntries(
     .filter((file) => statSync(join(dataDir, file)).isFile())
     .map((file) => [file, readFileSync(join(dataDir, file)).toString('base64')]),
 )
-const record = { recordedAt: given.now, cookies: Object.fromEntries(cookies), names: namesIn(folder), answers, files }
+const record = {
+  recordedAt: given.now,
+  cookies: Object.fromEntries(cookies),
+  names: publicNamesOfRelease(folder),
+  answers,
+  files,
+}
 const target = join(import.meta.dirname, '../apps/bff/src/testing/compatibility/releases', `${name}.json.gz`)
 writeFileSync(target, gzipSync(JSON.stringify(record), { level: 9 }))
 rmSync(dataDir, { recursive: true, force: true })

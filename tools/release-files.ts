@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { about as english } from '../apps/web/src/messages/en/pages/about.ts'
 import { about as chinese } from '../apps/web/src/messages/zh-CN/pages/about.ts'
-import { news } from '../apps/web/src/pages/about/news.ts'
+import { releaseNotes } from '../apps/web/src/pages/about/news.ts'
 import { writeChecksums } from './packaging/checksums.ts'
 import { readRelease, type Release } from './packaging/release.ts'
 
@@ -21,7 +21,7 @@ export function writeReleaseFiles(folder: string, { version, stamp, repository }
     writeFileSync(join(folder, name), text)
   }
   writeChecksums(folder)
-  const keys = news.find((entry) => entry.version === version)?.keys ?? []
+  const keys = releaseNotes.find((entry) => entry.version === version)?.keys ?? []
   const lists = [english, chinese].map((texts) => keys.map((key) => `- ${texts[key]}`).join('\n'))
   const install = `In the shell of a Proxmox VE node:\n\n\`\`\`sh\ncurl -fLO ${downloads}/install.sh && sh install.sh\n\`\`\``
   return [...lists, ...(downloads === null ? [] : [install])].join('\n\n---\n\n')

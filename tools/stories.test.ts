@@ -1,7 +1,13 @@
 import type { CallName } from '@steward/pve-client'
-import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
+import {
+  buildClusterState,
+  emptyClusterState,
+  type NodeClusterView,
+  type ClusterState,
+  type ClusterReadings,
+} from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
-import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/testing/recordings.ts'
+import { dataOf, hasRecording, recordingOf, errorStatusOf, responseTimeOf } from './replay/testing/recordings.ts'
 
 /**
  * Passes a real cluster's responses through the client's schemas and into the cluster state. The tests in replay/
@@ -10,19 +16,19 @@ import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/test
 
 /** A recorded answer as the client would return it; null if PVE refused or if nothing was recorded. */
 function answer<T>(call: CallName, name: string): T | null {
-  if (!exists(name)) return null
+  if (!hasRecording(name)) return null
   const recording = recordingOf(name)
   // The call's schema has validated the value.
-  return refusalOf(recording) === null ? (dataOf(call, recording) as T) : null
+  return errorStatusOf(recording) === null ? (dataOf(call, recording) as T) : null
 }
 
 type Story = { resources: string; prefix: string; node: string; tasks?: string }
 
-function readingsOf({ resources, prefix, node }: Story): Readings {
-  const status = answer<Readings['status']>('clusterStatus', `${prefix}-cluster-status`)
-  const ha = answer<Readings['ha']>('clusterHaStatus', `${prefix}-ha-status`)
-  const now = secondsOf(recordingOf(resources))
-  const answers: NodeAnswer[] = [{ node, status, ha, readAt: now, notAsked: status === null ? 'no-right' : null }]
+function readingsOf({ resources, prefix, node }: Story): ClusterReadings {
+  const status = answer<ClusterReadings['status']>('clusterStatus', `${prefix}-cluster-status`)
+  const ha = answer<ClusterReadings['ha']>('clusterHaStatus', `${prefix}-ha-status`)
+  const now = responseTimeOf(recordingOf(resources))
+  const answers: NodeClusterView[] = [{ node, status, ha, readAt: now, notAsked: status === null ? 'no-right' : null }]
   return {
     now,
     resources: answer('clusterResources', resources),
@@ -38,7 +44,7 @@ function readingsOf({ resources, prefix, node }: Story): Readings {
   }
 }
 
-const look = (story: Story, before: ClusterState = emptyClusterState) => assemble(readingsOf(story), before)
+const look = (story: Story, before: ClusterState = emptyClusterState) => buildClusterState(readingsOf(story), before)
 
 describe('a real cluster’s responses', () => {
   test('healthy: all three vote, nothing is unknown', () => {

@@ -1,23 +1,23 @@
 import type { GuestRow } from '@steward/contracts'
 import { type APIRequestContext, type Page } from '@playwright/test'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
-import { launch, signedIn } from './web.ts'
+import { withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
 
 const board = 'board00000000000'
 const headers = { 'x-steward': 'used' }
 
 /** Measures the time from page load until a board tile shows its service's state, on a five-year-old tablet. */
-export const boardTile: Benchmark = {
+export const boardTileBenchmark: Benchmark = {
   figures: ['board.first-tile-ms'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const steward = await startSteward(simulator)
-      const browser = await launch()
+      const browser = await launchBrowser()
       const times: number[] = []
       try {
-        const admin = await signedIn(browser, steward.url, await steward.cookie())
+        const admin = await openSignedInContext(browser, steward.url, await steward.cookie())
         const { request } = admin.context()
         await saveBoard(request, steward.url)
         const tablet = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-GB' })
@@ -35,7 +35,7 @@ export const boardTile: Benchmark = {
         await browser.close()
         await steward.stop()
       }
-      return [atMost('board.first-tile-ms', median(times), 1000, 'ms')]
+      return [resultWithMaximum('board.first-tile-ms', median(times), 1000, 'ms')]
     }),
 }
 

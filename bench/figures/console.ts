@@ -1,17 +1,17 @@
 import type { ConsoleReply, GuestRow } from '@steward/contracts'
 import { createApi, createTransport, signIn } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 const keys = 200
 
 /** Measures the latency that Steward adds to a keystroke in a console, and the time until the first frame. */
-export const consoleEcho: Benchmark = {
+export const consoleLatencyBenchmark: Benchmark = {
   figures: ['console.echo-ms', 'console.open-ms'],
   run: () =>
-    withWorld(
+    withSimulator(
       'healthy',
       async (simulator) => {
         const steward = await startSteward(simulator)
@@ -28,8 +28,8 @@ export const consoleEcho: Benchmark = {
         through.close()
         await steward.stop()
         return [
-          atMost('console.echo-ms', median(times.through) - median(times.straight), 10, 'ms'),
-          atMost('console.open-ms', openedMs, 1500, 'ms'),
+          resultWithMaximum('console.echo-ms', median(times.through) - median(times.straight), 10, 'ms'),
+          resultWithMaximum('console.open-ms', openedMs, 1500, 'ms'),
         ]
       },
       ['--quiet'],

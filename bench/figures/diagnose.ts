@@ -1,52 +1,56 @@
-import { fold, rules, runRules, type RuleInputs } from '@steward/diagnostics'
+import { groupByCause, rules, runRules, type RuleInputs } from '@steward/diagnostics'
 import { createApi, createTransport } from '@steward/pve-client'
-import { nothingObserved, observe } from '../../apps/bff/src/pve/diagnosis/observe.ts'
+import { emptyObservations, updateObservations } from '../../apps/bff/src/pve/diagnosis/observe.ts'
 import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
-import type { Source } from '../../apps/bff/src/pve/readers/cluster-poller.ts'
-import { readOnce } from '../../apps/bff/src/pve/readers/read-once.ts'
-import { seconds, systemClock } from '../../apps/bff/src/runtime/clock.ts'
-import { alternate, atMost, type Benchmark } from '../figure.ts'
-import { resourcesText, withWorld } from '../world.ts'
+import type { ReadingsSource } from '../../apps/bff/src/pve/readers/cluster-poller.ts'
+import { readClusterOnce } from '../../apps/bff/src/pve/readers/read-once.ts'
+import { unixSeconds, systemClock } from '../../apps/bff/src/runtime/clock.ts'
+import { timeAlternately, resultWithMaximum, type Benchmark } from '../figure.ts'
+import { fetchResourcesJson, withSimulator } from '../world.ts'
 
 // Warm-up rounds. A single run is short compared with a garbage collection pause.
 const warmUp = 10
 const rounds = 75
 
 /** Measures all rules on a fully read cluster of 5,000 guests, and whether they take longer per guest than with 500. */
-export const diagnose: Benchmark = {
+export const rulesBenchmark: Benchmark = {
   figures: ['diagnose.ratio-5000', 'diagnose.growth'],
   run: () =>
-    withWorld('large', async (simulator) => {
-      const text = await resourcesText(simulator)
+    withSimulator('large', async (simulator) => {
+      const text = await fetchResourcesJson(simulator)
       const transport = createTransport({ endpoints: simulator.nodes })
       const api = createApi(transport, { kind: 'token', token: simulator.readingToken })
-      const whole = await readOnce({ api, transport, clock: systemClock, guests: Number.POSITIVE_INFINITY })
+      const whole = await readClusterOnce({ api, transport, clock: systemClock, guests: Number.POSITIVE_INFINITY })
       await transport.close()
       const large = judging(whole)
       const small = judging(tenthOf(whole))
-      alternate(large.run, small.run, warmUp)
-      const against = alternate(large.run, () => JSON.parse(text), rounds)
-      const growth = alternate(large.run, small.run, rounds)
+      timeAlternately(large.run, small.run, warmUp)
+      const against = timeAlternately(large.run, () => JSON.parse(text), rounds)
+      const growth = timeAlternately(large.run, small.run, rounds)
       return [
-        atMost('diagnose.ratio-5000', against.one / against.two, 3),
-        atMost('diagnose.growth', growth.one / large.guests / (growth.two / small.guests), 1.2),
+        resultWithMaximum('diagnose.ratio-5000', against.one / against.two, 3),
+        resultWithMaximum('diagnose.growth', growth.one / large.guests / (growth.two / small.guests), 1.2),
       ]
     }),
 }
 
-function judging(source: Source) {
-  const now = seconds(systemClock)
-  const parts: RuleInputs = ruleInputsOf(source, observe(nothingObserved, source.picture(), now), newInputCache())
+function judging(source: ReadingsSource) {
+  const now = unixSeconds(systemClock)
+  const parts: RuleInputs = ruleInputsOf(
+    source,
+    updateObservations(emptyObservations, source.clusterState(), now),
+    newInputCache(),
+  )
   const none = new Map<string, never>()
   const settings = { profile: 'home', now, switches: none, thresholds: none, ignores: () => false } as const
   const run = () => {
     const outcomes = runRules(rules, withNewLists(parts), settings)
-    return fold(outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : [])))
+    return groupByCause(outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : [])))
   }
   const silent = runRules(rules, parts, settings).filter(({ state }) => state === 'crashed' || state === 'not-checked')
   // A rule that did not run would make the result look too good.
   if (silent.length > 0) throw new Error(`rules that did not run: ${silent.map(({ rule }) => rule).join(', ')}`)
-  return { run, guests: source.picture().guests.size }
+  return { run, guests: source.clusterState().guests.size }
 }
 
 /**
@@ -67,8 +71,8 @@ const copied = <T>(part: T): T => {
 }
 
 /** Reduces a world to a tenth of its nodes and what belongs to them, which is about 500 guests. */
-function tenthOf(source: Source): Source {
-  const picture = source.picture()
+function tenthOf(source: ReadingsSource): ReadingsSource {
+  const picture = source.clusterState()
   const names = new Set([...picture.nodes.keys()].toSorted().slice(0, Math.round(picture.nodes.size / 10)))
   const guests = pick(picture.guests, (_, guest) => names.has(guest.node))
   const small = {
@@ -79,11 +83,11 @@ function tenthOf(source: Source): Source {
     tasks: pick(picture.tasks, (_, task) => names.has(task.node)),
   }
   const gathered = source.gathered()
-  const facts = structuredClone(gathered.facts)
+  const facts = structuredClone(gathered.inputs)
   for (const { read, missing } of Object.values(facts))
     for (const part of [read, missing])
       for (const key of part.keys()) if (key !== '*' && !names.has(key) && !guests.has(key)) part.delete(key)
-  return { ...source, picture: () => small, gathered: () => ({ ...gathered, facts }) }
+  return { ...source, clusterState: () => small, gathered: () => ({ ...gathered, inputs: facts }) }
 }
 
 const pick = <T>(map: ReadonlyMap<string, T>, wanted: (key: string, value: T) => boolean): ReadonlyMap<string, T> =>

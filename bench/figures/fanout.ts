@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process'
 import { get } from 'node:http'
 import { join } from 'node:path'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 
 const streams = 200
 const rounds = 15
 
 /** Measures publishing one patch to 200 streams, compared with a bare server that writes the same bytes to each. */
-export const fanout: Benchmark = {
+export const fanoutBenchmark: Benchmark = {
   figures: ['live.fanout-ratio'],
   async run() {
     const ours = await open('hub')
@@ -19,7 +19,7 @@ export const fanout: Benchmark = {
     }
     ours.stop()
     bare.stop()
-    return [atMost('live.fanout-ratio', median(times.ours) / median(times.bare), 2)]
+    return [resultWithMaximum('live.fanout-ratio', median(times.ours) / median(times.bare), 2)]
   },
 }
 

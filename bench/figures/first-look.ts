@@ -1,7 +1,7 @@
 import type { ClusterStatus, FindingRow } from '@steward/contracts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 /** PVE's response time, typical of an ordinary network and node. */
 const answerMs = 20
@@ -15,7 +15,7 @@ async function firstLook(
   until: (read: Read) => Promise<number>,
   args: readonly string[] = [],
 ): Promise<number> {
-  return withWorld(
+  return withSimulator(
     scenario,
     async (simulator) => {
       await simulator.event('latency', { ms: answerMs })
@@ -80,7 +80,7 @@ const firstLookAt = ({ guests, bound, rounds, world, args }: Size): Benchmark =>
     async run() {
       const seconds: number[] = []
       for (let round = 0; round < rounds; round += 1) seconds.push(await firstLook(world, knownAt, args))
-      return [atMost(figure, median(seconds), bound, 's')]
+      return [resultWithMaximum(figure, median(seconds), bound, 's')]
     },
   }
 }
@@ -90,11 +90,11 @@ const settled: Benchmark = {
   async run() {
     const seconds: number[] = []
     for (let round = 0; round < 5; round += 1) seconds.push(await firstLook('home-lab', settledAt))
-    return [atMost('first-look.settled-seconds', median(seconds), 6, 's')]
+    return [resultWithMaximum('first-look.settled-seconds', median(seconds), 6, 's')]
   },
 }
 
-export const firstLooks: readonly Benchmark[] = [
+export const initialScanBenchmarks: readonly Benchmark[] = [
   settled,
   firstLookAt({ guests: 15, bound: 5, rounds: 5, world: 'home-lab' }),
   firstLookAt({ guests: 100, bound: 15, rounds: 5, world: 'large', args: ['--guests', '100'] }),

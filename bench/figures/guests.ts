@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
 import { startSimulator } from '@steward/testing/start-simulator'
-import { atLeast, atMost, median, type Benchmark } from '../figure.ts'
-import { startBare } from '../start-bare.ts'
+import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { startBaselineServer } from '../start-bare.ts'
 import { startSteward } from '../steward-process.ts'
 
 const run = promisify(execFile)
@@ -16,7 +16,7 @@ const connections = 20
  * Compares Steward's list of 5,000 guests with a bare Fastify route that sends the same bytes. A separate process
  * generates the load.
  */
-export const guests: Benchmark = {
+export const guestListBenchmark: Benchmark = {
   figures: ['guests.throughput-ratio', 'guests.p99-ratio'],
   async run() {
     const simulator = await startSimulator(['--scenario', 'large'])
@@ -26,7 +26,7 @@ export const guests: Benchmark = {
     const body = Buffer.from(await (await fetch(list, { headers: { cookie } })).arrayBuffer())
     // Stopping PVE freezes the cluster state during the measurement.
     await simulator.stop()
-    const bare = await startBare(body)
+    const bare = await startBaselineServer(body)
     const ours: Load[] = []
     const theirs: Load[] = []
     for (let round = 0; round < rounds; round += 1) {
@@ -37,12 +37,12 @@ export const guests: Benchmark = {
     await steward.stop()
     const ratio = (pick: (load: Load) => number) => median(ours.map(pick)) / median(theirs.map(pick))
     return [
-      atLeast(
+      resultWithMinimum(
         'guests.throughput-ratio',
         ratio((item) => item.perSecond),
         0.6,
       ),
-      atMost(
+      resultWithMaximum(
         'guests.p99-ratio',
         ratio((item) => item.p99),
         3,

@@ -4,23 +4,23 @@ import { join } from 'node:path'
 import { emptyClusterState } from '@steward/cluster-state'
 import { openDatabase, type Database } from '../../apps/bff/src/data/store/database.ts'
 import { historyStore } from '../../apps/bff/src/data/store/tables/history.ts'
-import { blockSec } from '../../apps/bff/src/pve/history/blocks.ts'
+import { seriesBlockSec } from '../../apps/bff/src/pve/history/blocks.ts'
 import { readHistory } from '../../apps/bff/src/pve/history/read-history.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 
 const cluster = 'large'
 const guests = 5000
 /** Events per guest in thirty days: it is restarted once a week, and has a problem every second month. */
 const stops = 4
 const steps = { guest: 6 * 3600, hour: 3600 }
-const begin = blockSec * 700
+const begin = seriesBlockSec * 700
 
 /**
  * Measures reading a year of one guest's history from a store with 5,000 guests after 1, 6 and 12 months, and the size
  * of that store.
  */
-export const history: Benchmark = {
+export const historyBenchmark: Benchmark = {
   figures: ['history.query-ms', 'history.query-ms-1', 'history.query-ms-6', 'history.query-ms-12', 'history.size-mib'],
   async run() {
     const folder = mkdtempSync(join(tmpdir(), 'steward-bench-'))
@@ -31,11 +31,11 @@ export const history: Benchmark = {
       for (let month = 0; month < 12; month += 1) {
         await fillMonth(database, month)
         if (![1, 6, 12].includes(month + 1)) continue
-        const ms = await timeOf(database, begin + (month + 1) * blockSec)
-        figures.push(atMost(`history.query-ms-${month + 1}`, ms, null, 'ms'))
+        const ms = await timeOf(database, begin + (month + 1) * seriesBlockSec)
+        figures.push(resultWithMaximum(`history.query-ms-${month + 1}`, ms, null, 'ms'))
       }
       const bytes = statSync(join(folder, 'steward.db')).size
-      return [...figures, atMost('history.size-mib', bytes / 1024 ** 2, 300, 'MiB')]
+      return [...figures, resultWithMaximum('history.size-mib', bytes / 1024 ** 2, 300, 'MiB')]
     } finally {
       await database.destroy()
       rmSync(folder, { recursive: true, force: true })
@@ -48,7 +48,7 @@ async function timeOf(database: Database, now: number): Promise<number> {
   const clusterView = {
     view: { access: fullAccess, rows: () => [] },
     originOf: () => ({ since: 0, lastRun: 0 }),
-    poller: { picture: () => emptyClusterState },
+    poller: { clusterState: () => emptyClusterState },
   }
   const times: number[] = []
   for (let guest = 1; guest <= 25; guest += 1) {
@@ -100,14 +100,14 @@ async function fillSubjects(database: Database) {
 }
 
 async function fillMonth(database: Database, month: number) {
-  const from = begin + month * blockSec
+  const from = begin + month * seriesBlockSec
   await database
     .insertInto('history_watch')
-    .values({ cluster, at: from, until: from + blockSec })
+    .values({ cluster, at: from, until: from + seriesBlockSec })
     .execute()
   const states = ids(guests).flatMap((subject) =>
     ids(stops).flatMap((stop) => {
-      const at = from + Math.floor(((stop - 0.5) * blockSec) / stops) + subject
+      const at = from + Math.floor(((stop - 0.5) * seriesBlockSec) / stops) + subject
       const node = `node-${subject % 50}`
       return [
         { subject, at, state: 'stopped', node },
@@ -133,8 +133,10 @@ async function fillMonth(database: Database, month: number) {
   const series = await database.selectFrom('history_series').select(['id', 'step']).execute()
   const values = series.map(({ id, step }) => ({
     series: id,
-    block: from / blockSec,
-    points: Buffer.from(Float32Array.from({ length: blockSec / step }, (_, index) => 5e10 + id * 1000 + index).buffer),
+    block: from / seriesBlockSec,
+    points: Buffer.from(
+      Float32Array.from({ length: seriesBlockSec / step }, (_, index) => 5e10 + id * 1000 + index).buffer,
+    ),
   }))
   await inParts(values, (part) => database.insertInto('history_values').values(part).execute())
 }

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
-import { fill, homeLab, routes } from '../../e2e/routes.ts'
-import { followRequests } from '../../e2e/follow-requests.ts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { trackPendingRequests } from '../../e2e/follow-requests.ts'
+import { fillRouteParams, homeLabRouteParams, routes } from '../../e2e/routes.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { untilLookedAt } from '../until-looked-at.ts'
-import { withWorld } from '../world.ts'
-import { launch, signedIn } from './web.ts'
+import { waitForInitialScan } from '../until-looked-at.ts'
+import { withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
 
 const delayMs = 300
 /** The time that a user takes between hovering over a link and clicking it. */
@@ -17,15 +17,15 @@ function withPage<Result>(
   args: readonly string[],
   use: (open: () => Promise<Page>, url: string) => Promise<Result>,
 ) {
-  return withWorld(
+  return withSimulator(
     scenario,
     async (simulator) => {
       const steward = await startSteward(simulator)
-      await untilLookedAt(steward)
-      const browser = await launch()
+      await waitForInitialScan(steward)
+      const browser = await launchBrowser()
       try {
         const cookie = await steward.cookie()
-        return await use(() => signedIn(browser, steward.url, cookie), steward.url)
+        return await use(() => openSignedInContext(browser, steward.url, cookie), steward.url)
       } finally {
         await browser.close()
         await steward.stop()
@@ -54,7 +54,7 @@ const presses = [
 ] as const
 
 /** Measures the slowest of four clicks on links, each with an empty HTTP cache and a slow network. */
-export const navigation: Benchmark = {
+export const navigationBenchmark: Benchmark = {
   figures: ['web.navigation-ratio'],
   run: () =>
     withPage('home-lab', [], async (open, url) => {
@@ -85,7 +85,7 @@ export const navigation: Benchmark = {
         console.error(`${to}: ${Math.round(median(times))} ms`)
         medians.push(median(times))
       }
-      return [atMost('web.navigation-ratio', Math.max(...medians) / delayMs, 0.5)]
+      return [resultWithMaximum('web.navigation-ratio', Math.max(...medians) / delayMs, 0.5)]
     }),
 }
 
@@ -96,15 +96,15 @@ const sumOfShifts = `new Promise((done) => {
 })`
 
 /** Measures layout shift on all cluster and settings pages, each loaded by its URL. */
-export const layoutShift: Benchmark = {
+export const layoutShiftBenchmark: Benchmark = {
   figures: ['web.layout-shift'],
   run: () =>
     withPage('home-lab', [], async (open, url) => {
       const page = await open()
-      const loaded = followRequests(page)
+      const loaded = trackPendingRequests(page)
       const shifts: number[] = []
       for (const route of routes.filter((one) => /^\/(c\/|settings)/.test(one) && !one.includes('{task}'))) {
-        await page.goto(`${url}${fill(route, { ...homeLab, cluster: 'cluster' })}`)
+        await page.goto(`${url}${fillRouteParams(route, { ...homeLabRouteParams, cluster: 'cluster' })}`)
         await page.getByRole('heading', { level: 1 }).waitFor()
         await loaded()
         await page.waitForTimeout(500)
@@ -112,7 +112,7 @@ export const layoutShift: Benchmark = {
         if (shift > 0.01) console.error(`${route}: ${shift.toFixed(3)}`)
         shifts.push(shift)
       }
-      return [atMost('web.layout-shift', Math.max(...shifts), 0.02)]
+      return [resultWithMaximum('web.layout-shift', Math.max(...shifts), 0.02)]
     }),
 }
 
@@ -120,7 +120,7 @@ export const layoutShift: Benchmark = {
 const callsOfGuestPage = (scenario: string, args: readonly string[]) =>
   withPage(scenario, args, async (open, url) => {
     const page = await open()
-    const loaded = followRequests(page)
+    const loaded = trackPendingRequests(page)
     const { rows }: { rows: { id: string; kind: string; state: string }[] } = await (
       await page.request.get(`${url}/api/clusters/cluster/guests`)
     ).json()
@@ -136,11 +136,11 @@ const callsOfGuestPage = (scenario: string, args: readonly string[]) =>
     return calls
   })
 
-export const guestPageCalls: Benchmark = {
+export const guestPageCallsBenchmark: Benchmark = {
   figures: ['web.guest-page-calls'],
   async run() {
     const calls = [await callsOfGuestPage('home-lab', []), await callsOfGuestPage('large', ['--guests', '60'])]
     console.error(`with 3 and with many nodes: ${calls.join(', ')}`)
-    return [atMost('web.guest-page-calls', Math.max(...calls), 6, 'calls')]
+    return [resultWithMaximum('web.guest-page-calls', Math.max(...calls), 6, 'calls')]
   },
 }

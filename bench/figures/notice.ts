@@ -2,12 +2,12 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { atMost, type Benchmark } from '../figure.ts'
-import { scrape } from '../scrape.ts'
+import { resultWithMaximum, type Benchmark } from '../figure.ts'
+import { scrapeMetrics } from '../scrape.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { untilLookedAt } from '../until-looked-at.ts'
-import { asRoot, withWorld } from '../world.ts'
-import { launch, signedIn } from './web.ts'
+import { waitForInitialScan } from '../until-looked-at.ts'
+import { signInAsRoot, withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
 
 /** Each round begins at a different point in Steward's polling cycle. */
 const offsetsMs = [0, 700, 1400, 2100, 2800]
@@ -15,11 +15,11 @@ const offsetsMs = [0, 700, 1400, 2100, 2800]
 type Lab = { simulator: Simulator; steward: RunningSteward; api: PveApi }
 
 const withLab = <T>(work: (lab: Lab) => Promise<T>): Promise<T> =>
-  withWorld('home-lab', async (simulator) => {
+  withSimulator('home-lab', async (simulator) => {
     const steward = await startSteward(simulator, { stored: ['cluster'] })
-    const { api, transport } = await asRoot(simulator)
+    const { api, transport } = await signInAsRoot(simulator)
     try {
-      await untilLookedAt(steward)
+      await waitForInitialScan(steward)
       return await work({ simulator, steward, api })
     } finally {
       await transport.close()
@@ -28,9 +28,9 @@ const withLab = <T>(work: (lab: Lab) => Promise<T>): Promise<T> =>
   })
 
 async function withPage<T>({ steward }: Lab, work: (page: Page) => Promise<T>): Promise<T> {
-  const browser = await launch()
+  const browser = await launchBrowser()
   try {
-    const page = await signedIn(browser, steward.url, await steward.cookie())
+    const page = await openSignedInContext(browser, steward.url, await steward.cookie())
     page.setDefaultTimeout(120_000)
     await page.goto(`${steward.url}/c/cluster`)
     await page.getByRole('heading', { level: 1 }).waitFor()
@@ -72,7 +72,7 @@ const outage = (figure: string, measure: (lab: Lab, afterMs: number) => Promise<
   async run() {
     const seconds: number[] = []
     for (const afterMs of offsetsMs) seconds.push(secondsBetween(...(await withLab((lab) => measure(lab, afterMs)))))
-    return [atMost(figure, Math.max(...seconds), 3, 's')]
+    return [resultWithMaximum(figure, Math.max(...seconds), 3, 's')]
   },
 })
 
@@ -86,7 +86,7 @@ const nodeOnPage = outage('notice.node-seconds', (lab, afterMs) =>
 const nodeInMetrics = outage('notice.scrape-seconds', (lab, afterMs) =>
   Promise.all([
     loseNode(lab, afterMs),
-    momentOf(async () => (await scrape(lab)).includes('pve_up{id="node/cedar"} 0'), 1000),
+    momentOf(async () => (await scrapeMetrics(lab)).includes('pve_up{id="node/cedar"} 0'), 1000),
   ]),
 )
 
@@ -117,7 +117,7 @@ const guestState: Benchmark = {
             )
             seconds.push(secondsBetween(endedAt, await momentOf(hasButton(page, button))))
           }
-        return [atMost('notice.guest-seconds', Math.max(...seconds), 4, 's')]
+        return [resultWithMaximum('notice.guest-seconds', Math.max(...seconds), 4, 's')]
       }),
     ),
 }
@@ -139,9 +139,9 @@ const hangingShutdown: Benchmark = {
           await lab.api.call('lxcShutdown', guest)
           seconds.push(secondsBetween(from, await momentOf(hasButton(page, 'Force stop'))))
         }
-        return [atMost('notice.hang-seconds', Math.max(...seconds), 15, 's')]
+        return [resultWithMaximum('notice.hang-seconds', Math.max(...seconds), 15, 's')]
       }),
     ),
 }
 
-export const notices: readonly Benchmark[] = [nodeOnPage, nodeInMetrics, guestState, hangingShutdown]
+export const detectionDelayBenchmarks: readonly Benchmark[] = [nodeOnPage, nodeInMetrics, guestState, hangingShutdown]

@@ -1,8 +1,8 @@
 import { createServer, type Server } from 'node:http'
 import type { FindingRow } from '@steward/contracts'
-import { atMost, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 const storages = ['nas', 'local']
@@ -11,10 +11,10 @@ const storages = ['nas', 'local']
  * Measures how long a notification takes to arrive once its problem is confirmed, as the worse of two consecutive
  * problems. The browser is closed, because PVE is then polled least often.
  */
-export const notificationDelay: Benchmark = {
+export const notificationDelayBenchmark: Benchmark = {
   figures: ['notifications.delay-ms'],
   run: () =>
-    withWorld('healthy', async (simulator) => {
+    withSimulator('healthy', async (simulator) => {
       const arrivals: number[] = []
       const service = createServer((request, response) => {
         arrivals.push(Date.now())
@@ -39,7 +39,7 @@ export const notificationDelay: Benchmark = {
         if (arrivals.length !== storages.length || begun.length !== storages.length)
           throw new Error(`${arrivals.length} messages for ${full.length} problems of ${begun.length} moments`)
         const delays = begun.map((since, index) => (arrivals[index] ?? 0) - (since + confirmSec) * 1000)
-        return [atMost('notifications.delay-ms', Math.max(...delays), 2000, 'ms')]
+        return [resultWithMaximum('notifications.delay-ms', Math.max(...delays), 2000, 'ms')]
       } finally {
         await steward.stop()
         service.close()

@@ -1,17 +1,17 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { writeProgram } from '../../tools/program-folder.ts'
-import { atMost, type Benchmark } from '../figure.ts'
+import { writeProgramDirectory } from '../../tools/program-folder.ts'
+import { resultWithMaximum, type Benchmark } from '../figure.ts'
 
 /** Counts the files in the Debian package, excluding Node's. The npm package has the same files without SQLite. */
-export const packageFiles: Benchmark = {
+export const packageFileCountBenchmark: Benchmark = {
   figures: ['package.files'],
   async run() {
     const folder = mkdtempSync(join(tmpdir(), 'steward-files-'))
-    writeProgram(folder)
+    writeProgramDirectory(folder)
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
     rmSync(folder, { recursive: true })
-    return [atMost('package.files', files.length, 100, 'files')]
+    return [resultWithMaximum('package.files', files.length, 100, 'files')]
   },
 }

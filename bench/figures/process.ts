@@ -1,17 +1,17 @@
 import { get } from 'node:http'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { residentMib } from '../process-load.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 const minute = 60_000
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
 /** Measures the time from spawning the process to the first 200 on /readyz, for the bundle and for the sources. */
-export const startTime: Benchmark = {
+export const startTimeBenchmark: Benchmark = {
   figures: ['start.ready-ms', 'start.sources-ready-ms'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const bundle: number[] = []
       const sources: number[] = []
       const time = async (script: string) => {
@@ -26,17 +26,17 @@ export const startTime: Benchmark = {
         sources.push(await time('apps/bff/src/main.ts'))
       }
       return [
-        atMost('start.ready-ms', median(bundle), null, 'ms'),
-        atMost('start.sources-ready-ms', median(sources), null, 'ms'),
+        resultWithMaximum('start.ready-ms', median(bundle), null, 'ms'),
+        resultWithMaximum('start.sources-ready-ms', median(sources), null, 'ms'),
       ]
     }),
 }
 
 /** Measures peak resident memory during five busy minutes with 5,000 guests and 200 streams. */
-export const memory: Benchmark = {
+export const peakMemoryBenchmark: Benchmark = {
   figures: ['memory.rss-mib'],
   run: () =>
-    withWorld('large', async (simulator) => {
+    withSimulator('large', async (simulator) => {
       const steward = await startSteward(simulator)
       const close = await openStreams(steward, 200)
       let highest = 0
@@ -47,7 +47,7 @@ export const memory: Benchmark = {
       }
       close()
       await steward.stop()
-      return [atMost('memory.rss-mib', highest, 256, 'MiB')]
+      return [resultWithMaximum('memory.rss-mib', highest, 256, 'MiB')]
     }),
 }
 
@@ -56,11 +56,11 @@ export const memory: Benchmark = {
  * users. All variants run at the same time, each with its own world, so that a ten-minute poll falls into either all
  * windows or none.
  */
-export const requests: Benchmark = {
+export const pveRequestRateBenchmark: Benchmark = {
   figures: ['pve.requests-per-minute', 'pve.requests-ratio-50-browsers'],
   async run() {
     const count = (browsers: number) =>
-      withWorld('home-lab', async (simulator) => {
+      withSimulator('home-lab', async (simulator) => {
         const steward = await startSteward(simulator)
         const begin = Date.now()
         const close = await openPeople(steward, browsers)
@@ -74,8 +74,8 @@ export const requests: Benchmark = {
       })
     const [alone = 0, one = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
     return [
-      atMost('pve.requests-per-minute', alone, 20, '1/min'),
-      atMost('pve.requests-ratio-50-browsers', fifty / one, 1.2),
+      resultWithMaximum('pve.requests-per-minute', alone, 20, '1/min'),
+      resultWithMaximum('pve.requests-ratio-50-browsers', fifty / one, 1.2),
     ]
   },
 }

@@ -1,9 +1,9 @@
-import { atMost, type Benchmark } from '../figure.ts'
-import { peakMib, processorSec } from '../process-load.ts'
+import { resultWithMaximum, type Benchmark } from '../figure.ts'
+import { peakMib, cpuSecondsUsed } from '../process-load.ts'
 import { startSteward } from '../steward-process.ts'
-import { untilLookedAt } from '../until-looked-at.ts'
-import { withWorld } from '../world.ts'
-import { launch, signedIn } from './web.ts'
+import { waitForInitialScan } from '../until-looked-at.ts'
+import { withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
 
 const minute = 60_000
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
@@ -15,34 +15,34 @@ const measuredMin = 10
 const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
   figures: [figure],
   run: () =>
-    withWorld(scenario, async (simulator) => {
+    withSimulator(scenario, async (simulator) => {
       const steward = await startSteward(simulator)
-      await untilLookedAt(steward)
+      await waitForInitialScan(steward)
       await wait(2 * minute)
-      const before = processorSec(steward.pid)
+      const before = cpuSecondsUsed(steward.pid)
       await wait(measuredMin * minute)
-      const perMinute = (processorSec(steward.pid) - before) / measuredMin
+      const perMinute = (cpuSecondsUsed(steward.pid) - before) / measuredMin
       await steward.stop()
-      return [atMost(figure, perMinute, bound, 's/min')]
+      return [resultWithMaximum(figure, perMinute, bound, 's/min')]
     }),
 })
 
-export const quietSmall = quiet('cpu.quiet-15', 'home-lab', 0.1)
-export const quietLarge = quiet('cpu.quiet-5000', 'large', 2)
+export const smallIdleCpuBenchmark = quiet('cpu.quiet-15', 'home-lab', 0.1)
+export const largeIdleCpuBenchmark = quiet('cpu.quiet-5000', 'large', 2)
 
 /**
  * With one browser on a home lab's overview, measures the peak memory of the first five minutes, and the requests to
  * PVE in the five minutes after the initial scan.
  */
-export const memorySmall: Benchmark = {
+export const homeLabMemoryBenchmark: Benchmark = {
   figures: ['memory.small-mib', 'pve.requests-open-overview'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const steward = await startSteward(simulator, { stored: ['cluster'] })
       const start = Date.now()
-      const browser = await launch()
+      const browser = await launchBrowser()
       try {
-        const page = await signedIn(browser, steward.url, await steward.cookie())
+        const page = await openSignedInContext(browser, steward.url, await steward.cookie())
         await page.goto(`${steward.url}/c/cluster`)
         await page.getByRole('heading', { level: 1 }).waitFor()
         const requestsAt = async (minutes: number) => {
@@ -53,8 +53,8 @@ export const memorySmall: Benchmark = {
         await wait(start + 5 * minute - Date.now())
         const peak = peakMib(steward.pid)
         return [
-          atMost('memory.small-mib', peak, 150, 'MiB'),
-          atMost('pve.requests-open-overview', ((await requestsAt(7)) - before) / 5, 60, '1/min'),
+          resultWithMaximum('memory.small-mib', peak, 150, 'MiB'),
+          resultWithMaximum('pve.requests-open-overview', ((await requestsAt(7)) - before) / 5, 60, '1/min'),
         ]
       } finally {
         await browser.close()

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import type { PveApi } from '@steward/pve-client'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { asRoot, withWorld } from '../world.ts'
+import { signInAsRoot, withSimulator } from '../world.ts'
 
 /** At this simulation speed, the task that starts a VM takes 3 s. */
 const speed = '0.4'
@@ -15,15 +15,15 @@ const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 /**
  * Measures the overhead that the engine adds to starting a guest: replanning, saving, sending, following and verifying.
  */
-export const runs: Benchmark = {
+export const runOverheadBenchmark: Benchmark = {
   figures: ['run.overhead-ratio', 'run.overhead-ms'],
   run: () =>
-    withWorld(
+    withSimulator(
       'home-lab',
       async (simulator) => {
         const steward = await startSteward(simulator)
         const cookie = await steward.cookie()
-        const { api, transport } = await asRoot(simulator)
+        const { api, transport } = await signInAsRoot(simulator)
         const ours: number[] = []
         const bare: number[] = []
         for (let round = 0; round < rounds; round += 1) {
@@ -35,8 +35,8 @@ export const runs: Benchmark = {
         await transport.close()
         await steward.stop()
         return [
-          atMost('run.overhead-ratio', median(ours) / median(bare), 1.5),
-          atMost('run.overhead-ms', median(ours) - median(bare), null, 'ms'),
+          resultWithMaximum('run.overhead-ratio', median(ours) / median(bare), 1.5),
+          resultWithMaximum('run.overhead-ms', median(ours) - median(bare), null, 'ms'),
         ]
       },
       ['--speed', speed],
@@ -49,15 +49,15 @@ const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTt
 const ofClone = { ciuser: 'lena', sshkeys: encodeURIComponent(key) }
 
 /** Measures cloning a template twenty times, each clone with its own settings. */
-export const cloning: Benchmark = {
+export const cloningBenchmark: Benchmark = {
   figures: ['clone.batch-ratio'],
   run: () =>
-    withWorld(
+    withSimulator(
       'home-lab',
       async (simulator) => {
         const steward = await startSteward(simulator)
         const cookie = await steward.cookie()
-        const { api, transport } = await asRoot(simulator)
+        const { api, transport } = await signInAsRoot(simulator)
         const { count, atOnce } = clones
         const ours: number[] = []
         const bare: number[] = []
@@ -77,7 +77,7 @@ export const cloning: Benchmark = {
         }
         await transport.close()
         await steward.stop()
-        return [atMost('clone.batch-ratio', median(ours) / median(bare), 1.3)]
+        return [resultWithMaximum('clone.batch-ratio', median(ours) / median(bare), 1.3)]
       },
       ['--speed', speed],
     ),
@@ -88,10 +88,10 @@ const answerMs = 20
 const saved = Array.from({ length: 20 }, (_, at) => 201 + at)
 
 /** Measures the time between the first and last snapshot request of a save point, as the nodes receive them. */
-export const savePoints: Benchmark = {
+export const savePointBenchmark: Benchmark = {
   figures: ['savepoint.spread-ms'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const guests = saved.map((vmid, at) => ({
         vmid,
         type: 'qemu',
@@ -114,7 +114,7 @@ export const savePoints: Benchmark = {
         spreads.push(Math.max(...times) - Math.min(...times))
       }
       await steward.stop()
-      return [atMost('savepoint.spread-ms', median(spreads), 1000, 'ms')]
+      return [resultWithMaximum('savepoint.spread-ms', median(spreads), 1000, 'ms')]
     }),
 }
 

@@ -1,23 +1,23 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { container } from '../../packages/pve-simulator/src/scenarios/builders/common.ts'
+import { describeContainer } from '../../packages/pve-simulator/src/scenarios/builders/common.ts'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { peakMib } from '../process-load.ts'
-import { scrape } from '../scrape.ts'
-import { startBare } from '../start-bare.ts'
+import { scrapeMetrics } from '../scrape.ts'
+import { startBaselineServer } from '../start-bare.ts'
 import { startSteward } from '../steward-process.ts'
-import { untilLookedAt } from '../until-looked-at.ts'
-import { withWorld } from '../world.ts'
+import { waitForInitialScan } from '../until-looked-at.ts'
+import { withSimulator } from '../world.ts'
 
 /** Compares scraping the metrics of 5,000 guests with a bare route that sends the same bytes. */
-export const scrapeRatio: Benchmark = {
+export const metricsScrapeBenchmark: Benchmark = {
   figures: ['metrics.scrape-ratio', 'metrics.scrape-ms'],
   run: () =>
-    withWorld('large', async (simulator) => {
+    withSimulator('large', async (simulator) => {
       const steward = await startSteward(simulator)
-      await untilLookedAt(steward)
-      const read = () => scrape({ steward, simulator, encoding: 'identity' })
-      const bare = await startBare(await read())
+      await waitForInitialScan(steward)
+      const read = () => scrapeMetrics({ steward, simulator, encoding: 'identity' })
+      const bare = await startBaselineServer(await read())
       const ours: number[] = []
       const theirs: number[] = []
       for (let round = 0; round < 21; round += 1) {
@@ -27,8 +27,8 @@ export const scrapeRatio: Benchmark = {
       bare.stop()
       await steward.stop()
       return [
-        atMost('metrics.scrape-ratio', median(ours) / median(theirs), null),
-        atMost('metrics.scrape-ms', median(ours), null, 'ms'),
+        resultWithMaximum('metrics.scrape-ratio', median(ours) / median(theirs), null),
+        resultWithMaximum('metrics.scrape-ms', median(ours), null, 'ms'),
       ]
     }),
 }
@@ -51,7 +51,7 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
   const scrapeAll = async () => {
     for (let left = laterScrapes; left > 0;) {
       try {
-        for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
+        for (const cluster of ['cluster', ...further]) await scrapeMetrics({ steward, simulator, cluster })
         if (look.isOver) left -= 1
       } catch (error) {
         // During the initial scan, the simulator may be too busy to check the token in time.
@@ -62,7 +62,7 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
     }
   }
   try {
-    await Promise.all([scrapeAll(), untilLookedAt(steward).then(() => (look.isOver = true))])
+    await Promise.all([scrapeAll(), waitForInitialScan(steward).then(() => (look.isOver = true))])
     return peakMib(steward.pid)
   } finally {
     await steward.stop()
@@ -72,30 +72,30 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
 /**
  * Compares peak memory per guest at 20,000 and at 2,000 guests, above a baseline of the same 32 nodes without guests.
  */
-export const memoryGrowth: Benchmark = {
+export const memoryGrowthBenchmark: Benchmark = {
   figures: ['scale.memory-growth', 'scale.memory-mib-20000'],
   async run() {
-    const peakWith = (guests: number) => withWorld('large', peakOf, ['--guests', String(guests)])
+    const peakWith = (guests: number) => withSimulator('large', peakOf, ['--guests', String(guests)])
     const [empty = 0, small = 0, large = 0] = await Promise.all([0, 2000, 20_000].map(peakWith))
     return [
-      atMost('scale.memory-growth', (large - empty) / 20_000 / ((small - empty) / 2000), 1.2),
-      atMost('scale.memory-mib-0', empty, null, 'MiB'),
-      atMost('scale.memory-mib-2000', small, null, 'MiB'),
-      atMost('scale.memory-mib-20000', large, null, 'MiB'),
+      resultWithMaximum('scale.memory-growth', (large - empty) / 20_000 / ((small - empty) / 2000), 1.2),
+      resultWithMaximum('scale.memory-mib-0', empty, null, 'MiB'),
+      resultWithMaximum('scale.memory-mib-2000', small, null, 'MiB'),
+      resultWithMaximum('scale.memory-mib-20000', large, null, 'MiB'),
     ]
   },
 }
 
 /** Tests both capacity limits at once: 50 clusters, each with three nodes and 400 guests. */
-export const manyClusters: Benchmark = {
+export const manyClustersBenchmark: Benchmark = {
   figures: ['scale.memory-mib-50-clusters'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const { guests: present } = await simulator.ask<{ guests: unknown[] }>('/world')
       const guests = Array.from({ length: 400 - present.length }, (_, index) =>
-        container([2000 + index, `app-${index}`, simulator.nodes[index % 3]?.name ?? ''], { memory: 64 }),
+        describeContainer([2000 + index, `app-${index}`, simulator.nodes[index % 3]?.name ?? ''], { memory: 64 }),
       )
       await simulator.ask('/world', { guests })
-      return [atMost('scale.memory-mib-50-clusters', await peakOf(simulator, 50), null, 'MiB')]
+      return [resultWithMaximum('scale.memory-mib-50-clusters', await peakOf(simulator, 50), null, 'MiB')]
     }),
 }

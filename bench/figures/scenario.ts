@@ -1,7 +1,7 @@
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
-import { launch, signedIn } from './web.ts'
+import { withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
 
 const scenarios = ['stale-locks', 'healthy', 'three-nodes-one-dead', 'home-lab', 'split']
 /** The headlines of the overview while its lists load, and before it knows anything. */
@@ -10,13 +10,13 @@ const unknown = /^(Overview|Connecting|Checking)/
 /**
  * Measures in a browser how long the demo takes from choosing another scenario to the first headline about its cluster.
  */
-export const scenarioChange: Benchmark = {
+export const scenarioChangeBenchmark: Benchmark = {
   figures: ['demo.scenario-seconds'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const steward = await startSteward(simulator, { demo: true })
-      const browser = await launch()
-      const page = await signedIn(browser, steward.url, await steward.cookie())
+      const browser = await launchBrowser()
+      const page = await openSignedInContext(browser, steward.url, await steward.cookie())
       await page.goto(steward.url)
       const seconds: number[] = []
       for (const scenario of scenarios) {
@@ -30,6 +30,6 @@ export const scenarioChange: Benchmark = {
       }
       await browser.close()
       await steward.stop()
-      return [atMost('demo.scenario-seconds', median(seconds), 3, 's')]
+      return [resultWithMaximum('demo.scenario-seconds', median(seconds), 3, 's')]
     }),
 }

@@ -1,30 +1,30 @@
-import { calls } from '@steward/pve-client'
+import { pveCalls } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, diffRows, emptyClusterState, type ClusterState } from '@steward/cluster-state'
-import { createView } from '../../apps/bff/src/pve/live/views.ts'
+import { buildClusterState, diffRows, emptyClusterState, type ClusterState } from '@steward/cluster-state'
+import { createFilteredCollections } from '../../apps/bff/src/pve/live/views.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
-import { alternate, atMost, type Benchmark } from '../figure.ts'
-import { resourcesText, withWorld } from '../world.ts'
+import { timeAlternately, resultWithMaximum, type Benchmark } from '../figure.ts'
+import { fetchResourcesJson, withSimulator } from '../world.ts'
 
-const reply = calls.clusterResources.reply
+const reply = pveCalls.clusterResources.reply
 
 /** Compares parsing, validating, normalizing and diffing a list of 5,000 guests with only parsing its JSON. */
 /** Findings are left empty, because this benchmark is about the guests. */
 const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, never>() })
 
-export const snapshotBuild: Benchmark = {
+export const clusterStateBuildBenchmark: Benchmark = {
   figures: ['snapshot.build-ratio'],
   run: () =>
-    withWorld('large', async (simulator) => {
-      const text = await resourcesText(simulator)
+    withSimulator('large', async (simulator) => {
+      const text = await fetchResourcesJson(simulator)
       const changed = changeSome(text, 0.01)
       const first = build(text, 1000, emptyClusterState)
-      const { one, two } = alternate(
+      const { one, two } = timeAlternately(
         () => diffRows(first.guests, build(changed, 1010, first).guests),
         () => JSON.parse(changed),
         25,
       )
-      return [atMost('snapshot.build-ratio', one / two, 4)]
+      return [resultWithMaximum('snapshot.build-ratio', one / two, 4)]
     }),
 }
 
@@ -32,15 +32,15 @@ export const snapshotBuild: Benchmark = {
  * Compares the size of a patch with that of the whole list: for 50 changed guests, and for all running guests after ten
  * real seconds.
  */
-export const liveBytes: Benchmark = {
+export const patchSizeBenchmark: Benchmark = {
   figures: ['live.tick-bytes-ratio', 'live.busy-tick-bytes-ratio'],
   run: () =>
-    withWorld('large', async (simulator) => {
+    withSimulator('large', async (simulator) => {
       let now = 1000
       let picture = emptyClusterState
       const read = async () => {
         now += 10
-        picture = build(await resourcesText(simulator), now, picture)
+        picture = build(await fetchResourcesJson(simulator), now, picture)
         return picture
       }
       await read()
@@ -49,7 +49,7 @@ export const liveBytes: Benchmark = {
       await read()
       await simulator.advance(10)
       await read()
-      const view = createView(fullAccess, shown(picture), now, 1)
+      const view = createFilteredCollections(fullAccess, shown(picture), now, 1)
       const whole = view.bytes('guests').length
       const bytesOf = (next: ClusterState) =>
         view
@@ -64,8 +64,8 @@ export const liveBytes: Benchmark = {
         fifty.set(id, { ...row, cpu: (row.cpu ?? 0) + 0.05, state: row.state === 'stopped' ? 'running' : 'stopped' })
       const tick = bytesOf({ ...picture, guests: fifty })
       return [
-        atMost('live.tick-bytes-ratio', tick / whole, 0.03),
-        atMost('live.busy-tick-bytes-ratio', busy / whole, 0.15),
+        resultWithMaximum('live.tick-bytes-ratio', tick / whole, 0.03),
+        resultWithMaximum('live.busy-tick-bytes-ratio', busy / whole, 0.15),
       ]
     }),
 }
@@ -73,7 +73,7 @@ export const liveBytes: Benchmark = {
 function build(text: string, now: number, before: ClusterState): ClusterState {
   const parsed: { data: unknown } = JSON.parse(text)
   const resources: readonly PveResource[] = reply.parse(parsed.data)
-  return assemble(
+  return buildClusterState(
     {
       now,
       resources,

@@ -5,9 +5,9 @@ import { Readable } from 'node:stream'
 import type { Upload } from '@steward/contracts'
 import { createTransport, signIn } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { atLeast, atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 /** `STEWARD_BENCH_UPLOAD_MIB` makes the file smaller on a busy machine. */
 const mib = Number(process.env['STEWARD_BENCH_UPLOAD_MIB'] ?? 4096)
@@ -17,10 +17,10 @@ const rounds = 3
 const place = { node: 'ash', storage: 'local', content: 'iso' }
 
 /** Compares uploading a file through Steward with posting it directly to the simulator. */
-export const uploads: Benchmark = {
+export const uploadBenchmark: Benchmark = {
   figures: ['upload.throughput-ratio', 'upload.memory-mib'],
   run: () =>
-    withWorld('healthy', async (simulator) => {
+    withSimulator('healthy', async (simulator) => {
       const steward = await startSteward(simulator)
       const cookie = await steward.cookie()
       const straight: number[] = []
@@ -35,8 +35,8 @@ export const uploads: Benchmark = {
       clearInterval(look)
       await steward.stop()
       return [
-        atLeast('upload.throughput-ratio', median(straight) / median(through), 0.7),
-        atMost('upload.memory-mib', most - before, 64, 'MiB'),
+        resultWithMinimum('upload.throughput-ratio', median(straight) / median(through), 0.7),
+        resultWithMaximum('upload.memory-mib', most - before, 64, 'MiB'),
       ]
     }),
 }

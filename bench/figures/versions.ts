@@ -5,7 +5,7 @@ import { versionKinds } from '@steward/contracts'
 import { openDatabase } from '../../apps/bff/src/data/store/database.ts'
 import { versionStore } from '../../apps/bff/src/data/store/tables/versions.ts'
 import { changesBetween } from '../../apps/bff/src/pve/versions/settings.ts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 
 const guests = 5000
 const changes = 10
@@ -13,14 +13,14 @@ const begin = 1_790_000_000
 const yearSec = 365 * 86_400
 
 /** Measures the version store after a year in which each of 5,000 guests was changed ten times. */
-export const versions: Benchmark = {
+export const versionStoreBenchmark: Benchmark = {
   figures: ['versions.size-mib', 'versions.guest-ms', 'versions.list-ms'],
   async run() {
     const folder = mkdtempSync(join(tmpdir(), 'steward-bench-'))
     try {
       await fill(folder)
       const size = statSync(join(folder, 'steward.db')).size / 1024 ** 2
-      return [atMost('versions.size-mib', size, 200, 'MiB'), ...(await readingTimes(folder))]
+      return [resultWithMaximum('versions.size-mib', size, 200, 'MiB'), ...(await readingTimes(folder))]
     } finally {
       rmSync(folder, { recursive: true, force: true })
     }
@@ -47,7 +47,10 @@ async function readingTimes(folder: string) {
     all.push(performance.now() - between)
   }
   await database.destroy()
-  return [atMost('versions.guest-ms', median(one), null, 'ms'), atMost('versions.list-ms', median(all), null, 'ms')]
+  return [
+    resultWithMaximum('versions.guest-ms', median(one), null, 'ms'),
+    resultWithMaximum('versions.list-ms', median(all), null, 'ms'),
+  ]
 }
 
 async function fill(folder: string) {

@@ -1,8 +1,8 @@
 import type { ClusterStatus } from '@steward/contracts'
 import { defaultTimeouts } from '@steward/pve-client'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { withWorld } from '../world.ts'
+import { withSimulator } from '../world.ts'
 
 const scenario = 'large'
 const rounds = 5
@@ -12,10 +12,10 @@ const betweenLooksMs = 50
  * Measures the time from startup until each of 32 nodes has reported its view of the quorum or is marked silent. Four
  * of them accept connections but never respond.
  */
-export const views: Benchmark = {
+export const quorumViewsBenchmark: Benchmark = {
   figures: ['views.time-ratio'],
   run: () =>
-    withWorld(
+    withSimulator(
       scenario,
       async (simulator) => {
         for (const { name } of simulator.nodes.filter((_, at) => at % 8 === 5))
@@ -35,7 +35,7 @@ export const views: Benchmark = {
           times.push(performance.now() - begin)
           await steward.stop()
         }
-        return [atMost('views.time-ratio', median(times) / defaultTimeouts.connectMs, 1.2)]
+        return [resultWithMaximum('views.time-ratio', median(times) / defaultTimeouts.connectMs, 1.2)]
       },
       ['--guests', '200'],
     ),

@@ -1,22 +1,22 @@
 import { chromium, type Browser } from '@playwright/test'
 import { findBrowser } from '../../e2e/find-browser.ts'
-import { followRequests } from '../../e2e/follow-requests.ts'
-import { entryKib, pageKib, sizeBounds } from '../../e2e/page-sizes.ts'
-import { atMost, median, type Benchmark } from '../figure.ts'
+import { trackPendingRequests } from '../../e2e/follow-requests.ts'
+import { entryKib, pageKib, pageSizeLimitsKib } from '../../e2e/page-sizes.ts'
+import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
-import { untilLookedAt } from '../until-looked-at.ts'
-import { withWorld } from '../world.ts'
+import { waitForInitialScan } from '../until-looked-at.ts'
+import { withSimulator } from '../world.ts'
 
 /** Measures the bytes transferred until the first paint, until the overview is complete, and for a board. */
-export const webSize: Benchmark = {
+export const pageSizeBenchmark: Benchmark = {
   figures: ['web.entry-gzip-kib', 'web.overview-gzip-kib', 'board.gzip-kib'],
   run: () =>
-    withWorld('home-lab', async (simulator) => {
+    withSimulator('home-lab', async (simulator) => {
       const steward = await startSteward(simulator)
-      const browser = await launch()
+      const browser = await launchBrowser()
       try {
-        const page = await signedIn(browser, steward.url, await steward.cookie())
-        const loaded = followRequests(page)
+        const page = await openSignedInContext(browser, steward.url, await steward.cookie())
+        const loaded = trackPendingRequests(page)
         const overview = await pageKib(page, '/index.html', async () => {
           await page.goto(`${steward.url}/c/cluster`)
           await page.getByRole('heading', { level: 1 }).waitFor()
@@ -28,9 +28,9 @@ export const webSize: Benchmark = {
           await page.getByRole('heading').waitFor()
         })
         return [
-          atMost('web.entry-gzip-kib', await entryKib(steward.url), sizeBounds.entry, 'KiB'),
-          atMost('web.overview-gzip-kib', overview, sizeBounds.overview, 'KiB'),
-          atMost('board.gzip-kib', board, sizeBounds.board, 'KiB'),
+          resultWithMaximum('web.entry-gzip-kib', await entryKib(steward.url), pageSizeLimitsKib.entry, 'KiB'),
+          resultWithMaximum('web.overview-gzip-kib', overview, pageSizeLimitsKib.overview, 'KiB'),
+          resultWithMaximum('board.gzip-kib', board, pageSizeLimitsKib.board, 'KiB'),
         ]
       } finally {
         await browser.close()
@@ -40,12 +40,12 @@ export const webSize: Benchmark = {
 }
 
 /** Compares opening and filtering the guest list with 5,000 guests and with 50. */
-export const webList: Benchmark = {
+export const guestListPageBenchmark: Benchmark = {
   figures: ['web.list-5000-ratio'],
   async run() {
     const many = await listTimes('large', [])
     const few = await listTimes('large', ['--guests', '50'])
-    return [atMost('web.list-5000-ratio', median(many) / median(few), 1.5)]
+    return [resultWithMaximum('web.list-5000-ratio', median(many) / median(few), 1.5)]
   },
 }
 
@@ -60,15 +60,15 @@ const pressAndWait = `new Promise((done) => {
 })`
 
 /** Measures the time from clicking "Edit" in a guest's hardware list until a field accepts input. */
-export const formOpen: Benchmark = {
+export const formOpenBenchmark: Benchmark = {
   figures: ['form.open-ms'],
   run: () =>
-    withWorld('healthy', async (simulator) => {
+    withSimulator('healthy', async (simulator) => {
       const steward = await startSteward(simulator)
-      const browser = await launch()
+      const browser = await launchBrowser()
       const times: number[] = []
       try {
-        const page = await signedIn(browser, steward.url, await steward.cookie())
+        const page = await openSignedInContext(browser, steward.url, await steward.cookie())
         for (let round = 0; round < 6; round += 1) {
           await page.goto(`${steward.url}/c/cluster/guests/101/hardware`)
           await page.getByRole('main').getByText('Edit', { exact: true }).first().hover()
@@ -83,21 +83,21 @@ export const formOpen: Benchmark = {
         await browser.close()
         await steward.stop()
       }
-      return [atMost('form.open-ms', median(times), null, 'ms')]
+      return [resultWithMaximum('form.open-ms', median(times), null, 'ms')]
     }),
 }
 
 const listTimes = (scenario: string, args: readonly string[]) =>
-  withWorld(
+  withSimulator(
     scenario,
     async (simulator) => {
       const steward = await startSteward(simulator)
       // The initial scan of 5,000 guests keeps the server and the simulator busy, and has its own benchmark.
-      await untilLookedAt(steward)
-      const browser = await launch()
+      await waitForInitialScan(steward)
+      const browser = await launchBrowser()
       const times: number[] = []
       try {
-        const page = await signedIn(browser, steward.url, await steward.cookie())
+        const page = await openSignedInContext(browser, steward.url, await steward.cookie())
         // The first visit warms the HTTP cache and is not counted.
         for (let round = 0; round < 6; round += 1) {
           const start = performance.now()
@@ -117,7 +117,7 @@ const listTimes = (scenario: string, args: readonly string[]) =>
     args,
   )
 
-export function launch(): Promise<Browser> {
+export function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser()
   return chromium.launch({
     ...(executablePath === null ? {} : { executablePath }),
@@ -131,7 +131,7 @@ export function launch(): Promise<Browser> {
   })
 }
 
-export async function signedIn(browser: Browser, url: string, cookie: string) {
+export async function openSignedInContext(browser: Browser, url: string, cookie: string) {
   const context = await browser.newContext({ locale: 'en-GB', viewport: { width: 1440, height: 900 } })
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, url }])

@@ -1,4 +1,4 @@
-import { isNotTooWide } from '../every-route.ts'
+import { fitsViewportWidth } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a guest is restored in place from its backup, after its name was typed', async ({ page, openSignedIn }) => {
@@ -6,7 +6,7 @@ test('a guest is restored in place from its backup, after its name was typed', a
   await page.getByRole('link', { name: 'Restore', exact: true }).click()
   const backups = page.getByRole('region', { name: 'Backups', exact: true })
   await expect(backups.getByRole('listitem').first()).toContainText('nas')
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
   await backups.getByRole('link', { name: 'Replace guest' }).first().click()
   await expect(page.getByText('All changes since the backup are lost').first()).toBeVisible()
   await expect(page.getByRole('button', { name: /^Restore nextcloud/ })).toBeInViewport()

@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -25,8 +25,8 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await expect(page.getByText(new RegExp(`^${second} .* position 1`))).toBeAttached()
   await page.keyboard.press('Space')
   await expect(names.first()).toHaveValue(second)
-  expect(await seriousFindings(page)).toEqual([])
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByLabel('Name for the household').first().fill('Films')
   await page.getByText('Details').first().click()
   await page.getByLabel('start it', { exact: true }).check()
@@ -59,7 +59,7 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
 
   await films.getByRole('button').click()
   await tablet.getByRole('button', { name: 'Start' }).click()
-  expect(await seriousFindings(tablet)).toEqual([])
+  expect(await accessibilityViolations(tablet)).toEqual([])
   for (const digit of '2469') await tablet.getByRole('button', { name: digit, exact: true }).click()
   await tablet.getByRole('button', { name: 'OK' }).click()
   await expect(tablet.getByText('Wrong PIN, 4 tries left')).toBeVisible()

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { findProgram } from '@steward/testing/find-program'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
-import { putAway } from '../put-away.ts'
-import { calm, expect, startServer, test } from '../world.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
+import { waitForOfflineCache } from '../put-away.ts'
+import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
 
 const isWanted = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('certutil')
 
@@ -42,8 +42,8 @@ test('a browser that trusts only the root certificate opens Steward without a wa
     const page = await past.newPage({ ignoreHTTPSErrors: true, baseURL: server.url, locale: 'en-GB' })
     await page.goto('/certificate')
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-    expect(await seriousFindings(page)).toEqual([])
-    expect(await isNotTooWide(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
     const downloading = page.waitForEvent('download')
     await page.getByRole('link', { name: 'Download' }).first().click()
     mkdirSync(join(home, 'Downloads'))
@@ -58,8 +58,8 @@ test('a browser that trusts only the root certificate opens Steward without a wa
     const trusting = await open()
     const trusted = await trusting.newPage()
     await signInByForm(trusted)
-    await expect(trusted.getByRole('heading', { level: 1 })).toHaveText(calm)
-    await putAway(trusted)
+    await expect(trusted.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await waitForOfflineCache(trusted)
     await trusting.setOffline(true)
     await trusted.goto('/')
     await trusted.getByRole('link', { name: 'Guests' }).first().click()

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
@@ -45,7 +45,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
   await expect(confirm).toHaveAttribute('aria-disabled', 'true')
   await confirm.click({ force: true })
   await attic.getByLabel('The host key on the node is the same').check()
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await confirm.click()
 
   await expect(verdict).toHaveText(/^Host key confirmed\./)
@@ -53,7 +53,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
   await expect(commands).toContainText('/etc/ssh/steward_authorized_keys')
   await expect(commands).toContainText('sshd -t && systemctl reload ssh')
   await expect(commands).toContainText('restrict,command="/usr/local/sbin/steward-dispatch" ssh-ed25519 ')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await attic.getByRole('button', { name: 'Test', exact: true }).click()
   await expect(verdict).toHaveText('Steward runs the listed commands on this node')
   await expect(attic.getByText(/^Last tested \d\d:\d\d$/)).toBeVisible()
@@ -61,7 +61,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
   const probes = attic.getByRole('list', { name: 'Checks' })
   await expect(probes.getByText('File transfer')).toBeVisible()
   await expect(probes.getByText('failed', { exact: true })).toHaveCount(0)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 
   await page.goto('/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
@@ -84,7 +84,7 @@ test('a changed host key is refused with advice, and a run waits for a user agai
   await expect(verdict).toHaveText('The SSH host key differs from the confirmed one')
   await expect(attic.getByText(/^SHA256:/)).toHaveCount(2)
   await expect(attic.getByText('the connection may be intercepted', { exact: false })).toBeVisible()
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 
   await page.goto('/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
@@ -114,8 +114,8 @@ test.describe('on a phone', () => {
     await attic.getByRole('button', { name: 'Show host key' }).tap()
     await expect(attic.getByRole('heading', { level: 3 })).toHaveText(/is unreachable/)
     await expect(attic.getByText('Last attempt failed: unreachable')).toBeVisible()
-    expect(await isNotTooWide(page)).toBe(true)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
   })
 })
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(240_000)
@@ -32,7 +32,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByRole('button', { name: 'Show certificate' }).click()
   await expect(page.getByText('Already confirmed for connection second')).toBeVisible()
   await page.getByLabel('Password of root@pam on the joining node').fill(password)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('Password of root@pam in the cluster').fill('wrong')
   await page.getByRole('button', { name: 'Show plan' }).click()
@@ -46,7 +46,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('The name second is free in the cluster')).toBeVisible()
   await expect(page.getByText('Back up pihole to local')).toBeVisible()
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByLabel('Type second to confirm').fill('second')
   await page.getByRole('button', { name: 'Join second to cluster home' }).click()
   await expect(headline(page)).toHaveText('Join second to cluster home: done', { timeout: 120_000 })

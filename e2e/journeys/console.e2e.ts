@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ speed: 1 })
@@ -11,8 +11,8 @@ test('the screen of a guest is shown, and what is typed arrives there', async ({
   const before = await screen.screenshot()
   await page.keyboard.type('lena')
   await expect.poll(async () => (await screen.screenshot()).equals(before)).toBe(false)
-  expect(await seriousFindings(page)).toEqual([])
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
 
   await page.goto('/c/home-lab/nodes/alder')
   await page.getByRole('link', { name: 'Shell' }).click()
@@ -29,7 +29,7 @@ test('a text console shows colors, resizes, copies, pastes and reconnects', asyn
   await expect(text.getByText('root@alder')).toHaveCSS('color', 'rgb(138, 226, 52)')
   await run('colors')
   await expect(text.locator('span[style*="rgb(0, 120, 240)"]')).toHaveCSS('background-color', 'rgb(0, 120, 240)')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 
   const rows = text.locator('> div')
   const before = await rows.count()
@@ -37,7 +37,7 @@ test('a text console shows colors, resizes, copies, pastes and reconnects', asyn
   await expect(rows).not.toHaveCount(before)
   await run('stty size')
   await expect(rows.filter({ hasText: new RegExp(`^${await rows.count()} \\d\\d\\s*$`) })).toBeVisible()
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
 
   await run('echo marmalade')
   await rows.filter({ hasText: /^marmalade/ }).dblclick({ position: { x: 10, y: 5 }, force: true })

@@ -1,4 +1,4 @@
-import { calm, expect, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test.describe('a shutdown that the guest ignores', () => {
   test.use({ scenario: 'hung-shutdown', speed: 4 })
@@ -11,7 +11,7 @@ test.describe('a shutdown that the guest ignores', () => {
     // The shutdown of web is the first to hang, and may be the headline.
     const mail = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
     await expect(mail).toBeVisible({ timeout: 90_000 })
-    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(calm)
+    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
     for (const name of ['mail', 'dns'])
       await expect(page.getByRole('article').getByRole('button', { name: `Force stop ${name}` })).toBeVisible()
     await mail.getByRole('heading').getByRole('button').click()

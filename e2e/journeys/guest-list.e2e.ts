@@ -1,4 +1,4 @@
-import { seriousFindings } from '../every-route.ts'
+import { accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('the list finds a guest by its address, leaves out templates and remembers its columns', async ({
@@ -34,9 +34,9 @@ test('a proposed web page becomes a link when it is confirmed', async ({ page, o
   await dialog.getByLabel('Address').fill('ftp://unifi.home.arpa')
   await page.keyboard.press('Enter')
   await expect(dialog.getByRole('alert')).toContainText('http or https')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await dialog.getByLabel('Address').fill('https://unifi.home.arpa:8443/')
   await dialog.getByRole('button', { name: 'Confirm' }).click()
   await expect(link).toHaveAttribute('href', 'https://unifi.home.arpa:8443/')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 })

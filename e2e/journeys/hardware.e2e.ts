@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { seriousFindings } from '../every-route.ts'
+import { accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 const progress = (page: Page) => page.getByRole('region', { name: 'Running changes' })
@@ -58,7 +58,7 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   await page.keyboard.type('8')
   await row.getByLabel('Reboot now').check()
   await expect(row).toContainText(/qm set 105 --memory 8192.*qm reboot 105/s)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await row.getByRole('button', { name: 'Apply and reboot' }).click()
   await expect(page.getByRole('button', { name: 'Edit: Memory' })).toBeFocused()
   await expect(progress(page)).toContainText('Change memory of nextcloud Done', { timeout: 60_000 })

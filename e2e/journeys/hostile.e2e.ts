@@ -1,4 +1,4 @@
-import { followRequests } from '../follow-requests.ts'
+import { trackPendingRequests } from '../follow-requests.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'broken-everything' })
@@ -10,7 +10,7 @@ test('hostile names and notes stay text', async ({ page, signIn, simulator }) =>
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   const world = await simulator.ask<{ guests: { vmid: number; name?: string }[] }>('/world')
-  const loaded = followRequests(page)
+  const loaded = trackPendingRequests(page)
   // All pages share one document, so that a script injected into any of them is still detected at the end.
   const visit = async (path: string) => {
     await page.evaluate((url) => history.pushState(null, '', url), `/c/broken-everything/${path}`)

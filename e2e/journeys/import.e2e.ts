@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
@@ -38,10 +38,10 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   await expect(page.getByLabel('Image file', { exact: true })).toHaveValue('local:import/my_server.qcow2', {
     timeout: 30_000,
   })
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(page.getByLabel('Name', { exact: true })).toHaveValue('my-server')
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('my_server.qcow2, 1 disk, 8 GiB')).toBeVisible()
   await page.getByRole('button', { name: 'Import disk as my-server' }).click()

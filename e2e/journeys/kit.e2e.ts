@@ -1,9 +1,9 @@
-import { seriousFindings } from '../every-route.ts'
-import { calm, expect, test } from '../world.ts'
+import { accessibilityViolations } from '../every-route.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('the components work by keyboard, and axe finds nothing serious while they are open', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.goto('/kit')
   const light = page.getByRole('region', { name: 'light' })
   await expect(light).toBeVisible()
@@ -14,7 +14,7 @@ test('the components work by keyboard, and axe finds nothing serious while they 
   await page.keyboard.press('Enter')
   const away = page.getByRole('menuitem', { name: /^alder/ })
   await expect(away).toHaveAttribute('aria-disabled', 'true')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.keyboard.press('Escape')
   await expect(page.getByRole('menu')).toHaveCount(0)
   await expect(more).toBeFocused()
@@ -22,7 +22,7 @@ test('the components work by keyboard, and axe finds nothing serious while they 
   for (const kind of ['Dialog', 'Sheet']) {
     await light.getByRole('button', { name: kind, exact: true }).click()
     await expect(page.getByRole('dialog', { name: 'Guests' })).toBeVisible()
-    expect(await seriousFindings(page), kind).toEqual([])
+    expect(await accessibilityViolations(page), kind).toEqual([])
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
   }

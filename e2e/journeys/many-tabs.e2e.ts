@@ -1,5 +1,5 @@
 import type { BrowserContext, Page, Request } from '@playwright/test'
-import { calm, expect, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 const isAlive = (page: Page) => expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
 
@@ -42,7 +42,7 @@ test('eight tabs share one live stream, which another tab takes over when its ho
   const held = holders(context)
   const handedOver = await watchHandOver(context, held)
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   const guest = `${page.url()}/guests/105`
   await page.goto(guest)
   for (let count = 1; count < 8; count += 1) await (await context.newPage()).goto(guest)
@@ -87,7 +87,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   const held = holders(context)
   const handedOver = await watchHandOver(context, held)
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   const other = await context.newPage()
   await other.goto(`${page.url()}/guests`)
   await expect(other.getByText('jellyfin')).toBeVisible()

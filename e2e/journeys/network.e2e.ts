@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a USB network card is added to the bridge, and the rollback is shown before it is applied', async ({
@@ -58,9 +58,9 @@ test.describe('with SSH access', () => {
     const title = page.getByRole('heading', { level: 1 })
     await expect(title).toHaveText('Confirm the change to keep it', { timeout: 60_000 })
     await expect(page.getByRole('timer')).toHaveText(/^\d+ s left$/)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
     await page.setViewportSize({ width: 390, height: 844 })
-    expect(await isNotTooWide(page)).toBe(true)
+    expect(await fitsViewportWidth(page)).toBe(true)
     await page.getByRole('button', { name: 'Keep', exact: true }).press('Enter')
     await expect(title).toHaveText('Apply network changes on birch: done', { timeout: 60_000 })
   })

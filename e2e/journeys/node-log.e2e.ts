@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a stopped service appears in the live log, and its problem leads to its unit and time', async ({
@@ -17,7 +17,7 @@ test('a stopped service appears in the live log, and its problem leads to its un
   await expect(page).toHaveURL(/q=PVESTATD/)
   await expect(log).not.toContainText('cron.hourly')
   await expect(stopped).toBeVisible()
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 
   await page.goto('/c/home-lab/findings')
   const problem = page
@@ -31,5 +31,5 @@ test('a stopped service appears in the live log, and its problem leads to its un
   await expect(stopped).toBeInViewport()
   await expect(log).not.toContainText('cron.hourly')
   await page.setViewportSize({ width: 390, height: 844 })
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
 })

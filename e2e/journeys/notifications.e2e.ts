@@ -1,5 +1,5 @@
 import { createECDH, randomBytes } from 'node:crypto'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -17,13 +17,13 @@ test('an admin adds a notification target, tests it, and removes it', async ({ p
   await expect(page.getByLabel('Quiet hours')).toBeChecked()
   await page.getByRole('button', { name: 'Send test' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 ok')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Save' }).click()
 
   const row = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /ntfy/ })
   await expect(row).toContainText('critical problems and warnings')
   await expect(row).toContainText('limited to clusters, areas or tags')
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
   await row.getByRole('link').click()
   await expect(page.getByLabel('Topic')).toHaveValue('home-lab')
   await expect(page.getByLabel('Token')).toHaveValue('')
@@ -58,8 +58,8 @@ test('PVE sends its own notifications to Steward after one run', async ({ page, 
   await page.goto('/settings/notifications')
   const row = page.getByRole('table', { name: 'Notifications from PVE' }).getByRole('row').last()
   await expect(row).toContainText('Test notification')
-  expect(await isNotTooWide(page)).toBe(true)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
 })
 
 test('a browser is set up, and shows what is pushed to it', async ({ page, openSignedIn, server }) => {
@@ -130,8 +130,8 @@ test.describe('a cluster that had problems before it was connected', () => {
     await unsent.getByText(/^\d+ problems?: held back until/).click()
     // On a busy machine, reading the guests one by one takes a while.
     await expect(unsent.getByRole('link', { name: 'old-shop: disk cache is unsafe' })).toBeVisible({ timeout: 60_000 })
-    expect(await isNotTooWide(page)).toBe(true)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
 
     await unsent.getByRole('button', { name: 'Send now' }).press('Enter')
     await expect(held).toContainText('no problems held back')

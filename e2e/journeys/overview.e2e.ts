@@ -1,9 +1,9 @@
-import { seriousFindings } from '../every-route.ts'
-import { calm, expect, test } from '../world.ts'
+import { accessibilityViolations } from '../every-route.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('a healthy cluster says so in one sentence, with the age of the data', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
   for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByText(node).first()).toBeVisible()
   await expect(
@@ -27,7 +27,7 @@ test.describe('a large cluster', () => {
 
 test('a node that dies while the page is open is shown without a reload', async ({ page, signIn, simulator }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await simulator.event('node-power-off', { node: 'cedar' })
   await simulator.advance(15)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
@@ -37,15 +37,15 @@ test('a node that dies while the page is open is shown without a reload', async 
 
 test('the demo banner switches the scenario, and the same user stays signed in', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
   await expect(page).toHaveURL(/three-nodes-one-dead/)
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
 })
 
 test('the headline waits for the problems, however late they come', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.addInitScript(() => {
     new MutationObserver(() => {
       const headline = document.querySelector('h1')?.textContent ?? ''
@@ -77,7 +77,7 @@ test.describe('a token without permissions', () => {
   test.use({ scenario: 'poor-token' })
   test('is never shown as an empty, healthy cluster', async ({ page, signIn }) => {
     await signIn(page)
-    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(calm)
+    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
   })
 })
 
@@ -89,7 +89,7 @@ test.describe('several clusters', () => {
     await page.getByRole('link', { name: 'All clusters' }).click()
     await expect(page.getByRole('row', { name: /joinable/ })).toContainText('1 online')
     await expect(page.getByRole('row', { name: /second/ })).toContainText('Not signed in')
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
   })
 })
 
@@ -105,7 +105,7 @@ test('a full storage becomes the headline, with its chart and the way to free sp
   simulator,
 }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await simulator.event('storage-fill', { storage: 'nas', percent: 99 })
   await simulator.advance(15)
   await expect(page.getByRole('list', { name: 'At a glance' })).toContainText(/nas is (nearly )?full/)

@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a user with access to two guests sees and starts them, and sees no nodes or storages', async ({
@@ -8,8 +8,8 @@ test('a user with access to two guests sees and starts them, and sees no nodes o
   await signIn(page, 'mia@pve')
   await expect(page.getByRole('heading', { name: 'My guests' })).toBeVisible()
   await expect(page.getByText('2 of 2 running')).toBeVisible()
-  expect(await seriousFindings(page)).toEqual([])
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
   const cluster = new URL(page.url()).pathname.replace(/\/mine$/, '')
   for (const place of ['', '/nodes', '/storage', '/quorum', '/guests']) {
     await page.goto(`${cluster}${place}`)

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { followRequests } from '../follow-requests.ts'
+import { trackPendingRequests } from '../follow-requests.ts'
 import config from '../playwright.config.ts'
-import { calm, expect, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 // Playwright disables the back/forward cache in the browsers that it starts, but real users have it.
 test.use({
@@ -21,10 +21,10 @@ test('after opening eight URLs in one tab and going back twice, each page is sti
   simulator,
 }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   const home = page.url()
   const addresses = ['nodes', 'nodes/alder', 'storage', 'activity', 'findings', 'guests', 'guests/105', 'cluster']
-  const loaded = followRequests(page)
+  const loaded = trackPendingRequests(page)
   for (const address of addresses) {
     await page.goto(`${home}/${address}`)
     await isAlive(page)
@@ -49,7 +49,7 @@ test('after opening eight URLs in one tab and going back twice, each page is sti
 
 test('a console reconnects when its page is restored', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   const home = page.url()
   await page.goto(`${home}/guests/105/console`)
   const connected = page.getByRole('status').filter({ hasText: 'connected' })

@@ -1,8 +1,8 @@
-import { calm, expect, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('Ctrl-K finds a guest and opens it', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.keyboard.press('Control+k')
   await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
   await page.keyboard.type('jelly')
@@ -36,7 +36,7 @@ test('the whole app switches to Chinese, and remembers the choice', async ({ pag
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('登录')
   await page.getByText('English').click()
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
 })
 
 test.describe('a Chinese browser', () => {

@@ -1,6 +1,6 @@
-import { isNotTooWide, onEveryRoute, seriousFindings, smallTargets } from '../every-route.ts'
-import { putAway } from '../put-away.ts'
-import { calm, expect, test } from '../world.ts'
+import { fitsViewportWidth, onEveryRoute, accessibilityViolations, smallTouchTargets } from '../every-route.ts'
+import { waitForOfflineCache } from '../put-away.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -8,7 +8,7 @@ test.setTimeout(600_000)
 
 test('a quick check on the phone: overview, a guest, and back', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).last().tap()
   await page.getByRole('link', { name: 'jellyfin' }).first().tap()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('jellyfin')
@@ -28,11 +28,11 @@ test('axe finds nothing serious, nothing is wider than the screen, and a finger 
   signIn,
 }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await onEveryRoute(page, async (route) => {
-    expect(await seriousFindings(page), route).toEqual([])
-    expect(await isNotTooWide(page), route).toBe(true)
-    expect.soft(await smallTargets(page), route).toEqual([])
+    expect(await accessibilityViolations(page), route).toEqual([])
+    expect(await fitsViewportWidth(page), route).toBe(true)
+    expect.soft(await smallTouchTargets(page), route).toEqual([])
   })
 })
 
@@ -47,7 +47,7 @@ test.describe('a hung shutdown', () => {
       .tap()
     await page.getByRole('dialog').getByRole('button', { name: 'Force stop web' }).tap()
     await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Force stop web Done')
-    expect(await isNotTooWide(page)).toBe(true)
+    expect(await fitsViewportWidth(page)).toBe(true)
   })
 })
 
@@ -57,8 +57,8 @@ test('without a connection the app opens with what it saw last, and says how old
   context,
 }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
-  await putAway(page)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+  await waitForOfflineCache(page)
   await context.setOffline(true)
   await page.goto('/')
   await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).last().tap()

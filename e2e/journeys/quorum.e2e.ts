@@ -1,5 +1,5 @@
-import { seriousFindings } from '../every-route.ts'
-import { calm, expect, test } from '../world.ts'
+import { accessibilityViolations } from '../every-route.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('a healthy cluster shows who votes, and that any one node may fail', async ({ page, signIn }) => {
   await signIn(page)
@@ -16,7 +16,7 @@ test('a healthy cluster shows who votes, and that any one node may fail', async 
 
 test('the palette finds the quorum page, which can be reached by keyboard alone', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.keyboard.press('Control+k')
   await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused()
   await page.keyboard.type('quorum')
@@ -56,7 +56,7 @@ test.describe('one of two is off', () => {
     await page.getByLabel('Address of the external host').fill('192.0.2.77')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await expect(page.getByText('All nodes must be online. Offline: south')).toBeVisible()
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
   })
 })
 
@@ -70,7 +70,7 @@ test.describe('a network split', () => {
     const views = page.getByRole('table', { name: 'Status per node' })
     await expect(views.getByRole('row', { name: /^left/ })).toContainText('quorate')
     await expect(views.getByRole('row', { name: /^right/ })).toContainText('no quorum')
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
   })
 })
 

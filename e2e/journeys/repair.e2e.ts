@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
@@ -19,8 +19,8 @@ test.describe('a node is dead, on a phone', () => {
     await page.getByRole('link', { name: 'What to do' }).tap()
     await expect(headline(page)).toHaveText('blue')
     await expect(page.getByText('local-lvm:vm-303-disk-0 exists only on blue')).toBeVisible()
-    expect(await isNotTooWide(page)).toBe(true)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
     const mail = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })
     const start = mail.getByRole('link', { name: /^Start on / })
     const target = ((await start.textContent()) ?? '').replace('Start on ', '')
@@ -32,7 +32,7 @@ test.describe('a node is dead, on a phone', () => {
     const go = page.getByRole('button', { name: `Start mail on ${target}` })
     await expect(go).toHaveAttribute('aria-disabled', 'true')
     await page.getByLabel('Type blue to confirm').fill('blue')
-    expect(await isNotTooWide(page)).toBe(true)
+    expect(await fitsViewportWidth(page)).toBe(true)
     await go.tap()
     await expect(headline(page)).toHaveText(`Run one command on ${target} to continue`)
     const moved = `mv /etc/pve/nodes/blue/qemu-server/301.conf /etc/pve/nodes/${target}/qemu-server/301.conf`
@@ -201,8 +201,8 @@ test.describe('a node dies during a migration, on a phone', () => {
     await simulator.event('node-power-off', { node: 'beech' })
     const guests = page.getByRole('region', { name: 'Where the guests are now' })
     await expect(guests).toContainText('files is still on beech, which is offline', { timeout: 100_000 })
-    expect(await isNotTooWide(page)).toBe(true)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
     await guests.getByRole('link', { name: 'Recover the guests of beech' }).tap()
     await expect(page.getByRole('link', { name: 'Remove from cluster' })).toBeVisible()
   })

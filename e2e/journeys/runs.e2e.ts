@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
@@ -29,12 +29,12 @@ test.describe('a hung shutdown, on a phone', () => {
     ).toBeVisible()
     await expect(page.getByText('Unsaved data in the guest is lost').first()).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
-    expect(await isNotTooWide(page)).toBe(true)
+    expect(await fitsViewportWidth(page)).toBe(true)
     await page.getByRole('button', { name: 'Force stop web' }).tap()
     // The page stays, shows the result, and offers the next action.
     await expect(progress(page)).toContainText('Force stop web Done')
-    expect(await isNotTooWide(page)).toBe(true)
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Start web' }).tap()
     await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
     await progress(page).getByRole('link', { name: 'Details' }).last().tap()
@@ -119,11 +119,11 @@ test.describe('locks', () => {
     await page.getByRole('button', { name: /^Cluster:/ }).click()
     await page.getByRole('link', { name: 'Pause all changes' }).click()
     await page.getByLabel('Reason').fill('disks are being swapped')
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Pause', exact: true }).click()
     const banner = page.getByText(/Changes paused by root@pam until .*disks are being swapped/)
     await expect(banner).toBeVisible()
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
     await page.goto('/c/stale-locks/guests/111')
     await expect(banner).toBeVisible()
     await page.getByRole('button', { name: 'Reboot' }).click()
@@ -254,7 +254,7 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
     .getByRole('button', { name: 'Undo' })
     .click({ timeout: 60_000 })
   await expect(progress(page).getByText('Undone')).toBeVisible({ timeout: 60_000 })
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 })
 
 test('a plan that has changed since it was reviewed starts nothing, and the new one is shown', async ({
@@ -284,12 +284,12 @@ test('a change is scheduled for the night, and can be started early', async ({ p
   await page.getByRole('button', { name: 'Schedule' }).click()
   await expect(page.getByLabel('Start', { exact: true })).toHaveValue(/T02:00$/)
   await expect(page.getByLabel('Latest start')).toHaveValue(/T05:00$/)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: /^Start at .*02:00$/ }).click()
 
   const headline = page.getByRole('heading', { level: 1 })
   await expect(headline).toHaveText(/^Starts .*02:00/)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('navigation').getByRole('link', { name: 'Overview', exact: true }).first().click()
   await page.getByRole('link', { name: /02:00 Reboot 2 guests/ }).click()
   await page.getByRole('button', { name: 'Start now' }).click()
@@ -313,8 +313,8 @@ for (const [name, width] of [
       await simulator.event('guest-set', { vmid: 101, config: { description: '<b>by hand</b>' } })
       await undo.press('Enter')
       await expect(page.getByText('<b>by hand</b>')).toBeVisible()
-      expect(await isNotTooWide(page)).toBe(true)
-      expect(await seriousFindings(page)).toEqual([])
+      expect(await fitsViewportWidth(page)).toBe(true)
+      expect(await accessibilityViolations(page)).toEqual([])
       await page.getByRole('button', { name: 'Leave as is' }).press('Enter')
       await undo.press('Enter')
       await page.getByRole('button', { name: 'Undo anyway' }).press('Enter')

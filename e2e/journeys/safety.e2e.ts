@@ -1,4 +1,4 @@
-import { seriousFindings } from '../every-route.ts'
+import { accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'upgraded' })
@@ -8,7 +8,7 @@ test('a major upgrade is refused with its checklist, and cannot be overridden', 
   await expect(page.getByText('This would upgrade px2 from PVE 8 to PVE 9')).toBeVisible()
   await expect(page.getByText('pve8to9 --full')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Override…' })).toHaveCount(0)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 })
 
 test.describe('two nodes with HA whose QDevice is gone', () => {
@@ -26,7 +26,7 @@ test.describe('two nodes with HA whose QDevice is gone', () => {
     await expect(page.getByText(/Failed · HA resets pve1/)).toBeVisible()
     await page.getByRole('button', { name: 'Override…' }).click()
     await expect(page.getByText(/Overridden · HA resets pve1/)).toBeVisible()
-    expect(await seriousFindings(page)).toEqual([])
+    expect(await accessibilityViolations(page)).toEqual([])
     await page.getByRole('textbox').fill('pve2')
     await page.getByRole('button', { name: 'Reboot pve2' }).click()
     await page.waitForURL(/\/runs\/\d+$/)

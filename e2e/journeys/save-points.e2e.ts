@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a save point is created and rolled back with one press each', async ({ page, openSignedIn, simulator }) => {
@@ -8,7 +8,7 @@ test('a save point is created and rolled back with one press each', async ({ pag
   // All guests that the list showed are selected. Templates are not offered.
   await expect(page.getByRole('checkbox', { name: /^pihole/ })).toBeChecked()
   await expect(page.getByRole('checkbox', { name: /^alpine-template/ })).toHaveCount(0)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText(/^Snapshots of \d+ guests at the same time/)).toBeVisible()
   await page.getByRole('button', { name: 'Save point: before the new router' }).click()
@@ -20,9 +20,9 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await expect(list.getByText('before the new router')).toBeVisible()
   for (const width of [390, 820, 1440]) {
     await page.setViewportSize({ width, height: 900 })
-    expect(await isNotTooWide(page), String(width)).toBe(true)
+    expect(await fitsViewportWidth(page), String(width)).toBe(true)
   }
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 
   const back = list.getByRole('link', { name: 'Bring back: before the new router' })
   await back.focus()

@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { calm, expect, startServer, test } from '../world.ts'
 import { totp } from '../totp.ts'
+import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
 
 test('a wrong password shows PVE’s message, and the right one opens the overview', async ({ page, signInByForm }) => {
   await page.goto('/sign-in')
@@ -11,7 +11,7 @@ test('a wrong password shows PVE’s message, and the right one opens the overvi
   await page.getByRole('button', { name: 'Sign in', exact: true }).click()
   await expect(page.getByText('authentication failure')).toBeVisible()
   await signInByForm(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
 })
 
 test('a second factor by TOTP', async ({ page, signInByForm, simulator }) => {
@@ -20,7 +20,7 @@ test('a second factor by TOTP', async ({ page, signInByForm, simulator }) => {
   const { now } = await simulator.ask<{ now: number }>('/state')
   await page.getByLabel('TOTP app').fill(totp(secret, now))
   await page.getByRole('button', { name: 'Confirm' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
 })
 
 test('an OpenID realm signs in at its provider and comes back to the page that was asked for', async ({ page }) => {
@@ -50,7 +50,7 @@ test('a user with two guests sees two guests and no quorum', async ({ page, sign
 
 test('signing out ends what an open page sees', async ({ page, signInByForm }) => {
   await signInByForm(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.getByRole('button', { name: 'Account of root@pam' }).click()
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   await expect(page).toHaveURL(/sign-in/)
@@ -108,7 +108,7 @@ test('when PVE’s sign-in is down, the code from the terminal opens the last kn
   await page.getByRole('button', { name: 'Open read-only' }).click()
   await expect(page.getByText('opened with a terminal code', { exact: false })).toBeVisible()
   await expect(page.getByText('alder').first()).toBeVisible()
-  await expect(page.getByText(calm)).toHaveCount(0)
+  await expect(page.getByText(noProblemsHeadline)).toHaveCount(0)
   await server.stop()
 })
 

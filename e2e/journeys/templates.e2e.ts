@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
@@ -15,11 +15,11 @@ test('a cloud image becomes a tested template, without a shell', async ({ page, 
   await page.getByLabel('SSH keys from GitHub account').fill('octocat')
   // The defaults of all later steps suffice.
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/alder, nas.*debian-13, Cores 2.*User debian/)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('Debian 13 (20261026-2643) from cloud.debian.org, 419 MiB')).toBeVisible()
   await expect(page.getByText('Sign in as debian with 1 SSH key')).toBeVisible()
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByRole('button', { name: 'Create template debian-13' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create template debian-13: done', {
     timeout: 60_000,
@@ -50,8 +50,8 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   const old = page.getByRole('row', { name: /debian-13-template/ })
   await expect(old).toContainText('20261026-2643 available')
   await expect(old).toContainText('1 linked clone', { timeout: 60_000 })
-  expect(await seriousFindings(page)).toEqual([])
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
   await old.getByRole('button', { name: /More actions/ }).click()
   await expect(page.getByText('Linked clones need it: docker-host')).toBeVisible()
   await page.getByRole('menuitem', { name: 'Rebuild with the newest image' }).click()
@@ -81,7 +81,7 @@ test('a copy of a running guest becomes a template, and the guest keeps running'
   await page.getByRole('button', { name: 'More actions: nextcloud' }).click()
   await page.getByRole('menuitem', { name: 'Convert to template' }).click()
   await expect(page.getByLabel('Template name')).toHaveValue('nextcloud-template')
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('nextcloud stays as it is, a full clone becomes the template')).toBeVisible()
   await page.getByRole('button', { name: 'Make a template from a copy of nextcloud' }).click()

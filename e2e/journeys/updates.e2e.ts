@@ -1,4 +1,4 @@
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('security fixes come first, and all nodes are updated one after another', async ({ page, signIn, simulator }) => {
@@ -12,8 +12,8 @@ test('security fixes come first, and all nodes are updated one after another', a
   await expect(page.getByRole('region', { name: 'Available updates' }).getByRole('listitem').first()).toContainText(
     'Fixes CVE-2026-31007',
   )
-  expect(await seriousFindings(page)).toEqual([])
-  expect(await isNotTooWide(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
 
   await page.getByRole('link', { name: 'Update all nodes' }).click()
   await expect(page.getByText('Order: alder, birch, cedar. It stops at the first error.')).toBeVisible()
@@ -36,5 +36,5 @@ test('package mirrors are measured on request, and the fastest comes first', asy
   await page.getByRole('button', { name: 'Measure speed' }).click()
   await expect(speeds.getByText(/: \d+ ms$/)).toHaveCount(5)
   await expect(page.getByText('Response time as measured by alder')).toBeVisible()
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await accessibilityViolations(page)).toEqual([])
 })

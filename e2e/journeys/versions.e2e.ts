@@ -1,5 +1,5 @@
-import { changeByHand } from '../by-hand.ts'
-import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { changeDirectlyInPve } from '../by-hand.ts'
+import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a manually changed network card is shown in the versions and with the problem, and is reverted', async ({
@@ -13,7 +13,7 @@ test('a manually changed network card is shown in the versions and with the prob
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('No changes yet')).toBeVisible()
 
-  await changeByHand(simulator, {
+  await changeDirectlyInPve(simulator, {
     method: 'POST',
     path: '/nodes/birch/qemu/103/config',
     args: { net0: 'virtio=BC:24:11:00:00:67,bridge=vmbr9' },
@@ -51,7 +51,11 @@ test('a manually disabled backup job is found in the cluster’s versions, and i
   test.slow()
   await openSignedIn(page, '/c/home-lab/versions/job?id=backup-5f1c2a90-3d1e')
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
-  await changeByHand(simulator, { method: 'PUT', path: '/cluster/backup/backup-5f1c2a90-3d1e', args: { enabled: '0' } })
+  await changeDirectlyInPve(simulator, {
+    method: 'PUT',
+    path: '/cluster/backup/backup-5f1c2a90-3d1e',
+    args: { enabled: '0' },
+  })
   await expect(page.getByRole('region', { name: 'Changes' })).toContainText(/enabled\s*1 → 0/, { timeout: 60_000 })
 
   await page.goto('/c/home-lab/runs')
@@ -59,8 +63,8 @@ test('a manually disabled backup job is found in the cluster’s versions, and i
   await page.getByLabel('Settings', { exact: true }).selectOption('HA, jobs and cluster')
   await expect(page.getByRole('link', { name: /^Backup job backup-5f1c2a90/ })).toBeVisible()
   await page.setViewportSize({ width: 390, height: 844 })
-  expect(await isNotTooWide(page)).toBe(true)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
   await page.getByRole('link', { name: 'Put back: enabled' }).click()
   await page.getByRole('button', { name: /^Put back backup job/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Put back backup job .*: done$/)
@@ -83,8 +87,8 @@ test('only the selected settings of a container’s change are reverted, and its
   await page.setViewportSize({ width: 390, height: 844 })
   await changes.getByText('Choose settings').click()
   await changes.getByRole('checkbox', { name: 'memory' }).uncheck()
-  expect(await isNotTooWide(page)).toBe(true)
-  expect(await seriousFindings(page)).toEqual([])
+  expect(await fitsViewportWidth(page)).toBe(true)
+  expect(await accessibilityViolations(page)).toEqual([])
   await changes.getByRole('link', { name: 'Put back: features' }).click()
   await expect(page.getByText('Only root@pam can change features')).toBeVisible()
   await expect(page.getByRole('main')).not.toContainText('768')

@@ -1,12 +1,12 @@
-import type { AnyRule, Setting } from '@steward/diagnostics'
-import { code, page, table } from './markdown.ts'
+import type { AnyRule, ThresholdDefinition } from '@steward/diagnostics'
+import { inlineCode, generatedPage, markdownTable } from './markdown.ts'
 
 const intro = `What Steward looks for. _Needs_ are the parts that a rule reads; when one of them is missing the rule is "not checked",
 never "fine". Each threshold has its default for a home and for production, and can be changed per cluster.`
 
 /** Shows both defaults even if they are equal, so that there is no doubt. */
-const threshold = (name: string, { unit, home, production }: Setting) =>
-  `${code(name)} ${home} / ${production} ${unit === 'count' ? '' : unit}`.trimEnd()
+const threshold = (name: string, { unit, home, production }: ThresholdDefinition) =>
+  `${inlineCode(name)} ${home} / ${production} ${unit === 'count' ? '' : unit}`.trimEnd()
 
 const severityOf = (rule: AnyRule) =>
   rule.offIn?.length ? `${rule.severity} (off for ${rule.offIn.join(', ')})` : rule.severity
@@ -17,21 +17,21 @@ export async function rulesPage(): Promise<string> {
   const { en } = await import('@steward/diagnostics/messages/en')
   const titles = new Map<string, string>(Object.entries(en.rules))
   const row = (rule: AnyRule) => [
-    code(rule.id),
+    inlineCode(rule.id),
     severityOf(rule),
     // The rules' tests check that all texts exist.
     (titles.get(`${rule.id}.title`) ?? '').replaceAll('|', '\\|'),
-    rule.needs.map(code).join(', '),
+    rule.needs.map(inlineCode).join(', '),
     Object.entries(rule.settings ?? {})
       .map(([name, setting]) => threshold(name, setting))
       .join('<br>'),
-    code(rule.fix),
+    inlineCode(rule.fix),
   ]
   const areas = [...Map.groupBy(rules, (rule) => rule.area)].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const head = ['Id', 'Severity', 'Title', 'Needs', 'Thresholds (home / production)', 'Fix']
-  return page(
+  return generatedPage(
     'Rules',
     `${intro}\n\n${rules.length} rules.`,
-    areas.map(([area, held]) => `## ${area}\n\n${table(head, held.map(row))}`).join('\n\n'),
+    areas.map(([area, held]) => `## ${area}\n\n${markdownTable(head, held.map(row))}`).join('\n\n'),
   )
 }

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { dirname, join } from 'node:path'
 
 /** Collects a generator's edits to the checkout. Nothing is written until every insertion point has been found. */
-export type Edit = {
+export type SourceEditor = {
   create: (file: string, text: string) => void
   /** Inserts `text` right before the single match of `mark`. */
   before: (file: string, mark: RegExp, text: string) => void
@@ -17,14 +17,14 @@ export type Edit = {
   save: () => string[]
 }
 
-export class NotPossible extends Error {}
+export class GeneratorError extends Error {}
 
-export function edit(root: string): Edit {
+export function createSourceEditor(root: string): SourceEditor {
   const changed = new Map<string, string>()
   const search = (file: string, mark: RegExp) => {
     const text = changed.get(file) ?? readFileSync(join(root, file), 'utf8')
     const found = mark.exec(text)
-    if (!found) throw new NotPossible(`${file} has no insertion point that matches: ${mark.source}`)
+    if (!found) throw new GeneratorError(`${file} has no insertion point that matches: ${mark.source}`)
     return { text, found }
   }
   const insert = (file: string, mark: RegExp, put: (found: string) => string) => {
@@ -33,7 +33,7 @@ export function edit(root: string): Edit {
   }
   return {
     create(file, text) {
-      if (existsSync(join(root, file))) throw new NotPossible(`${file} already exists.`)
+      if (existsSync(join(root, file))) throw new GeneratorError(`${file} already exists.`)
       changed.set(file, text)
     },
     before: (file, mark, text) => insert(file, mark, (found) => text + found),
@@ -43,7 +43,7 @@ export function edit(root: string): Edit {
       const file = readdirSync(join(root, folder)).find((name) =>
         mark.test(readFileSync(join(root, folder, name), 'utf8')),
       )
-      if (file === undefined) throw new NotPossible(`${folder} has no file with ${mark.source}`)
+      if (file === undefined) throw new GeneratorError(`${folder} has no file with ${mark.source}`)
       return `${folder}/${file}`
     },
     refuseTexts(folder, prefix) {
@@ -51,7 +51,7 @@ export function edit(root: string): Edit {
         readFileSync(join(root, folder, name), 'utf8').includes(`\n  '${prefix}.`),
       )
       if (file !== undefined)
-        throw new NotPossible(
+        throw new GeneratorError(
           `${folder}/${file} already has strings that begin with "${prefix}.". Choose another name.`,
         )
     },
@@ -66,9 +66,9 @@ export function edit(root: string): Edit {
 }
 
 /** Matches the end of an area's strings, in both languages. */
-export const endOfTexts = /\}\)?( as const)?\n$/
+export const endOfStringsPattern = /\}\)?( as const)?\n$/
 
 /** Converts container-mounted-long to containerMountedLong. */
-export const camel = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
+export const toCamelCase = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
 /** Converts readGuestNotes to read-guest-notes. */
-export const kebab = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+export const toKebabCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)

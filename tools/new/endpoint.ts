@@ -1,12 +1,12 @@
-import { kebab, NotPossible, type Edit } from './edit.ts'
+import { toKebabCase, GeneratorError, type SourceEditor } from './edit.ts'
 
 /** Generates a working endpoint that returns a cluster's name to any user who is signed in to it. */
 export function newEndpoint(
-  { after, fileWith, find }: Edit,
+  { after, fileWith, find }: SourceEditor,
   [name = '', area = 'cluster-state']: readonly string[],
 ): void {
   if (!/^(read|list)[A-Z][A-Za-z]+$/.test(name))
-    throw new NotPossible(
+    throw new GeneratorError(
       'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/http/routes]',
     )
   const file = `apps/bff/src/http/routes/${area}.ts`
@@ -15,7 +15,7 @@ export function newEndpoint(
   after(
     'packages/contracts/src/routes.ts',
     new RegExp(`\\n  ${neighbour}: .*\\n`),
-    `  ${name}: { method: 'GET', path: '/api/clusters/:cluster/${kebab(name).replace(/^(read|list)-/, '')}' },\n`,
+    `  ${name}: { method: 'GET', path: '/api/clusters/:cluster/${toKebabCase(name).replace(/^(read|list)-/, '')}' },\n`,
   )
   const schema = new RegExp(`\\n  ${neighbour}: \\{(.*\\},|[^]*?\\n  \\},)\\n`)
   after(

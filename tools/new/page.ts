@@ -1,10 +1,10 @@
-import { camel, NotPossible, type Edit } from './edit.ts'
+import { toCamelCase, GeneratorError, type SourceEditor } from './edit.ts'
 
 /** Generates a working page that lists a cluster's nodes, as a placeholder for the real content. */
-export function newPage({ create, before }: Edit, [id = '']: readonly string[]): void {
+export function newPage({ create, before }: SourceEditor, [id = '']: readonly string[]): void {
   if (!/^[a-z]+(-[a-z]+)*$/.test(id))
-    throw new NotPossible('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME')
-  const name = camel(id)
+    throw new GeneratorError('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME')
+  const name = toCamelCase(id)
   const Name = `${name.charAt(0).toUpperCase()}${name.slice(1)}`
   const title = `${id.charAt(0).toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ')
   const web = 'apps/web/src'
@@ -15,7 +15,7 @@ import { Link } from '@tanstack/react-router'
 import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, DataTable, PageHead, Quote, Section } from '../../ui/index.ts'
+import { type Column, DataTable, PageHead, UntrustedText, Section } from '../../ui/index.ts'
 
 /** The question that this page answers. */
 export function ${Name}Page() {
@@ -40,7 +40,7 @@ const columnsOf = (t: T, cluster: string): readonly Column<NodeRow>[] => [
     head: t('overview:node'),
     cell: ({ name }) => (
       <Link {...paths.node(cluster, name)}>
-        <Quote text={name} max={63} />
+        <UntrustedText text={name} max={63} />
       </Link>
     ),
   },

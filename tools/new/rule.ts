@@ -1,4 +1,4 @@
-import { camel, endOfTexts, NotPossible, type Edit } from './edit.ts'
+import { toCamelCase, endOfStringsPattern, GeneratorError, type SourceEditor } from './edit.ts'
 
 /** The strings file for each rule area. */
 const textsOf = {
@@ -23,23 +23,23 @@ const textsOf = {
 } as const
 
 /** Generates a working rule that finds guests by a tag, as a placeholder for the real condition. */
-export function newRule({ create, before }: Edit, [id = '', area = 'guest']: readonly string[]): void {
+export function newRule({ create, before }: SourceEditor, [id = '', area = 'guest']: readonly string[]): void {
   if (!/^[a-z0-9]+(-[a-z0-9]+)+$/.test(id))
-    throw new NotPossible(
+    throw new GeneratorError(
       'A rule is named by its failing state, such as guest-clock-wrong: npx -y pnpm@12 new:rule NAME [AREA]',
     )
   const texts = Object.entries(textsOf).find(([name]) => name === area)?.[1]
   if (texts === undefined)
-    throw new NotPossible(`There is no area "${area}". Areas: ${Object.keys(textsOf).join(', ')}`)
+    throw new GeneratorError(`There is no area "${area}". Areas: ${Object.keys(textsOf).join(', ')}`)
   const folder = 'packages/diagnostics/src'
   create(
     `${folder}/rules/${area}/${id}.ts`,
     `import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** Why this is a problem, and where PVE says so. */
-export const ${camel(id)} = defineRule({
+export const ${toCamelCase(id)} = defineRule({
   id: '${id}',
   area: '${area}',
   severity: 'notice',
@@ -55,7 +55,7 @@ export const ${camel(id)} = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'tags', guest.tags.join(' '))],
+        evidence: [evidenceFrom(guests, 'tags', guest.tags.join(' '))],
       })),
 })
 `,
@@ -63,18 +63,18 @@ export const ${camel(id)} = defineRule({
   create(
     `${folder}/rules/${area}/${id}.test.ts`,
     `import { expect, test } from 'vitest'
-import { guest, read, subjectsOf } from '../../testing/inputs.ts'
-import { ${camel(id)} } from './${id}.ts'
+import { guest, testReading, subjectsOf } from '../../testing/inputs.ts'
+import { ${toCamelCase(id)} } from './${id}.ts'
 
 test('reports only guests with the tag', () => {
-  const guests = read([guest(101), guest(102, { tags: ['${id}'] })])
-  expect(subjectsOf(${camel(id)}, { guests })).toEqual(['guest/102'])
+  const guests = testReading([guest(101), guest(102, { tags: ['${id}'] })])
+  expect(subjectsOf(${toCamelCase(id)}, { guests })).toEqual(['guest/102'])
 })
 `,
   )
   before(
     `${folder}/messages/en/${texts}.ts`,
-    endOfTexts,
+    endOfStringsPattern,
     `  '${id}.title': 'Guest has the tag ${id.slice(0, 30)}',
   '${id}.says': '{{name}}: tag ${id.slice(0, 30)}',
   '${id}.detail': '{{name}} on {{node}} has this tag',
@@ -83,7 +83,7 @@ test('reports only guests with the tag', () => {
   )
   before(
     `${folder}/messages/zh-CN/${texts}.ts`,
-    endOfTexts,
+    endOfStringsPattern,
     `  '${id}.title': '客户机带有标签 ${id.slice(0, 30)}',
   '${id}.says': '{{name}}：标签 ${id.slice(0, 30)}',
   '${id}.detail': '{{node}} 上的 {{name}} 带有此标签',

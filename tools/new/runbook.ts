@@ -1,11 +1,11 @@
-import { camel, endOfTexts, NotPossible, type Edit } from './edit.ts'
+import { toCamelCase, endOfStringsPattern, GeneratorError, type SourceEditor } from './edit.ts'
 
 /**
  * Generates a working runbook with a form. Its one step writes a guest's notes, as a placeholder for the real steps.
  */
-export function newRunbook({ create, before, refuseTexts }: Edit, [id = '']: readonly string[]): void {
+export function newRunbook({ create, before, refuseTexts }: SourceEditor, [id = '']: readonly string[]): void {
   if (!/^guest(-[a-z0-9]+)+$/.test(id))
-    throw new NotPossible(
+    throw new GeneratorError(
       'A runbook is named by what it changes, such as guest-description: npx -y pnpm@12 new:runbook NAME',
     )
   const folder = 'packages/runbooks/src'
@@ -20,8 +20,8 @@ import { guest, text } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
-import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -29,7 +29,7 @@ const Input = z.object({
 })
 
 /** The purpose, and how PVE handles it. */
-export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings & { notes: string }>({
+export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings & { notes: string }>({
   id: '${id}',
   input: Input,
   form: { title: '${file}.form' },
@@ -38,10 +38,10 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings &
     const readings = await readGuest(vmid, pve)
     return { ...readings, notes: readings.guest ? ((await pve.guest.config(readings.guest)).values['description'] ?? '') : '' }
   },
-  title: ({ vmid }, { guest: found }) => say('${file}.title', titleParams(vmid, found)),
-  checks: (_, readings) => [exists(readings), quorum(readings), ...unlocked(readings)],
+  title: ({ vmid }, { guest: found }) => say('${file}.title', guestTitleParams(vmid, found)),
+  checks: (_, readings) => [guestExistsCheck(readings), quorateCheck(readings), ...unlockedChecks(readings)],
   steps({ notes }, readings) {
-    const found = present(readings)
+    const found = requireGuest(readings)
     const { node, kind, vmid } = found
     const put = (description: string) =>
       pveAct('PUT', path\`/nodes/\${node}/\${kind}/\${vmid}/config\`, {
@@ -79,12 +79,12 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings &
   before(
     `${folder}/registry.ts`,
     /\n\/\*\*[^\n]*\*\/\nexport const runbooks/,
-    `import { ${camel(id)} } from './guest/config/${file}.ts'\n`,
+    `import { ${toCamelCase(id)} } from './guest/config/${file}.ts'\n`,
   )
-  before(`${folder}/registry.ts`, /\]\n\nconst byId/, `  ${camel(id)},\n`)
+  before(`${folder}/registry.ts`, /\]\n\nconst byId/, `  ${toCamelCase(id)},\n`)
   before(
     `${folder}/messages/en/config.ts`,
-    endOfTexts,
+    endOfStringsPattern,
     `  '${file}.form': 'Edit notes',
   '${file}.notes': 'Notes',
   '${file}.title': 'Edit notes of {{name}}',
@@ -95,7 +95,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings &
   )
   before(
     `${folder}/messages/zh-CN/config.ts`,
-    endOfTexts,
+    endOfStringsPattern,
     `  '${file}.form': '编辑备注',
   '${file}.notes': '备注',
   '${file}.title': '编辑 {{name}} 的备注',

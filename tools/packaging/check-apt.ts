@@ -12,8 +12,8 @@ import {
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { makeAptFolder } from '../apt-folder.ts'
-import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
+import { buildAptRepository } from '../apt-folder.ts'
+import { makeCleanSystem, makeNewerPackage, reportChecks } from './clean-system.ts'
 
 /**
  * Serves the Debian package from a signed apt repository on loopback. Checks that apt in a clean system installs and
@@ -62,7 +62,7 @@ try {
 async function check() {
   const address = server.address()
   if (address === null || typeof address === 'string') throw new Error('The server has no port.')
-  const sign = (key: string) => makeAptFolder({ key, from, to })
+  const sign = (key: string) => buildAptRepository({ key, from, to })
   sign('packages@steward.test')
   mkdirSync(system.at('etc/apt/keyrings'), { recursive: true })
   copyFileSync(join(to, 'steward.asc'), system.at('etc/apt/keyrings/steward.asc'))
@@ -71,19 +71,19 @@ async function check() {
   await system.run('apt-get', 'update', '--error-on=any')
   await system.run('apt-get', 'install', '--yes', '--no-install-recommends', 'steward')
   const first = await version()
-  report('installed by apt', { 'it is this version': file.includes(`_${first}_`) })
+  reportChecks('installed by apt', { 'it is this version': file.includes(`_${first}_`) })
 
   makeNewerPackage(file, join(from, basename(file).replace(`_${first}_`, `_${first}.1_`)))
   sign('packages@steward.test')
   await system.run('apt-get', 'update', '--error-on=any')
   await system.run('apt-get', 'upgrade', '--yes')
-  report('upgraded by apt', { 'it is the newer version': (await version()) === `${first}.1` })
+  reportChecks('upgraded by apt', { 'it is the newer version': (await version()) === `${first}.1` })
 
   appendFileSync(join(to, 'Packages'), '\n')
   const altered = await refusal()
   sign('stranger@steward.test')
   const signedByStranger = await refusal()
-  report('refused by apt', {
+  reportChecks('refused by apt', {
     'a list that was altered': altered.includes('Hash Sum mismatch') || altered.includes('unexpected size'),
     'a folder that another key has signed': /signature|NO_PUBKEY|not signed/i.test(signedByStranger),
   })

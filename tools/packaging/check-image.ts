@@ -2,8 +2,8 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { aptGet } from '@steward/testing/apt-get'
-import { makeCleanSystem, report } from './clean-system.ts'
+import { installDebianPackage } from '@steward/testing/apt-get'
+import { makeCleanSystem, reportChecks } from './clean-system.ts'
 import { readRelease } from './release.ts'
 
 /**
@@ -15,7 +15,7 @@ const port = '18474'
 const baseName = /^FROM (\S+)/m.exec(readFileSync(join(root, 'Dockerfile'), 'utf8'))?.[1] ?? ''
 const certificates = '/etc/ssl/certs/ca-certificates.crt'
 
-if (spawnSync('buildah', ['--version']).error) aptGet('buildah')
+if (spawnSync('buildah', ['--version']).error) installDebianPackage('buildah')
 const system = makeCleanSystem()
 const storage = mkdtempSync(join(tmpdir(), 'steward-image-'))
 const options = ['--root', join(storage, 'root'), '--runroot', join(storage, 'run'), '--storage-driver', 'vfs']
@@ -26,7 +26,7 @@ try {
   await makeBase()
   const build = ['build', '--isolation', 'chroot', '--format', 'docker', '--pull-never', '--tag', 'steward', root]
   const { status } = spawnSync('buildah', [...options, ...build], { stdio: 'inherit' })
-  report('image built', { 'buildah succeeds': status === 0 })
+  reportChecks('image built', { 'buildah succeeds': status === 0 })
   if (status === 0) await checkImage()
 } finally {
   system.remove()
@@ -71,7 +71,7 @@ async function checkImage() {
     }),
   )
   await Promise.race([greeted, ended])
-  report('image started', {
+  reportChecks('image started', {
     'it prints the code for the first start': output.includes('enter this code'),
     'the health check fails before the start and passes after it': !wasHealthy && isHealthy(),
     'it runs as the user node': inside('id', '-un').stdout === 'node\n',

@@ -1,8 +1,8 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { appendFileSync, copyFileSync, existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { aptGet } from '@steward/testing/apt-get'
-import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
+import { installDebianPackage } from '@steward/testing/apt-get'
+import { makeCleanSystem, makeNewerPackage, reportChecks } from './clean-system.ts'
 
 /**
  * Builds the Debian package and tests it in a clean system: install, start with the service's settings, upgrade,
@@ -24,7 +24,7 @@ try {
   await run('dpkg', '--install', '/steward.deb')
   const data = statSync(at('var/lib/steward'))
   const owner = Number(await run('id', '-u', 'steward'))
-  report('installed', {
+  reportChecks('installed', {
     'the data folder is its own': data.uid === owner && (data.mode & 0o777) === 0o700,
     'the program is not': statSync(at('usr/lib/steward/lib')).uid === 0,
     'it starts with the system': existsSync(at('etc/systemd/system/multi-user.target.wants')),
@@ -37,21 +37,21 @@ try {
 
   makeNewerPackage(file, at('newer.deb'))
   await run('dpkg', '--install', '/newer.deb')
-  report('upgraded', {
+  reportChecks('upgraded', {
     'the data stays': readFileSync(at('var/lib/steward/steward.key'), 'utf8') === key,
     'so do settings': readFileSync(at('etc/default/steward'), 'utf8').includes('LOG_LEVEL=warn'),
   })
   await serve()
 
   await run('dpkg', '--remove', 'steward')
-  report('removed', {
+  reportChecks('removed', {
     'the program is gone': !existsSync(at('usr/lib/steward')),
     'the data stays': existsSync(at('var/lib/steward/steward.db')),
     'so do settings': existsSync(at('etc/default/steward')),
   })
 
   await run('dpkg', '--purge', 'steward')
-  report('purged', {
+  reportChecks('purged', {
     'the data is gone': !existsSync(at('var/lib/steward')),
     'so are settings': !existsSync(at('etc/default/steward')),
     'and the user': !readFileSync(at('etc/passwd'), 'utf8').includes('steward'),
@@ -87,14 +87,17 @@ async function serve() {
   }
   child.kill('SIGTERM')
   await ended
-  report('started', { 'it serves': serves, 'it prints the code for the first start': /enter this code/.test(output) })
+  reportChecks('started', {
+    'it serves': serves,
+    'it prints the code for the first start': /enter this code/.test(output),
+  })
   if (!serves) console.log(output)
 }
 
 function checkPolicy() {
-  if (spawnSync('lintian', ['--version']).error) aptGet('lintian')
+  if (spawnSync('lintian', ['--version']).error) installDebianPackage('lintian')
   const { status } = spawnSync('lintian', ['--allow-root', '--fail-on', 'error,warning', file], { stdio: 'inherit' })
-  report('lintian', { 'it finds no errors or warnings': status === 0 })
+  reportChecks('lintian', { 'it finds no errors or warnings': status === 0 })
 }
 
 function checkUnit() {
@@ -104,5 +107,5 @@ function checkUnit() {
   })
   if (error || status === null) return console.log('       the unit was not checked: there is no systemd-analyze here')
   const exposure = Number(/exposure level[^:]*: ([\d.]+)/.exec(stdout)?.[1] ?? 10)
-  return report(`the unit, exposure ${exposure} of 10`, { 'it is hardened': exposure < 2.5 })
+  return reportChecks(`the unit, exposure ${exposure} of 10`, { 'it is hardened': exposure < 2.5 })
 }

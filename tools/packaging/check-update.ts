@@ -3,10 +3,10 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { play, type Step } from '../../apps/bff/src/testing/compatibility/play.ts'
+import { replayRequests, type ApiRequestStep } from '../../apps/bff/src/testing/compatibility/play.ts'
 import '../bundle.ts'
-import { dataSteps, programSteps } from '../testing/record-steps.ts'
-import { createSend, givenBy, startProgram } from '../testing/release-session.ts'
+import { dataFixtureSteps, apiClientSteps } from '../testing/record-steps.ts'
+import { createStepClient, placeholderValues, startProgram } from '../testing/release-session.ts'
 
 /**
  * Installs an earlier release, uses it, updates in the middle of changes, and downgrades again: `node
@@ -45,7 +45,7 @@ async function check() {
   const world = JSON.parse(await simulator.found(/\}\n$/))
   const address = { url: '', control: world.control }
   const cookies = new Map<string, string>()
-  const send = createSend(address, cookies)
+  const send = createStepClient(address, cookies)
   const env = { STEWARD_DATA_DIR: data, STEWARD_PORT: '0', STEWARD_LOG_LEVEL: 'error' }
   const start = async (script: string, greets: RegExp) => {
     const steward = startProgram(script, [], env)
@@ -57,11 +57,11 @@ async function check() {
   const oldScript = join(before, 'apps/bff/src/main.ts')
 
   const first = await start(oldScript, /code:\s+\S+\n/)
-  const given = givenBy(world, first.greeting)
+  const given = placeholderValues(world, first.greeting)
   const refused: string[] = []
-  const note = ({ call }: Step, { status }: { status: number }) => void (status >= 400 && refused.push(call))
-  await play(programSteps, given, send, note)
-  await play(dataSteps, given, send, note)
+  const note = ({ call }: ApiRequestStep, { status }: { status: number }) => void (status >= 400 && refused.push(call))
+  await replayRequests(apiClientSteps, given, send, note)
+  await replayRequests(dataFixtureSteps, given, send, note)
   const [boards, targets] = await Promise.all(['/api/boards', '/api/notifications/targets'].map(read))
   const runsBefore = Object.keys(await runs(send))
   step(`the release before (${commit}) was used`, { 'it has runs': runsBefore.length > 5 })
@@ -105,7 +105,7 @@ function keeps(reply: string, earlier = ''): boolean {
   }
 }
 
-type Send = ReturnType<typeof createSend>
+type Send = ReturnType<typeof createStepClient>
 
 async function runs(send: Send): Promise<Record<string, string>> {
   const { body } = await send('GET', `/api/clusters/${cluster}/runs`, undefined)

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { aptGet } from '@steward/testing/apt-get'
+import { installDebianPackage } from '@steward/testing/apt-get'
 
 /**
  * A minimal Debian in a directory, with nothing from the host in it. It shares the host's network, and does not run
@@ -21,7 +21,7 @@ export function makeCleanSystem(): CleanSystem {
     console.error('Only root can create a clean system.')
     process.exit(1)
   }
-  if (spawnSync('mmdebstrap', ['--version']).status !== 0) aptGet('mmdebstrap')
+  if (spawnSync('mmdebstrap', ['--version']).status !== 0) installDebianPackage('mmdebstrap')
   const folder = mkdtempSync(join(tmpdir(), 'steward-system-'))
   const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C.UTF-8' }
   const remove = () => rmSync(folder, { recursive: true, force: true })
@@ -40,7 +40,7 @@ export function makeCleanSystem(): CleanSystem {
 }
 
 /** Prints the results of a group of checks. If one fails, the program continues, but exits with an error. */
-export function report(what: string, checks: Readonly<Record<string, boolean>>): void {
+export function reportChecks(what: string, checks: Readonly<Record<string, boolean>>): void {
   const failed = Object.entries(checks).flatMap(([name, isSo]) => (isSo ? [] : [`\n       not so: ${name}`]))
   console.log(`${failed.length === 0 ? 'ok    ' : 'FAILED'} ${what}${failed.join('')}`)
   if (failed.length > 0) process.exitCode = 1

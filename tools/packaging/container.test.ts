@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { writeProgram } from '../program-folder.ts'
+import { writeProgramDirectory } from '../program-folder.ts'
 
 const root = join(import.meta.dirname, '../..')
 const dockerfile = readFileSync(join(root, 'Dockerfile'), 'utf8')
@@ -52,7 +52,7 @@ test('the start command of the image serves from a production install', async ()
   const [program = '', ...args]: string[] = JSON.parse(command ?? '[]')
   expect(program).toBe('node')
   const copy = mkdtempSync(join(tmpdir(), 'steward-image-'))
-  writeProgram(copy)
+  writeProgramDirectory(copy)
   const child = spawn(process.execPath, args, {
     cwd: copy,
     env: { PATH: process.env['PATH'], STEWARD_PORT: '0', STEWARD_DATA_DIR: join(copy, 'data') },

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, test } from 'vitest'
-import { endWithUs } from '@steward/testing/end-with-parent'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
 
 const run = promisify(execFile)
 const root = join(import.meta.dirname, '../..')
@@ -20,7 +20,7 @@ async function openDemo(prefix: string) {
   const cwd = join(folder, 'empty')
   mkdirSync(cwd, { recursive: true })
   const demo = spawn(join(prefix, 'bin/steward'), ['demo', '--port', '0'], { cwd, env })
-  endWithUs(demo)
+  killChildOnExit(demo)
   let output = ''
   demo.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()))
   const url = await new Promise<string>((settle, fail) => {

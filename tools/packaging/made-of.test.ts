@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { rebuild } from './made-of.ts'
+import { rebuildIfChanged } from './made-of.ts'
 
 test('of two builds that are started at the same time, the second uses the result of the first', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'steward-build-'))
@@ -16,7 +16,10 @@ test('of two builds that are started at the same time, the second uses the resul
     await setTimeout(50)
     atWork -= 1
   }
-  await Promise.all([rebuild(folder, ['package.json'], build), rebuild(folder, ['package.json'], build)])
+  await Promise.all([
+    rebuildIfChanged(folder, ['package.json'], build),
+    rebuildIfChanged(folder, ['package.json'], build),
+  ])
   expect(builds).toBe(1)
   rmSync(folder, { recursive: true })
 })

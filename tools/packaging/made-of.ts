@@ -18,18 +18,18 @@ function* filesIn(path: string): Generator<string> {
 }
 
 /** Lists the files in `sources`, which are files and directories under `top`. Tests and build output are omitted. */
-export const filesOf = (sources: readonly string[], top = root): string[] =>
+export const listSourceFiles = (sources: readonly string[], top = root): string[] =>
   sources.flatMap((source) => (/\.\w+$/.test(source) ? [join(top, source)] : [...filesIn(join(top, source))]))
 
-export function digest(sources: readonly string[], top = root): string {
+export function hashSources(sources: readonly string[], top = root): string {
   const hash = createHash('sha256')
-  for (const file of filesOf(sources, top))
+  for (const file of listSourceFiles(sources, top))
     hash.update(relative(top, file)).update('\0').update(readFileSync(file)).update('\0')
   return hash.digest('hex')
 }
 
 /** Runs `build` if any of the sources has changed since the last build in `folder`. */
-export async function rebuild(
+export async function rebuildIfChanged(
   folder: string,
   sources: readonly string[],
   build: (digest: string) => Promise<void>,
@@ -67,7 +67,7 @@ async function buildIfChanged(
   build: (digest: string) => Promise<void>,
 ): Promise<void> {
   const mark = join(folder, '.made-of')
-  const now = digest(sources)
+  const now = hashSources(sources)
   if (existsSync(mark) && readFileSync(mark, 'utf8') === now) return
   // No build counts as valid until the new one is complete.
   rmSync(mark, { force: true })

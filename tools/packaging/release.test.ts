@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { news } from '../../apps/web/src/pages/about/news.ts'
+import { releaseNotes } from '../../apps/web/src/pages/about/news.ts'
 import { writeReleaseFiles } from '../release-files.ts'
 import { sha256 } from './checksums.ts'
 import { normalizeModes } from './file-modes.ts'
@@ -41,7 +41,7 @@ test('only the root manifest has a version, and "What is new" begins with it', (
     cwd: root,
   })
   const versions = manifests.flatMap((file) => JSON.parse(readFileSync(join(root, file), 'utf8')).version ?? [])
-  expect(versions).toEqual([news[0].version])
+  expect(versions).toEqual([releaseNotes[0].version])
 })
 
 test('commits of the same second have stamps in their order, in UTC', () => {

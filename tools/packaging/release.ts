@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { digest, filesOf } from './made-of.ts'
+import { hashSources, listSourceFiles } from './made-of.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -31,7 +31,7 @@ export function readRelease(folder = root, env: Env = process.env): Release {
   const commit = readCommit(folder)
   const isCommitted = commit?.isClean === true
   const epoch = isCommitted ? commit.epoch : Math.max(commit?.epoch ?? 0, lastChange(folder))
-  const hash = isCommitted ? `g${commit.hash}` : `s${digest(sources, folder).slice(0, 8)}`
+  const hash = isCommitted ? `g${commit.hash}` : `s${hashSources(sources, folder).slice(0, 8)}`
   const time = new Date(epoch * 1000).toISOString().replaceAll(/\D/g, '').slice(0, 14)
   return {
     version: manifest.version,
@@ -64,4 +64,6 @@ function readCommit(cwd: string): { epoch: number; hash: string; count: string; 
 
 /** In an archive made by git, every file has the time of the commit. */
 const lastChange = (folder: string) =>
-  Math.floor(filesOf(sources, folder).reduce((newest, file) => Math.max(newest, statSync(file).mtimeMs), 0) / 1000)
+  Math.floor(
+    listSourceFiles(sources, folder).reduce((newest, file) => Math.max(newest, statSync(file).mtimeMs), 0) / 1000,
+  )

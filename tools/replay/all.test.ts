@@ -1,15 +1,17 @@
-import { calls, type CallName } from '@steward/pve-client'
+import { pveCalls, type CallName } from '@steward/pve-client'
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '@steward/pve-recordings'
-import { line, confirmed } from './testing/findings.ts'
-import { allReads, dataOf, placeOf } from './testing/recordings.ts'
-import { createWorld } from './testing/world.ts'
+import { findingSummary, confirmedFindings } from './testing/findings.ts'
+import { recordedReads, dataOf, pathParamsOf } from './testing/recordings.ts'
+import { createReplayObserver } from './testing/world.ts'
 
 /** Checks all recordings of a real PVE 9.2 for unknown states, lost fields and false alarms. */
 
-const reads = () => allReads.filter(({ status, body }) => status === 200 && body !== undefined)
+const reads = () => recordedReads.filter(({ status, body }) => status === 200 && body !== undefined)
 const callOf = (recording: Recording) =>
-  (Object.keys(calls) as CallName[]).find((name) => calls[name].method === 'GET' && placeOf(name, recording) !== null)
+  (Object.keys(pveCalls) as CallName[]).find(
+    (name) => pveCalls[name].method === 'GET' && pathParamsOf(name, recording) !== null,
+  )
 
 /** Fields of PVE's responses that Steward does not use, by call. Review a new field before adding it here. */
 const notWanted = [
@@ -61,13 +63,17 @@ describe('all recordings', () => {
 
   const lists = () =>
     reads()
-      .filter((recording) => placeOf('clusterResources', recording) !== null)
+      .filter((recording) => pathParamsOf('clusterResources', recording) !== null)
       .filter(({ path, body }) => !path.includes('type=bad') && Array.isArray(body?.data))
 
   test('every guest state is recognized, and no rule crashes on any list', () => {
     let seen = 0
     for (const { name } of lists()) {
-      const { picture, outcomes } = createWorld().look({ resources: name, series: new RegExp(`^${name}$`), node: '' })
+      const { picture, outcomes } = createReplayObserver().look({
+        resources: name,
+        series: new RegExp(`^${name}$`),
+        node: '',
+      })
       seen += picture.guests.size
       expect(
         [...picture.guests.values()].filter(({ state }) => state === 'other'),
@@ -91,26 +97,28 @@ describe('all recordings', () => {
     { prefix: 'io-error-freed-resumed-11s', node: 'pve8' },
   ]
   test.each(quiet)('healthy: $prefix gives no warning', ({ prefix, node, series }) => {
-    const { findings } = createWorld().look({
+    const { findings } = createReplayObserver().look({
       resources: `${prefix}-resources`,
       series: series ?? new RegExp(`^${prefix}-`),
       node,
     })
     expect(
-      confirmed(findings)
+      confirmedFindings(findings)
         .filter(({ severity }) => severity !== 'notice')
-        .map(line),
+        .map(findingSummary),
     ).toEqual([])
   })
 
   test('a caller without permissions gets a warning that it sees nothing, not an all-clear', () => {
     for (const prefix of ['reader-privsep', 'perm-nobody-cluster']) {
-      const { findings, outcomes } = createWorld().look({
+      const { findings, outcomes } = createReplayObserver().look({
         resources: `${prefix}-resources`,
         series: new RegExp(`^${prefix.replace('-cluster', '')}-(?!after)`),
         node: 'pve1',
       })
-      expect(findings.map(line), prefix).toContain('warning reading-account-sees-nothing steward/reading-account')
+      expect(findings.map(findingSummary), prefix).toContain(
+        'warning reading-account-sees-nothing steward/reading-account',
+      )
       const unchecked = outcomes.filter(({ state }) => state === 'not-checked').length
       expect(unchecked, prefix).toBeGreaterThan(20)
     }

@@ -1,6 +1,6 @@
 import { isDiskKey, isNetworkKey, parseProperty, parseUpid, printProperty, printUpid } from '@steward/pve-format'
 import { describe, expect, test } from 'vitest'
-import { allReads, placeOf } from './testing/recordings.ts'
+import { recordedReads, pathParamsOf } from './testing/recordings.ts'
 
 /** Whether an option's value is a property string. All others are plain strings and numbers. */
 const hasParts = (key: string) =>
@@ -17,8 +17,10 @@ const textsIn = (value: unknown): string[] =>
 
 describe('formats', () => {
   test('every configuration survives a round trip', () => {
-    const values = allReads
-      .filter((recording) => placeOf('qemuConfig', recording) !== null || placeOf('lxcConfig', recording) !== null)
+    const values = recordedReads
+      .filter(
+        (recording) => pathParamsOf('qemuConfig', recording) !== null || pathParamsOf('lxcConfig', recording) !== null,
+      )
       .flatMap(({ body }) => Object.entries(body?.data ?? {}))
       .flatMap(([key, value]) => (hasParts(key) && typeof value === 'string' ? [value] : []))
     expect(values.length).toBeGreaterThan(50)
@@ -26,7 +28,7 @@ describe('formats', () => {
   })
 
   test('every task ID survives a round trip', () => {
-    const ids = allReads
+    const ids = recordedReads
       .flatMap(({ body }) => textsIn(body?.data))
       .filter((text) => text.startsWith('UPID:') && text.endsWith(':'))
     expect(ids.length).toBeGreaterThan(50)

@@ -1,24 +1,25 @@
 import { describe, expect, test } from 'vitest'
-import { line, confirmed } from './testing/findings.ts'
-import { askWhyStuck, type Asking } from './testing/stuck.ts'
-import { createWorld, type Look, type Moment } from './testing/world.ts'
+import { findingSummary, confirmedFindings } from './testing/findings.ts'
+import { diagnoseStuckFromRecordings, type StuckQuery } from './testing/stuck.ts'
+import { createReplayObserver, type ClusterObservation, type RecordedMoment } from './testing/world.ts'
 
 /** Replays the states of HA-managed guests (docs/pve-behaviour.md §4.6). */
 
-const at = (step: string): Moment => ({
+const at = (step: string): RecordedMoment => ({
   resources: `${step}-resources`,
   series: /^ha-.*-(cluster-status|status-current|ha-resources|cluster-tasks|resources)$/,
   node: 'pve5',
 })
-const look = (...steps: string[]): Look => {
-  const world = createWorld()
+const look = (...steps: string[]): ClusterObservation => {
+  const world = createReplayObserver()
   return steps.map((step) => world.look(at(step))).at(-1) ?? world.look(at('ha-before'))
 }
-const ofHa = ({ findings }: Look) => findings.filter(({ rule }) => rule.startsWith('ha-')).map(line)
+const ofHa = ({ findings }: ClusterObservation) =>
+  findings.filter(({ rule }) => rule.startsWith('ha-')).map(findingSummary)
 
 /** Only the configuration of 510 was recorded. The other guests have the same, and no task is running. */
-const ask = (from: Look, vmid: string, more: Partial<Asking> = {}) =>
-  askWhyStuck(from, {
+const ask = (from: ClusterObservation, vmid: string, more: Partial<StuckQuery> = {}) =>
+  diagnoseStuckFromRecordings(from, {
     vmid,
     answers: [],
     ...more,
@@ -35,7 +36,7 @@ const running = (vmid: number) => ({
 
 describe('guests under HA', () => {
   test('without resources, "standby" is not reported', () => {
-    expect(confirmed(look('ha-before').findings).filter(({ rule }) => rule.startsWith('ha-'))).toEqual([])
+    expect(confirmedFindings(look('ha-before').findings).filter(({ rule }) => rule.startsWith('ha-'))).toEqual([])
   })
 
   test('started: no finding, and a shutdown would end in a stop', async () => {
@@ -55,10 +56,10 @@ describe('guests under HA', () => {
       steps('ha-migrate-stopped', [0, 1, 2, 3, 4, 5]),
       steps('ha-selfoff', [0, 1, 4, 5, 6]),
     ]) {
-      const world = createWorld()
+      const world = createReplayObserver()
       for (const step of story)
         expect(
-          confirmed(world.look(at(step)).findings).filter(({ rule }) => /^(ha|lock)-/.test(rule)),
+          confirmedFindings(world.look(at(step)).findings).filter(({ rule }) => /^(ha|lock)-/.test(rule)),
           step,
         ).toEqual([])
     }
@@ -103,7 +104,7 @@ describe('guests under HA', () => {
 
   test('HA’s shutdown of a guest that ignores it is a task of root, and its owner is named', async () => {
     const waiting = look('ha-shutdown-dead-w0', 'ha-shutdown-dead-during')
-    const reply = await askWhyStuck(waiting, {
+    const reply = await diagnoseStuckFromRecordings(waiting, {
       vmid: '512',
       answers: ['ha-shutdown-dead-tasks-active'],
       inferred: { qemuConfig: { name: 'ha', memory: '32' }, ...running(512) },
@@ -114,7 +115,7 @@ describe('guests under HA', () => {
   test('maintenance: the node is marked, and its guests move without alarm', () => {
     const { picture, findings } = look('ha-maintenance-w0', 'ha-maintenance-on')
     expect(picture.nodes.get('pve6')?.maintenance).toBe(true)
-    expect(confirmed(findings).filter(({ rule }) => rule !== 'guest-start-failed')).toEqual([])
+    expect(confirmedFindings(findings).filter(({ rule }) => rule !== 'guest-start-failed')).toEqual([])
   })
 
   test('disarmed: services are frozen, and a shutdown would wait for nothing', async () => {
@@ -130,7 +131,7 @@ describe('guests under HA', () => {
   test('paused under HA: HA does nothing about it', () => {
     const paused = look('ha-suspended')
     expect(ofHa(paused)).toEqual([])
-    expect(paused.findings.map(line)).toContain('warning guest-paused guest/510')
+    expect(paused.findings.map(findingSummary)).toContain('warning guest-paused guest/510')
   })
 
   test('fenced: the state is recognized without a recording of HA’s own list, and nothing else blocks the guest', async () => {

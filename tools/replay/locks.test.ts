@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { line } from './testing/findings.ts'
-import { recordingOf, secondsOf } from './testing/recordings.ts'
-import { askWhyStuck, type Asking } from './testing/stuck.ts'
-import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
+import { findingSummary } from './testing/findings.ts'
+import { recordingOf, responseTimeOf } from './testing/recordings.ts'
+import { diagnoseStuckFromRecordings, type StuckQuery } from './testing/stuck.ts'
+import {
+  createReplayObserver,
+  resourceRowFromStatus,
+  type ClusterObservation,
+  type RecordedMoment,
+} from './testing/world.ts'
 
 /** Replays locks, waiting shutdowns and their owners, for VMs and containers (docs/pve-behaviour.md §5). */
 
@@ -10,24 +15,24 @@ import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
  * No list of resources was recorded with the locked guest, so its row is made from its `status/current`. The node, its
  * storages and its task list, without a running task, are those of the same node when it was empty.
  */
-const locked = (status: string, lock: string): Moment => ({
+const locked = (status: string, lock: string): RecordedMoment => ({
   resources: 'single-cluster-resources',
   series: /^single-/,
   node: 'pve1',
-  inferred: [{ ...rowOf(status), lock }],
-  at: secondsOf(recordingOf(status)),
+  inferred: [{ ...resourceRowFromStatus(status), lock }],
+  at: responseTimeOf(recordingOf(status)),
 })
 /** Observes the same lock twice, twelve minutes apart, as a running Steward would. */
-function standing(moment: Moment): Look {
-  const world = createWorld()
+function standing(moment: RecordedMoment): ClusterObservation {
+  const world = createReplayObserver()
   world.look(moment)
   return world.look({ ...moment, at: (moment.at ?? 0) + 720 })
 }
-const locksOf = ({ findings }: Look) =>
-  findings.filter(({ rule }) => /lock|half-made|mounted|hibernated/.test(rule)).map(line)
+const locksOf = ({ findings }: ClusterObservation) =>
+  findings.filter(({ rule }) => /lock|half-made|mounted|hibernated/.test(rule)).map(findingSummary)
 /** The configuration was recorded only for the lock "backup". The guest is the same with another lock. */
-const askOf = (from: Look, lock: string, more: Partial<Asking> = {}) =>
-  askWhyStuck(from, {
+const askOf = (from: ClusterObservation, lock: string, more: Partial<StuckQuery> = {}) =>
+  diagnoseStuckFromRecordings(from, {
     vmid: '105',
     answers: ['lock-backup-vm-status'],
     ha: [],
@@ -54,14 +59,14 @@ const making = new Set(['create', 'clone', 'import'])
 describe('a config lock without an owner', () => {
   test('the recorded status values appear in the row', () => {
     for (const { lock, status } of recorded.filter((one) => one.lock !== 'migrate'))
-      expect(rowOf(status).lock, status).toBe(lock)
+      expect(resourceRowFromStatus(status).lock, status).toBe(lock)
   })
 
   test.each([...recorded, ...named.map((lock) => ({ lock, status: 'lock-backup-vm-status' }))])(
     '$lock is left over after ten minutes, and not before',
     async ({ lock, status }) => {
       const moment = locked(status, lock)
-      expect(locksOf(createWorld().look(moment))).toEqual([])
+      expect(locksOf(createReplayObserver().look(moment))).toEqual([])
       const look = standing(moment)
       expect(locksOf(look)).toEqual([
         making.has(lock) ? 'warning guest-half-made guest/105/lock' : 'warning lock-left-over guest/105/lock',
@@ -86,7 +91,7 @@ describe('a config lock without an owner', () => {
       ...locked('suspend-todisk-status', 'suspended'),
     })
     expect(locksOf(look)).toEqual([])
-    const reply = await askWhyStuck(look, {
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '110',
       answers: ['suspend-todisk-status', 'suspend-todisk-config'],
       inferred: { nodeTasks: [] },
@@ -97,22 +102,22 @@ describe('a config lock without an owner', () => {
 })
 
 describe('a backup', () => {
-  const during: Moment = {
+  const during: RecordedMoment = {
     resources: 'single-cluster-resources',
     series: /^(single-(?!cluster-tasks)|vzdump-during-cluster-tasks)/,
     node: 'pve1',
-    inferred: [rowOf('vzdump-during-status')],
-    at: secondsOf(recordingOf('vzdump-during-cluster-tasks')),
+    inferred: [resourceRowFromStatus('vzdump-during-status')],
+    at: responseTimeOf(recordingOf('vzdump-during-cluster-tasks')),
   }
 
   test('running: its lock is held by a running task, which is named', async () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     world.look(during)
     const look = world.look({ ...during, at: (during.at ?? 0) + 720 })
     expect(locksOf(look)).toEqual([])
     const task = [...look.picture.tasks.values()].find(({ state, type }) => state === 'running' && type === 'vzdump')
     // The node's own list was not recorded at this moment. It has the same task, with the token in the user's name.
-    const reply = await askWhyStuck(look, {
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '121',
       answers: ['vzdump-during-status'],
       inferred: {
@@ -139,11 +144,11 @@ describe('a backup', () => {
   })
 
   test('killed: the same lock is left over', () => {
-    const killed: Moment = {
+    const killed: RecordedMoment = {
       ...during,
       series: /^(single-(?!cluster-tasks)|vzdump-killed-cluster-tasks)/,
-      inferred: [rowOf('stale-lock-backup-running-vm-status')],
-      at: secondsOf(recordingOf('stale-lock-backup-running-vm-status')),
+      inferred: [resourceRowFromStatus('stale-lock-backup-running-vm-status')],
+      at: responseTimeOf(recordingOf('stale-lock-backup-running-vm-status')),
     }
     expect(locksOf(standing(killed))).toContain('warning lock-left-over guest/121/lock')
   })
@@ -151,7 +156,7 @@ describe('a backup', () => {
 
 describe('a migration', () => {
   // The list of tasks equals the previous one, so it was not recorded.
-  const during4: Moment = {
+  const during4: RecordedMoment = {
     resources: 'more-migrate-running-online-local-during-4-resources',
     series: /^more-migrate-running-online-local-during-[0-4]-/,
     node: 'pve5',
@@ -167,13 +172,13 @@ describe('a migration', () => {
   }
 
   test('the guest is on its new node and still locked, the task runs on the old one: it is held, not left over', async () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     world.look(during4)
-    const look = world.look({ ...during4, at: secondsOf(recordingOf(during4.resources)) + 720 })
+    const look = world.look({ ...during4, at: responseTimeOf(recordingOf(during4.resources)) + 720 })
     expect(look.picture.guests.get('521')).toMatchObject({ node: 'pve6', lock: 'migrate' })
     expect(locksOf(look)).toEqual([])
     // The new node was not asked. Its only task was the start of the guest, which had ended.
-    const reply = await askWhyStuck(look, {
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '521',
       answers: [],
       inferred: {
@@ -189,15 +194,15 @@ describe('a migration', () => {
 })
 
 describe('a shutdown that the guest ignores', () => {
-  const waiting = (later: number): Moment => ({
+  const waiting = (later: number): RecordedMoment => ({
     resources: 'single-cluster-resources',
     series: /^(single-(?!cluster-tasks)|stuck-shutdown-(vm-pending|cluster-tasks$))/,
     node: 'pve1',
-    inferred: [rowOf('stuck-shutdown-vm-status')],
-    at: secondsOf(recordingOf('stuck-shutdown-vm-status')) + later,
+    inferred: [resourceRowFromStatus('stuck-shutdown-vm-status')],
+    at: responseTimeOf(recordingOf('stuck-shutdown-vm-status')) + later,
   })
-  const ask = (look: Look) =>
-    askWhyStuck(look, {
+  const ask = (look: ClusterObservation) =>
+    diagnoseStuckFromRecordings(look, {
       vmid: '104',
       answers: ['stuck-shutdown-node-tasks-active', 'stuck-shutdown-vm-status'],
       // The configuration is the recorded list of pending values, without an agent.
@@ -206,14 +211,14 @@ describe('a shutdown that the guest ignores', () => {
     })
 
   test('at first it only waits, without a finding', async () => {
-    const look = createWorld().look(waiting(0))
-    expect(look.findings.map(line).join()).not.toContain('shutdown-stuck')
+    const look = createReplayObserver().look(waiting(0))
+    expect(look.findings.map(findingSummary).join()).not.toContain('shutdown-stuck')
     expect(await ask(look)).toMatchObject({ verdict: 'shutting-down', params: { user: 'root@pam!full' } })
   })
 
   test('then it is the finding, and the answer names its owner and the disabled agent, but no lock file to delete', async () => {
-    const look = createWorld().look(waiting(120))
-    expect(look.findings.map(line)).toContain('warning shutdown-stuck guest/104')
+    const look = createReplayObserver().look(waiting(120))
+    expect(look.findings.map(findingSummary)).toContain('warning shutdown-stuck guest/104')
     const reply = await ask(look)
     expect(reply).toMatchObject({
       verdict: 'guest-ignores-request',
@@ -226,8 +231,8 @@ describe('a shutdown that the guest ignores', () => {
 
   test('a QEMU that answers at once without its own fields is not frozen', async () => {
     // The recorded answer has no QMP fields and took 47 ms. With a frozen QEMU, PVE waits three seconds.
-    const look = createWorld().look(waiting(0))
-    const reply = await askWhyStuck(look, {
+    const look = createReplayObserver().look(waiting(0))
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '104',
       answers: ['stuck-shutdown-vm-status'],
       inferred: { nodeTasks: [], qemuConfig: { name: 'stuck01', memory: '32' } },
@@ -238,18 +243,24 @@ describe('a shutdown that the guest ignores', () => {
 })
 
 describe('containers', () => {
-  const at = (status: string, lock: string | undefined): Moment => ({
+  const at = (status: string, lock: string | undefined): RecordedMoment => ({
     resources: 'lxc-resources',
     series: /^lxc-(resources|config)$/,
     node: 'pve8',
-    inferred: [{ ...rowOf(status), lock }],
-    at: secondsOf(recordingOf(status)),
+    inferred: [{ ...resourceRowFromStatus(status), lock }],
+    at: responseTimeOf(recordingOf(status)),
   })
-  const ask = (look: Look, vmid: string, more: Partial<Asking> = {}) =>
-    askWhyStuck(look, { vmid, ha: [], answers: [], ...more, inferred: { nodeTasks: [], ...more.inferred } })
+  const ask = (look: ClusterObservation, vmid: string, more: Partial<StuckQuery> = {}) =>
+    diagnoseStuckFromRecordings(look, {
+      vmid,
+      ha: [],
+      answers: [],
+      ...more,
+      inferred: { nodeTasks: [], ...more.inferred },
+    })
 
   test('running: nothing blocks it, and PVE may wait twice the timeout', async () => {
-    const look = createWorld().look(at('lxc-status-current', undefined))
+    const look = createReplayObserver().look(at('lxc-status-current', undefined))
     const reply = await ask(look, '851', { answers: ['lxc-status-current', 'lxc-config'] })
     expect(reply).toMatchObject({ forecast: { will: 'likely', why: 'container', waitsSec: 120 }, missing: [] })
     expect(reply.stations.find(({ name }) => name === 'agent')?.say).toBe('container')
@@ -281,7 +292,7 @@ describe('containers', () => {
   })
 
   test('a shutdown that init ignores is waited for, and its owner is named', async () => {
-    const from = createWorld().look(at('lxc-status-current', undefined))
+    const from = createReplayObserver().look(at('lxc-status-current', undefined))
     // This node's list was not recorded while the task ran. The task is that of the recorded log.
     const reply = await ask(from, '851', {
       answers: ['lxc-status-current', 'lxc-config'],

@@ -1,30 +1,35 @@
 import { describe, expect, test } from 'vitest'
-import { configured, ended, planFrom, type More } from './testing/plan.ts'
-import { dataOf, recordingOf, secondsOf } from './testing/recordings.ts'
-import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
+import { configured, recordedTaskResult, planFromRecording, type PlanOverrides } from './testing/plan.ts'
+import { dataOf, recordingOf, responseTimeOf } from './testing/recordings.ts'
+import {
+  createReplayObserver,
+  resourceRowFromStatus,
+  type ClusterObservation,
+  type RecordedMoment,
+} from './testing/world.ts'
 
 /** Plans changes for locked guests at recorded moments, and compares them with what PVE actually did. */
 
 /** The empty node with the locked guest; see locks.test.ts. */
-const locked = (status: string, lock: string): Moment => ({
+const locked = (status: string, lock: string): RecordedMoment => ({
   resources: 'single-cluster-resources',
   series: /^single-/,
   node: 'pve1',
-  inferred: [{ ...rowOf(status), lock }],
-  at: secondsOf(recordingOf(status)),
+  inferred: [{ ...resourceRowFromStatus(status), lock }],
+  at: responseTimeOf(recordingOf(status)),
 })
-function standing(moment: Moment): Look {
-  const world = createWorld()
+function standing(moment: RecordedMoment): ClusterObservation {
+  const world = createReplayObserver()
   world.look(moment)
   return world.look({ ...moment, at: (moment.at ?? 0) + 720 })
 }
 /** The configuration has the same lock as the list. */
-const lockLine = (look: Look, vmid: number): Record<string, string> => {
+const lockLine = (look: ClusterObservation, vmid: number): Record<string, string> => {
   const lock = look.picture.guests.get(String(vmid))?.lock ?? null
   return lock === null ? {} : { lock }
 }
-const on = (look: Look, runbook: string, vmid: number, status: string, more: More = {}) =>
-  planFrom(look, {
+const on = (look: ClusterObservation, runbook: string, vmid: number, status: string, more: PlanOverrides = {}) =>
+  planFromRecording(look, {
     runbook,
     input: { vmid },
     vmid: String(vmid),
@@ -92,7 +97,7 @@ describe('a config lock', () => {
     ['stop', 'lock-backup-running-stop'],
     ['reset', 'lock-backup-running-reset'],
   ] as const)('of a running guest stops a %s before PVE refuses it', async (action, recorded) => {
-    expect(ended(recorded)).toBe('VM is locked (backup)')
+    expect(recordedTaskResult(recorded)).toBe('VM is locked (backup)')
     const look = standing(locked('lock-backup-running-vm-status', 'backup'))
     const input = { vmid: 105, action }
     const plan = await on(look, 'guest-power', 105, 'lock-backup-running-vm-status', { input })
@@ -102,25 +107,25 @@ describe('a config lock', () => {
   test('on a stopped guest blocks a start, but not a stop, which has nothing to do', async () => {
     const stop = { input: { vmid: 105, action: 'stop' } }
     expect((await on(stale(), 'guest-power', 105, 'lock-backup-vm-status', stop)).blockedBy).toEqual([])
-    expect(ended('lock-backup-stop-stopped')).toBe('OK')
+    expect(recordedTaskResult('lock-backup-stop-stopped')).toBe('OK')
     const start = { input: { vmid: 105, action: 'start' } }
     expect((await on(stale(), 'guest-power', 105, 'lock-backup-vm-status', start)).blockedBy).toEqual(['lock'])
-    expect(ended('lock-backup-start')).toBe('VM is locked (backup)')
+    expect(recordedTaskResult('lock-backup-start')).toBe('VM is locked (backup)')
   })
 })
 
 describe('a running backup', () => {
   const upid = 'UPID:pve1:00001460:0004B0D7:6B0301C4:vzdump:121:root@pam!full:'
-  const during: Moment = {
+  const during: RecordedMoment = {
     resources: 'single-cluster-resources',
     series: /^(single-(?!cluster-tasks)|vzdump-during-cluster-tasks)/,
     node: 'pve1',
-    inferred: [rowOf('vzdump-during-status')],
-    at: secondsOf(recordingOf('vzdump-during-cluster-tasks')),
+    inferred: [resourceRowFromStatus('vzdump-during-status')],
+    at: responseTimeOf(recordingOf('vzdump-during-cluster-tasks')),
   }
   // The node's own list was not recorded at this moment. It has the task of the recorded log, with the token in the
   // user's name.
-  const living = (look: Look) => [
+  const living = (look: ClusterObservation) => [
     {
       upid,
       node: 'pve1',
@@ -131,7 +136,7 @@ describe('a running backup', () => {
       status: 'RUNNING',
     },
   ]
-  const plan = (runbook: string, more: More = {}) => {
+  const plan = (runbook: string, more: PlanOverrides = {}) => {
     const look = standing(during)
     return on(look, runbook, 121, 'vzdump-during-status', { ...more, inferred: { nodeTasks: living(look) } })
   }
@@ -163,16 +168,16 @@ describe('a running backup', () => {
 })
 
 describe('containers', () => {
-  const at = (status: string, lock: string): Moment => ({
+  const at = (status: string, lock: string): RecordedMoment => ({
     resources: 'lxc-resources',
     series: /^lxc-(resources|config)$/,
     node: 'pve8',
-    inferred: [{ ...rowOf(status), lock }],
-    at: secondsOf(recordingOf(status)),
+    inferred: [{ ...resourceRowFromStatus(status), lock }],
+    at: responseTimeOf(recordingOf(status)),
   })
-  const of = (status: string, vmid: number, more: More & { lock?: string } = {}) => {
+  const of = (status: string, vmid: number, more: PlanOverrides & { lock?: string } = {}) => {
     const { lock = 'backup', ...rest } = more
-    return planFrom(standing(at(status, lock)), {
+    return planFromRecording(standing(at(status, lock)), {
       runbook: 'guest-clear-lock',
       input: { vmid },
       vmid: String(vmid),
@@ -198,7 +203,7 @@ describe('containers', () => {
   })
 
   test('with a lock are not restarted: PVE shut one down and could not start it', async () => {
-    expect(ended('lxc-lock-running-reboot')).toMatch(/startup for container '851' failed/)
+    expect(recordedTaskResult('lxc-lock-running-reboot')).toMatch(/startup for container '851' failed/)
     const more = { runbook: 'guest-power', input: { vmid: 851, action: 'reboot' } }
     expect((await of('lxc-lock-running-current', 851, more)).blockedBy).toEqual(['lock', 'restart'])
   })

@@ -1,21 +1,34 @@
 import { describe, expect, test } from 'vitest'
-import { actOf, administrator, configured, ended, planFrom, version, type More } from './testing/plan.ts'
-import { recordingOf, secondsOf } from './testing/recordings.ts'
-import type { Asking } from './testing/stuck.ts'
-import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
+import {
+  plannedActionsOf,
+  administratorPermissions,
+  configured,
+  recordedTaskResult,
+  planFromRecording,
+  version,
+  type PlanOverrides,
+} from './testing/plan.ts'
+import { recordingOf, responseTimeOf } from './testing/recordings.ts'
+import type { StuckQuery } from './testing/stuck.ts'
+import {
+  createReplayObserver,
+  resourceRowFromStatus,
+  type ClusterObservation,
+  type RecordedMoment,
+} from './testing/world.ts'
 
 /** Plans changes at recorded moments, and compares them with what PVE actually did. */
 
 describe('a shutdown that the guest ignores', () => {
-  const waiting: Moment = {
+  const waiting: RecordedMoment = {
     resources: 'single-cluster-resources',
     series: /^(single-(?!cluster-tasks)|stuck-shutdown-(vm-pending|cluster-tasks$))/,
     node: 'pve1',
-    inferred: [rowOf('stuck-shutdown-vm-status')],
-    at: secondsOf(recordingOf('stuck-shutdown-vm-status')) + 40,
+    inferred: [resourceRowFromStatus('stuck-shutdown-vm-status')],
+    at: responseTimeOf(recordingOf('stuck-shutdown-vm-status')) + 40,
   }
-  const rescue = (more: Partial<Parameters<typeof planFrom>[1]> = {}) =>
-    planFrom(createWorld().look(waiting), {
+  const rescue = (more: Partial<Parameters<typeof planFromRecording>[1]> = {}) =>
+    planFromRecording(createReplayObserver().look(waiting), {
       runbook: 'guest-rescue',
       input: { vmid: 104, after: 'off' },
       vmid: '104',
@@ -36,7 +49,7 @@ describe('a shutdown that the guest ignores', () => {
       path: '/nodes/pve1/qemu/104/status/stop',
       parameters: { 'overrule-shutdown': '1' },
     })
-    expect(ended('stop-overrule-shutdown')).toBe('OK')
+    expect(recordedTaskResult('stop-overrule-shutdown')).toBe('OK')
   })
 
   test('started by another user: Sys.Modify on the node is missing, without which PVE ignored the request and failed', async () => {
@@ -44,12 +57,12 @@ describe('a shutdown that the guest ignores', () => {
     const plan = await rescue({ user: 'op@pve', rights: op })
     expect(plan.missing).toEqual(['/nodes/pve1 Sys.Modify'])
     expect(plan.lines).not.toContain('ok own')
-    expect(ended('stop-overrule-shutdown-other-user')).toMatch(/got timeout/)
+    expect(recordedTaskResult('stop-overrule-shutdown-other-user')).toMatch(/got timeout/)
   })
 
   test('on a release before 8.2: two calls, the waiting task first', async () => {
     const plan = await rescue({ inferred: { nodeVersion: { ...version, version: '8.1.4', release: '8.1' } } })
-    expect(actOf(plan)).toMatchObject([
+    expect(plannedActionsOf(plan)).toMatchObject([
       ['look-again', { kind: 'look' }],
       ['end-task', { method: 'DELETE', path: expect.stringMatching(/^\/nodes\/pve1\/tasks\/UPID.*qmshutdown/) }],
       ['stop', { path: '/nodes/pve1/qemu/104/status/stop', parameters: {} }],
@@ -66,7 +79,7 @@ describe('a shutdown that the guest ignores', () => {
 
 describe('a cluster without quorum', () => {
   const minority = () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     world.look({ resources: 'cl-minority-from-pve2-resources', series: /^cl-minority-from-pve2-/, node: 'pve2' })
     return world.look({
       resources: 'cl-minority2-from-pve2-resources',
@@ -74,8 +87,8 @@ describe('a cluster without quorum', () => {
       node: 'pve2',
     })
   }
-  const of = (runbook: string, vmid: number, status: 'running' | 'stopped', more: More = {}) =>
-    planFrom(minority(), {
+  const of = (runbook: string, vmid: number, status: 'running' | 'stopped', more: PlanOverrides = {}) =>
+    planFromRecording(minority(), {
       runbook,
       input: { vmid },
       vmid: String(vmid),
@@ -113,17 +126,21 @@ describe('a cluster without quorum', () => {
 })
 
 describe('a guest under HA', () => {
-  const at = (step: string): Moment => ({
+  const at = (step: string): RecordedMoment => ({
     resources: `${step}-resources`,
     series: /^ha-.*-(cluster-status|status-current|ha-resources|cluster-tasks|resources)$/,
     node: 'pve5',
   })
-  const look = (...steps: string[]): Look => {
-    const world = createWorld()
+  const look = (...steps: string[]): ClusterObservation => {
+    const world = createReplayObserver()
     return steps.map((step) => world.look(at(step))).at(-1) ?? world.look(at('ha-before'))
   }
-  const of = (from: Look, vmid: number, asking: Omit<More, 'vmid'> & Pick<Asking, 'answers'>) =>
-    planFrom(from, {
+  const of = (
+    from: ClusterObservation,
+    vmid: number,
+    asking: Omit<PlanOverrides, 'vmid'> & Pick<StuckQuery, 'answers'>,
+  ) =>
+    planFromRecording(from, {
       runbook: 'guest-power',
       input: { vmid, action: 'shutdown' },
       ...asking,
@@ -148,7 +165,7 @@ describe('a guest under HA', () => {
 
   test('that ignores the shutdown: two calls, and no overruling, which PVE refuses for HA', async () => {
     const waiting = look('ha-shutdown-dead-w0', 'ha-shutdown-dead-during')
-    const plan = await planFrom(waiting, {
+    const plan = await planFromRecording(waiting, {
       runbook: 'guest-rescue',
       input: { vmid: 512, after: 'off' },
       vmid: '512',
@@ -165,12 +182,12 @@ describe('a guest under HA', () => {
     const answers = ['ha-error-current']
     const input = { vmid: 513, action: 'start' }
     expect((await of(failed, 513, { answers, input })).blockedBy).toEqual(['ha'])
-    const { 'Sys.Console': _, ...rest } = administrator['/']
+    const { 'Sys.Console': _, ...rest } = administratorPermissions['/']
     const rights = { '/': rest }
     const clear = { runbook: 'ha-clear-error', input: { vmid: 513, wanted: 'started' }, answers }
     const plan = await of(failed, 513, clear)
     expect(plan).toMatchObject({ blockedBy: [], missing: [] })
-    expect(actOf(plan)).toMatchObject([
+    expect(plannedActionsOf(plan)).toMatchObject([
       ['disable', { method: 'PUT', path: '/cluster/ha/resources/vm%3A513', parameters: { state: 'disabled' } }],
       ['wanted', { method: 'PUT', parameters: { state: 'started' } }],
     ])
@@ -188,8 +205,8 @@ describe('a guest that was stopped by a full storage', () => {
   /** Neither the cluster's status nor configurations were recorded in this story. The guests were created like this. */
   const disk = (vmid: number) => ({ name: 'full', scsi0: `small:${vmid}/vm-${vmid}-disk-0.qcow2,size=64M` })
   const of = (step: string, vmid: number, action: string) =>
-    planFrom(
-      createWorld().look({
+    planFromRecording(
+      createReplayObserver().look({
         resources: `io-error${step}-resources`,
         series: new RegExp(`^io-error${step}-(resources|storage-list)$`),
         node: 'pve8',
@@ -205,7 +222,7 @@ describe('a guest that was stopped by a full storage', () => {
     )
 
   test('ignores a shutdown, would lose data in a reset, and may be stopped', async () => {
-    expect(ended('io-error-reboot')).toMatch(/got timeout/)
+    expect(recordedTaskResult('io-error-reboot')).toMatch(/got timeout/)
     for (const action of ['shutdown', 'reboot', 'reset', 'pause', 'start'])
       expect((await of('', 800, action)).blockedBy, action).toEqual(['state'])
     expect((await of('', 800, 'stop')).blockedBy).toEqual([])

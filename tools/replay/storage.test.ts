@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { line, confirmed } from './testing/findings.ts'
-import { askWhyStuck } from './testing/stuck.ts'
-import { createWorld, type Moment } from './testing/world.ts'
+import { findingSummary, confirmedFindings } from './testing/findings.ts'
+import { diagnoseStuckFromRecordings } from './testing/stuck.ts'
+import { createReplayObserver, type RecordedMoment } from './testing/world.ts'
 
 /** Replays storages that hang or are full (docs/pve-behaviour.md §8). */
 
-const hanging = (step: string): Moment => ({
+const hanging = (step: string): RecordedMoment => ({
   resources: `dead-storage-${step}-resources`,
   // The answers about guests are those of the step. The node itself answers from a cache in all steps.
   series: new RegExp(`^dead-storage-(before|t\\d+|${step})-(?!current)`),
@@ -14,38 +14,40 @@ const hanging = (step: string): Moment => ({
 
 describe('a storage that hangs', () => {
   test('before: the only finding is a disabled agent', () => {
-    expect(createWorld().look(hanging('before')).findings.map(line)).toEqual(['notice guest-agent-off guest/900'])
+    expect(createReplayObserver().look(hanging('before')).findings.map(findingSummary)).toEqual([
+      'notice guest-agent-off guest/900',
+    ])
   })
 
   test('stalled metrics are reported while PVE still shows everything as running', () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     for (const step of ['before', 't003', 't030']) {
       const { findings } = world.look(hanging(step))
       expect(findings.filter(({ severity }) => severity !== 'notice')).toEqual([])
     }
     // A minute without new metrics is enough for this finding.
-    expect(world.look(hanging('t060')).findings.map(line)).toContain(
+    expect(world.look(hanging('t060')).findings.map(findingSummary)).toContain(
       'warning node-statistics-stalled node/pve9/statistics',
     )
     const { findings, picture } = world.look(hanging('t300'))
-    expect(findings.map(line)).toContain('warning node-statistics-stalled node/pve9/statistics')
+    expect(findings.map(findingSummary)).toContain('warning node-statistics-stalled node/pve9/statistics')
     expect([...picture.guests.values()].every((guest) => guest.unknown === 'statistics-stalled')).toBe(true)
-    expect(findings.map(line).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
+    expect(findings.map(findingSummary).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
   })
 
   test('five minutes later PVE forgets everything: one finding, even if the cluster status was never read', () => {
-    const { findings, picture } = createWorld().look(hanging('t345'))
-    expect(findings.map(line)).toEqual(['warning node-statistics-unknown node/pve9/statistics'])
+    const { findings, picture } = createReplayObserver().look(hanging('t345'))
+    expect(findings.map(findingSummary)).toEqual(['warning node-statistics-unknown node/pve9/statistics'])
     expect(picture.nodes.get('pve9')).toMatchObject({ state: 'unknown', unknown: 'statistics-stalled' })
   })
 
   test('a start that waits for it is reported with its task and storage; one on another storage is unaffected', async () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     for (const step of ['before', 't060']) world.look(hanging(step))
     const look = world.look(hanging('t300'))
     // The task list was recorded a minute later. The guests were created with these configurations.
     // The state of 901 could not be read, because the workers of the API are stuck. This node has no HA.
-    const waiting = await askWhyStuck(look, {
+    const waiting = await diagnoseStuckFromRecordings(look, {
       vmid: '901',
       answers: ['dead-storage-tasks-active', 'dead-storage-t300-current-nas-off'],
       inferred: { qemuConfig: { name: 'nas-off', scsi0: 'nas:901/vm-901-disk-0.raw,size=8M' } },
@@ -58,7 +60,7 @@ describe('a storage that hangs', () => {
       missing: ['run-state'],
     })
     expect(waiting.stations.find(({ name }) => name === 'task')?.evidence).toMatch(/^UPID:pve9:.*:qmstart:901:/)
-    const free = await askWhyStuck(look, {
+    const free = await diagnoseStuckFromRecordings(look, {
       vmid: '902',
       answers: ['dead-storage-tasks-active', 'dead-storage-t060-current-local'],
       inferred: { qemuConfig: { name: 'local', scsi0: 'local:902/vm-902-disk-0.qcow2,size=8M' } },
@@ -68,10 +70,12 @@ describe('a storage that hangs', () => {
   })
 
   test('when it answers again, nothing is left', () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     for (const step of ['before', 't300', 't345']) world.look(hanging(step))
     for (const step of ['recovery-02', 'recovery-20'])
-      expect(confirmed(world.look(hanging(step)).findings).filter(({ severity }) => severity !== 'notice')).toEqual([])
+      expect(
+        confirmedFindings(world.look(hanging(step)).findings).filter(({ severity }) => severity !== 'notice'),
+      ).toEqual([])
   })
 })
 
@@ -79,7 +83,7 @@ describe('a storage that hangs', () => {
  * Neither the cluster's status nor the configurations of 800 and 810 were recorded. The guests were created like this.
  */
 const config = (vmid: number) => ({ name: 'full', scsi0: `small:${vmid}/vm-${vmid}-disk-0.qcow2,size=64M` })
-const full = (step: string): Moment => ({
+const full = (step: string): RecordedMoment => ({
   resources: `io-error${step}-resources`,
   series: new RegExp(`^io-error${step}-(resources|storage-list)$`),
   node: 'pve8',
@@ -88,16 +92,16 @@ const full = (step: string): Moment => ({
 
 describe('a guest whose storage is full', () => {
   test('the full storage is the finding, with the paused guest as its consequence', () => {
-    const { findings } = createWorld().look(full(''))
-    expect(findings.filter(({ severity }) => severity === 'critical').map(line)).toEqual([
+    const { findings } = createReplayObserver().look(full(''))
+    expect(findings.filter(({ severity }) => severity === 'critical').map(findingSummary)).toEqual([
       'critical storage-filling storage/pve8/small',
       'critical guest-io-error guest/800, under storage-filling',
     ])
   })
 
   test('why: the storage is full; a shutdown may hang, and none was refused', async () => {
-    const look = createWorld().look(full(''))
-    const reply = await askWhyStuck(look, {
+    const look = createReplayObserver().look(full(''))
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '800',
       answers: ['io-error-current'],
       inferred: { nodeTasks: [], qemuConfig: config(800) },
@@ -111,11 +115,11 @@ describe('a guest whose storage is full', () => {
   })
 
   test('there is space again, but the guest was not resumed: the storage is no longer full, and the guest is still paused', async () => {
-    const look = createWorld().look(full('-freed-not-resumed'))
-    expect(look.findings.filter(({ severity }) => severity === 'critical').map(line)).toEqual([
+    const look = createReplayObserver().look(full('-freed-not-resumed'))
+    expect(look.findings.filter(({ severity }) => severity === 'critical').map(findingSummary)).toEqual([
       'critical guest-io-error guest/810',
     ])
-    const reply = await askWhyStuck(look, {
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '810',
       answers: ['io-error-freed-not-resumed-current'],
       inferred: { nodeTasks: [], qemuConfig: config(810) },
@@ -124,15 +128,15 @@ describe('a guest whose storage is full', () => {
   })
 
   test('resumed: nothing is left', () => {
-    const { findings } = createWorld().look(full('-freed-resumed-11s'))
+    const { findings } = createReplayObserver().look(full('-freed-resumed-11s'))
     expect(findings.filter(({ severity }) => severity !== 'notice')).toEqual([])
   })
 
   test('hibernating onto it leaves the lock "suspending" behind, without an owner', async () => {
-    const world = createWorld()
+    const world = createReplayObserver()
     const look = world.look({ resources: 'lxc-resources', series: /^lxc-resources$/, node: 'pve8' })
     expect(look.picture.guests.get('801')).toMatchObject({ state: 'running', lock: 'suspending' })
-    const reply = await askWhyStuck(look, {
+    const reply = await diagnoseStuckFromRecordings(look, {
       vmid: '801',
       answers: ['io-error-suspend-todisk-on-full-config', 'io-error-suspend-todisk-on-full-status'],
       // This node's tasks were only recorded at other times, but the hibernation had ended. The node has no cluster and

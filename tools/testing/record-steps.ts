@@ -1,10 +1,10 @@
-import type { Step } from '../../apps/bff/src/testing/compatibility/play.ts'
+import type { ApiRequestStep } from '../../apps/bff/src/testing/compatibility/play.ts'
 
 const at = '/api/clusters/{cluster}'
-const get = (path: string, more: Partial<Step> = {}): Step => ({ call: `GET ${path}`, ...more })
+const get = (path: string, more: Partial<ApiRequestStep> = {}): ApiRequestStep => ({ call: `GET ${path}`, ...more })
 
 /** Plans and starts a run, and waits until its record has `until`. */
-const run = (key: string, runbook: string, input: object, until: string | null = 'endedAt'): Step[] => [
+const run = (key: string, runbook: string, input: object, until: string | null = 'endedAt'): ApiRequestStep[] => [
   { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
   {
     call: `POST ${at}/runs`,
@@ -15,7 +15,7 @@ const run = (key: string, runbook: string, input: object, until: string | null =
 ]
 
 /** Plans a run and schedules it for a time after the update. */
-const schedule = (key: string, runbook: string, input: object): Step[] => [
+const schedule = (key: string, runbook: string, input: object): ApiRequestStep[] => [
   { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
   {
     call: `POST ${at}/runs`,
@@ -30,12 +30,12 @@ const schedule = (key: string, runbook: string, input: object): Step[] => [
 ]
 
 /** Triggers an event in the simulated world. */
-const event = (type: string, values: object): Step => ({ call: 'EVENT /event', body: { type, ...values } })
+const event = (type: string, values: object): ApiRequestStep => ({ call: 'EVENT /event', body: { type, ...values } })
 
 const account = { username: 'root', realm: 'pam', password: 'steward-demo' }
 
 /** The requests of a program that uses the API, beginning with the first start. */
-export const programSteps: readonly Step[] = [
+export const apiClientSteps: readonly ApiRequestStep[] = [
   get('/api/session'),
   { call: 'POST /api/setup/unlock', body: { code: '{code}' } },
   { call: 'POST /api/connections/probe', body: { address: 'https://{host}:{port}' } },
@@ -156,7 +156,7 @@ export const programSteps: readonly Step[] = [
 ]
 
 /** Steps that fill the data directory with runs in every state, including an interrupted one. */
-export const dataSteps: readonly Step[] = [
+export const dataFixtureSteps: readonly ApiRequestStep[] = [
   get('/api/connections', { keep: { cluster: '0.id' } }),
   get(`${at}/findings`, { until: 'rows.1', keep: { snoozed: 'rows.0.id', ignored: 'rows.1.id' } }),
   {

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import type { Send } from '../../apps/bff/src/testing/compatibility/play.ts'
-import { endWithUs } from '@steward/testing/end-with-parent'
-import type { Ready } from '@steward/testing/start-simulator'
+import type { ApiSender } from '../../apps/bff/src/testing/compatibility/play.ts'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+import type { SimulatorInfo } from '@steward/testing/start-simulator'
 
 /** Starts a program, and returns a way to wait for its output. */
 export function startProgram(script: string, args: readonly string[], env: Record<string, string> = {}) {
@@ -10,7 +10,7 @@ export function startProgram(script: string, args: readonly string[], env: Recor
     env: { PATH: process.env['PATH'] ?? '', ...env },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  endWithUs(child)
+  killChildOnExit(child)
   const found = async (sought: RegExp) => {
     let output = ''
     for await (const line of createInterface({ input: child.stdout })) {
@@ -30,7 +30,7 @@ export function startProgram(script: string, args: readonly string[], env: Recor
 /**
  * The values for the placeholders in the recorded steps, such as the simulated cluster's address and the setup code.
  */
-export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting: string) {
+export function placeholderValues({ nodes: [node, other], readingToken }: SimulatorInfo, greeting: string) {
   return {
     code: /code:\s+(\S+)/.exec(greeting)?.[1],
     host: node?.host,
@@ -45,7 +45,7 @@ export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting:
 }
 
 /** Creates a client that keeps its cookies while Steward is updated, as a browser would. Events go to the simulator. */
-export function createSend(address: { url: string; control: string }, cookies: Map<string, string>): Send {
+export function createStepClient(address: { url: string; control: string }, cookies: Map<string, string>): ApiSender {
   const json = { 'content-type': 'application/json' }
   return async (method, path, body) => {
     if (method === 'EVENT') {

@@ -2,18 +2,18 @@ import type { FastifyInstance } from 'fastify'
 import { installPlugins } from './http/plugins/install.ts'
 import { installStaticWeb } from './http/plugins/static-web.ts'
 import { installRoutes } from './http/routes/install.ts'
-import { learnWhenDue } from './pve/connections/learn-when-due.ts'
-import { startChores, type Chore } from './runtime/chores.ts'
-import { quietMs } from './runtime/clock.ts'
-import { createClockWatch, nodeClockOffsets } from './runtime/clock-watch.ts'
+import { createEndpointDiscovery } from './pve/connections/learn-when-due.ts'
+import { startPeriodicJobs, type PeriodicJob } from './runtime/chores.ts'
+import { idleIntervalMs } from './runtime/clock.ts'
+import { createClockJumpDetector, nodeClockOffsets } from './runtime/clock-watch.ts'
 import { createServer } from './server.ts'
 import { createServices, type AppDeps, type Services } from './services.ts'
-import { type SetupDoor, type TerminalCode } from './users/sessions/setup-door.ts'
+import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-door.ts'
 
 export type Steward = {
   app: FastifyInstance
-  door: SetupDoor
-  terminal: TerminalCode
+  door: SetupGate
+  terminal: ReadOnlyAccessCode
   /** Runs once a minute: renews tickets, refreshes permissions and expires sessions. */
   keepAlive(): Promise<void>
   /** Whether a periodic job or a notification is in progress. */
@@ -30,7 +30,7 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
   const { web, config, database } = deps
   installStaticWeb(app, { files: web, path: config.path, framedBy: (embed) => services.embeds.originsOf(embed) })
   await runs.service.resume()
-  const jobs = startChores({ ...deps, isQuiet: () => services.hub.watching('') === 0 }, periodicJobsOf(services))
+  const jobs = startPeriodicJobs({ ...deps, isQuiet: () => services.hub.watching('') === 0 }, periodicJobsOf(services))
   app.addHook('preClose', async () => {
     services.hub.closeAll()
     services.consoles.endAll()
@@ -60,11 +60,11 @@ const second = 1000
 const minute = 60 * second
 const draftsKeptSec = 30 * 86_400
 
-function periodicJobsOf(services: Services): Chore[] {
+function periodicJobsOf(services: Services): PeriodicJob[] {
   const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
     services
-  const learn = learnWhenDue({ clock, log, service })
-  const clockWatch = createClockWatch(clock, () => registry.all().flatMap(nodeClockOffsets))
+  const learn = createEndpointDiscovery({ clock, log, service })
+  const clockWatch = createClockJumpDetector(clock, () => registry.all().flatMap(nodeClockOffsets))
   async function followClock() {
     const jumpSec = clockWatch.takeJump()
     if (jumpSec === null) return
@@ -72,22 +72,30 @@ function periodicJobsOf(services: Services): Chore[] {
     await Promise.all(registry.all().map((cluster) => cluster.restartReading()))
   }
   return [
-    { everyMs: second, quietMs, work: followClock },
-    { everyMs: 4 * second, quietMs, work: () => registry.all().forEach((cluster) => cluster.reportStall()) },
-    { everyMs: second, quietMs, work: () => notifications.notifier.round() },
-    { everyMs: second, quietMs, work: () => notifications.pveMessages.settle() },
-    { everyMs: second, quietMs, work: () => access.round() },
-    { everyMs: second, quietMs, work: () => Promise.all(registry.all().map(learn)) },
-    { everyMs: 4 * second, quietMs, work: () => runs.wake() },
-    { everyMs: 21 * second, quietMs: 4 * quietMs, work: () => Promise.all(registry.all().map((one) => one.recheck())) },
+    { everyMs: second, quietMs: idleIntervalMs, work: followClock },
+    {
+      everyMs: 4 * second,
+      quietMs: idleIntervalMs,
+      work: () => registry.all().forEach((cluster) => cluster.reportStall()),
+    },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.notifier.round() },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.pveMessages.settle() },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => access.round() },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => Promise.all(registry.all().map(learn)) },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.wake() },
+    {
+      everyMs: 21 * second,
+      quietMs: 4 * idleIntervalMs,
+      work: () => Promise.all(registry.all().map((one) => one.recheck())),
+    },
     { everyMs: 30 * second, work: () => runs.scheduleProblems.check() },
-    { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => runs.cleanUps.check() },
-    { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => versionKeeper.round() },
-    { everyMs: 4 * second, quietMs, work: () => runs.removedGuests.look() },
-    { everyMs: 4 * second, quietMs, work: () => recorder.round() },
+    { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => runs.cleanUps.check() },
+    { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => versionKeeper.round() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.removedGuests.look() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => recorder.round() },
     { everyMs: minute, work: () => runs.renewRootTickets() },
     { everyMs: minute, work: () => services.signIn.keepAlive() },
-    { everyMs: 4 * second, quietMs, work: () => services.ownData.check() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },
     { everyMs: minute, work: () => services.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
     { everyMs: 10 * minute, work: () => services.ownData.removeAbandonedFolders() },

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readConfig } from './config.ts'
-import { testFolder } from './data/store/testing/data.ts'
+import { createTestDirectory } from './data/store/testing/data.ts'
 
 test.each([
   [undefined, ''],
@@ -26,7 +26,7 @@ test('a path that is also a page of Steward is refused', () => {
 })
 
 test('settings and a token file that were saved on Windows are read', () => {
-  const tokenFile = join(testFolder(), 'token')
+  const tokenFile = join(createTestDirectory(), 'token')
   writeFileSync(tokenFile, '\uFEFFuser@pve!name=secret\r\n', 'utf16le')
   const env = { STEWARD_LOG_LEVEL: 'warn\r', STEWARD_HOST: '127.0.0.1\r', STEWARD_PVE_URL: 'https://192.0.2.1:8006\r' }
   expect(readConfig({ ...env, STEWARD_PVE_TOKEN_FILE: `${tokenFile}\r` })).toMatchObject({

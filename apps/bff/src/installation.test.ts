@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { commandsOf, kindOf, listenOf } from './installation.ts'
+import { updateCommandsOf, detectInstallationKind, listenInstructionsOf } from './installation.ts'
 
 const files = (texts: Readonly<Record<string, string>>) => ({
   has: (path: string) => path in texts,
@@ -18,7 +18,7 @@ test.each([
   ['npm', '/home/lena/.cache/steward/7edaaaa0b7f9e591', {}],
   ['archive', '/opt/steward', { '/.dockerenv': '' }],
 ])('%s is recognised at %s', (kind, directory, texts) => {
-  expect(kindOf(directory, files(texts))).toBe(kind)
+  expect(detectInstallationKind(directory, files(texts))).toBe(kind)
 })
 
 test.each([
@@ -27,22 +27,24 @@ test.each([
   ['archive', null, './steward/steward --host 0.0.0.0', './steward/steward demo --host 0.0.0.0'],
   ['debian', '/etc/default/steward', 'STEWARD_HOST=0.0.0.0', 'steward demo --host 0.0.0.0'],
 ] as const)('%s is opened to other devices in its own way', (kind, file, line, demo) => {
-  expect(listenOf(kind, false)).toEqual({ file, line })
-  expect(listenOf(kind, true)).toEqual({ file: null, line: demo })
+  expect(listenInstructionsOf(kind, false)).toEqual({ file, line })
+  expect(listenInstructionsOf(kind, true)).toEqual({ file: null, line: demo })
 })
 
 test('the commands for an update repeat the settings of this server', () => {
   const started = { dataDir: '/srv/my data', host: '0.0.0.0', port: 9000 }
   const start = "/srv/app/steward --data-dir '/srv/my data' --host 0.0.0.0 --port 9000"
   const unpack = 'tar -xzf steward-….tar.gz --strip-components 1 -C /srv/app'
-  expect(commandsOf('archive', started, '/srv/app')).toEqual({
+  expect(updateCommandsOf('archive', started, '/srv/app')).toEqual({
     update: [unpack, start],
     back: ["/srv/app/steward restore --data-dir '/srv/my data'", unpack, start],
   })
-  expect(commandsOf('npm', { dataDir: '/d', host: '127.0.0.1', port: 8088 }).update[1]).toBe('steward --data-dir /d')
+  expect(updateCommandsOf('npm', { dataDir: '/d', host: '127.0.0.1', port: 8088 }).update[1]).toBe(
+    'steward --data-dir /d',
+  )
 })
 
 test('a container on Proxmox VE is updated and downgraded by the script on its node', () => {
-  const { update, back } = commandsOf('lxc', { dataDir: '/var/lib/steward', host: '0.0.0.0', port: 8088 })
+  const { update, back } = updateCommandsOf('lxc', { dataDir: '/var/lib/steward', host: '0.0.0.0', port: 8088 })
   for (const line of [...update, ...back]) expect(line).toMatch(/^sh \/root\/steward\/update\.sh /)
 })

@@ -12,7 +12,7 @@ const directory = import.meta.filename.endsWith('.js')
 type Files = { has(path: string): boolean; read(path: string): string }
 const realFiles: Files = { has: existsSync, read: (path) => readFileSync(path, 'utf8').trim() }
 
-export function kindOf(program: string, files: Files = realFiles): Installation['kind'] {
+export function detectInstallationKind(program: string, files: Files = realFiles): Installation['kind'] {
   if (program === '/usr/lib/steward' && files.has('/var/lib/dpkg/info/steward.list')) {
     const host = '/run/systemd/container'
     return files.has(host) && files.read(host) === 'lxc' ? 'lxc' : 'debian'
@@ -30,7 +30,7 @@ export function kindOf(program: string, files: Files = realFiles): Installation[
 }
 
 /** The settings with which a user has started this server. */
-export type Started = Pick<Config, 'dataDir' | 'host' | 'port'>
+export type StartupSettings = Pick<Config, 'dataDir' | 'host' | 'port'>
 
 /** deploy/lxc/install.sh installs the update script at this path. */
 const updateOnNode = 'sh /root/steward/update.sh'
@@ -39,9 +39,9 @@ const updateOnNode = 'sh /root/steward/update.sh'
  * An ellipsis stands for a name that only the user knows. Commands that start Steward repeat its settings: without them
  * it would come up empty, or restore the data of another installation.
  */
-export function commandsOf(
+export function updateCommandsOf(
   kind: Installation['kind'],
-  { dataDir, host, port }: Started,
+  { dataDir, host, port }: StartupSettings,
   program = directory,
 ): Pick<Installation, 'update' | 'back'> {
   const data = `--data-dir ${shellWord(dataDir)}`
@@ -88,7 +88,7 @@ export function commandsOf(
 }
 
 /** A demo is always started by its command, also where Steward itself is a service. */
-export function listenOf(kind: Installation['kind'], isDemo: boolean): Installation['listen'] {
+export function listenInstructionsOf(kind: Installation['kind'], isDemo: boolean): Installation['listen'] {
   const demo = isDemo ? ' demo' : ''
   switch (kind) {
     case 'clone':
@@ -108,16 +108,16 @@ export function listenOf(kind: Installation['kind'], isDemo: boolean): Installat
   }
 }
 
-const kind = kindOf(directory)
-export const installationOf = (isDemo: boolean, started: Started): Installation => ({
+const kind = detectInstallationKind(directory)
+export const installationOf = (isDemo: boolean, started: StartupSettings): Installation => ({
   kind,
   // A demo keeps no data.
-  ...(isDemo ? { update: [], back: [] } : commandsOf(kind, started)),
-  listen: listenOf(kind, isDemo),
+  ...(isDemo ? { update: [], back: [] } : updateCommandsOf(kind, started)),
+  listen: listenInstructionsOf(kind, isDemo),
 })
 
 /** The command that restores a backup; the name of the file has to be added. Empty: there is no shell for it. */
-export function restoreCommand(dataDir: string): string {
+export function restoreCommandLine(dataDir: string): string {
   const data = `--data-dir ${shellWord(dataDir)}`
   switch (kind) {
     case 'clone':

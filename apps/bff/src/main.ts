@@ -2,17 +2,17 @@ import process from 'node:process'
 import type { Steward } from './app.ts'
 import { ConfigError } from './config.ts'
 import { describeKeyProblem } from './data/store/seal.ts'
-import { serve, type KeyNotice, type Served } from './serve.ts'
+import { serve, type MissingKeyNotice, type RunningServer } from './serve.ts'
 
 /** Runs the server until it is stopped. Known errors print a one-line message and exit with code 1. */
 async function main() {
-  let served: Served | null = null
+  let served: RunningServer | null = null
   stopOnSignal(() => served?.steward ?? null)
   served = await serve(process.env, askForKey)
   greet(served)
 }
 
-function askForKey({ file, problem, url, code }: KeyNotice) {
+function askForKey({ file, problem, url, code }: MissingKeyNotice) {
   console.log(
     `\n  Steward is at ${url}\n\n  ${describeKeyProblem(file, problem)} Until it is fixed, nothing is monitored.`,
   )
@@ -22,7 +22,7 @@ function askForKey({ file, problem, url, code }: KeyNotice) {
   )
 }
 
-function greet({ steward, url }: Served) {
+function greet({ steward, url }: RunningServer) {
   const code = steward.door.code()
   console.log(`\n  Steward is at ${url}\n`)
   if (code !== null) console.log(`  First start. Open ${url}/setup and enter this code:\n\n      ${code}\n`)

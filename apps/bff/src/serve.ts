@@ -3,14 +3,14 @@ import type { MissingKey } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import { buildApp, type Steward } from './app.ts'
 import { ConfigError, readConfig, type Config } from './config.ts'
-import { finishRestore } from './data/store/backup/restore.ts'
-import { removeLeftovers } from './data/store/backup/work-folder.ts'
+import { finishInterruptedRestore } from './data/store/backup/restore.ts'
+import { removeBackupLeftovers } from './data/store/backup/work-folder.ts'
 import { findKeyProblem } from './data/store/data-key.ts'
-import { lockData } from './data/store/data-lock.ts'
-import { connectionOf, openDatabase } from './data/store/database.ts'
+import { lockDataDirectory } from './data/store/data-lock.ts'
+import { sqliteConnectionOf, openDatabase } from './data/store/database.ts'
 import { errorCode, explainFileError } from './data/store/file-errors.ts'
 import { migrations } from './data/store/migrations/migrations.ts'
-import { openSeal } from './data/store/seal.ts'
+import { loadSecretCipher } from './data/store/seal.ts'
 import { openCertificate } from './http/certificate/service.ts'
 import { openWebFiles } from './http/plugins/web-files.ts'
 import { systemClock } from './runtime/clock.ts'
@@ -20,10 +20,10 @@ import { buildId } from './version.ts'
 /** The path of the built web app. In the bundle it is next to this code. */
 const builtWeb = import.meta.filename.endsWith('.js') ? 'web.db' : '../../web/dist/web.db'
 
-export type Served = { steward: Steward; url: string }
+export type RunningServer = { steward: Steward; url: string }
 
 /** Shown in the terminal while Steward waits for its key. */
-export type KeyNotice = MissingKey & { url: string; code: string }
+export type MissingKeyNotice = MissingKey & { url: string; code: string }
 
 /**
  * Reads the settings, builds the server and listens. If the encryption key is missing, this resolves only after it is
@@ -31,10 +31,10 @@ export type KeyNotice = MissingKey & { url: string; code: string }
  */
 export async function serve(
   env: Readonly<Record<string, string | undefined>>,
-  onMissingKey: (notice: KeyNotice) => void = () => {},
-): Promise<Served> {
+  onMissingKey: (notice: MissingKeyNotice) => void = () => {},
+): Promise<RunningServer> {
   const config = readConfig(env)
-  lockData(config.dataDir)
+  lockDataDirectory(config.dataDir)
   try {
     return await start(config, onMissingKey)
   } catch (error) {
@@ -43,11 +43,11 @@ export async function serve(
   }
 }
 
-async function start(config: Config, onMissingKey: (notice: KeyNotice) => void): Promise<Served> {
+async function start(config: Config, onMissingKey: (notice: MissingKeyNotice) => void): Promise<RunningServer> {
   const log = createLog(config.logLevel)
-  await removeLeftovers(config.dataDir)
+  await removeBackupLeftovers(config.dataDir)
   const database = await openDatabase(config.dataDir, migrations, buildId())
-  await finishRestore(config, connectionOf(database))
+  await finishInterruptedRestore(config, sqliteConnectionOf(database))
   const certificate = await openCertificate(config, systemClock)
   // A server closes the web files when it ends.
   const createDeps = () => {
@@ -67,15 +67,15 @@ async function start(config: Config, onMissingKey: (notice: KeyNotice) => void):
     return urlOf(config, port, certificate !== null)
   }
 
-  const missingKey = findKeyProblem(config, connectionOf(database))
+  const missingKey = findKeyProblem(config, sqliteConnectionOf(database))
   if (missingKey) {
-    const { buildKeyRecovery } = await import('./data/own-data/key-recovery.ts')
+    const { buildKeyRecoveryServer: buildKeyRecovery } = await import('./data/own-data/key-recovery.ts')
     const recovery = await buildKeyRecovery(createDeps())
     onMissingKey({ ...missingKey, code: recovery.code, url: await listen(recovery.app, () => database.destroy()) })
     await recovery.resolved()
     await recovery.app.close()
   }
-  const steward = await buildApp({ ...createDeps(), seal: openSeal(config.dataDir, config.keyFile) })
+  const steward = await buildApp({ ...createDeps(), seal: loadSecretCipher(config.dataDir, config.keyFile) })
   return { steward, url: await listen(steward.app, () => steward.close()) }
 }
 

@@ -3,8 +3,8 @@ import Fastify, { LogController, type FastifyBaseLogger, type FastifyInstance } 
 import { serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod'
 import type { Config } from './config.ts'
 import type { ServerCertificate } from './http/certificate/service.ts'
-import { answer, toKnown } from './http/plugins/errors.ts'
-import { withoutPath } from './http/plugins/own-path.ts'
+import { sendError, toClientError } from './http/plugins/errors.ts'
+import { stripBasePath } from './http/plugins/own-path.ts'
 
 type Deps = { config: Config; log: FastifyBaseLogger; certificate: ServerCertificate | null }
 
@@ -15,7 +15,7 @@ export function createServer({ config, log, certificate }: Deps): FastifyInstanc
     logController: new LogController({ disableRequestLogging: true }),
     forceCloseConnections: true,
     // An address that cannot be decoded reaches neither a route nor the usual error handler.
-    frameworkErrors: (error, request, reply) => void answer(toKnown(error, request), request, reply),
+    frameworkErrors: (error, request, reply) => void sendError(toClientError(error, request), request, reply),
     trustProxy: config.trustedProxy.length > 0 ? config.trustedProxy : false,
     bodyLimit: 256 * 1024,
     // Longer than PVE needs to report that a node did not respond (30 s).
@@ -24,7 +24,7 @@ export function createServer({ config, log, certificate }: Deps): FastifyInstanc
     requestTimeout: 0,
     keepAliveTimeout: 72_000,
     routerOptions: { maxParamLength: 400 },
-    rewriteUrl: withoutPath(config.path),
+    rewriteUrl: stripBasePath(config.path),
     ...(certificate ? { https: certificate.shown() } : {}),
   })
   const { server } = app

@@ -1,60 +1,60 @@
 import type { FastifyBaseLogger } from 'fastify'
-import { changesMembership, joinedBy, temperaturesIn, type RunRecord } from '@steward/runbooks'
-import { createChannelService, type ChannelService } from './changes/channel/service.ts'
+import { changesMembership, nodesJoinedByRun, parseTemperatures, type RunRecord } from '@steward/runbooks'
+import { createSshAccessService, type SshAccessService } from './changes/channel/service.ts'
 import { createRuns, type Runs } from './changes/runs/area.ts'
-import { refreshAfter } from './changes/runs/execute/refresh-after.ts'
-import { readRenumbered } from './changes/runs/renumbered.ts'
+import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
+import { readRenumberedGuests } from './changes/runs/renumbered.ts'
 import type { Config } from './config.ts'
-import { createOwnData, type OwnDataArea } from './data/own-data/area.ts'
-import { createOwnBackups } from './data/store/backup/own-backup.ts'
+import { createOwnDataServices, type OwnDataServices } from './data/own-data/area.ts'
+import { createBackupDownloads } from './data/store/backup/own-backup.ts'
 import type { Database } from './data/store/database.ts'
-import type { Seal } from './data/store/seal.ts'
+import type { SecretCipher } from './data/store/seal.ts'
 import { auditLog } from './data/store/tables/audit.ts'
 import { boardStore } from './data/store/tables/boards.ts'
-import { channelStore } from './data/store/tables/channels.ts'
+import { sshAccessStore } from './data/store/tables/channels.ts'
 import { clusterStore } from './data/store/tables/clusters.ts'
 import { connectionStore } from './data/store/tables/connections.ts'
 import { draftStore } from './data/store/tables/drafts.ts'
 import { findingStore } from './data/store/tables/findings.ts'
 import { freezeStore } from './data/store/tables/freezes.ts'
 import { historyStore } from './data/store/tables/history.ts'
-import { keptSignInStore } from './data/store/tables/kept-sign-ins.ts'
+import { runSignInStore } from './data/store/tables/kept-sign-ins.ts'
 import { releaseStore } from './data/store/tables/releases.ts'
 import { sessionStore } from './data/store/tables/sessions.ts'
-import { settingsNotes } from './data/store/tables/settings-notes.ts'
+import { createSettingsAuditor } from './data/store/tables/settings-notes.ts'
 import { versionStore } from './data/store/tables/versions.ts'
 import { createDemo, type Demo } from './demo/demo.ts'
 import type { ServerCertificate } from './http/certificate/service.ts'
 import { cookies } from './http/plugins/cookies.ts'
 import type { WebFiles } from './http/plugins/web-files.ts'
 import { createRequestAuth } from './http/routes/auth.ts'
-import { createOutside } from './outbound/internet/outside.ts'
-import { createReleases, type Releases } from './outbound/internet/releases.ts'
-import { createNotifications, type Notifications } from './outbound/notifications/area.ts'
-import { createRegistry, type Registry } from './pve/clusters/registry.ts'
-import { createConnections } from './pve/connections/connections.ts'
-import { environmentConnection } from './pve/connections/environment-connection.ts'
+import { createWebClient } from './outbound/internet/outside.ts'
+import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
+import { createNotificationServices, type NotificationServices } from './outbound/notifications/area.ts'
+import { createClusterRegistry, type ClusterRegistry } from './pve/clusters/registry.ts'
+import { createConnectionService } from './pve/connections/connections.ts'
+import { connectFromEnvironment } from './pve/connections/environment-connection.ts'
 import type { ConnectionService } from './pve/connections/service.ts'
-import { nothingOwn } from './pve/diagnosis/rule-inputs.ts'
-import { createRecorder } from './pve/history/recorder.ts'
-import { createHub } from './pve/live/hub.ts'
-import { createConsoles } from './pve/pass-through/consoles.ts'
-import { createUploads } from './pve/pass-through/uploads.ts'
-import { createVersionKeeper, type VersionKeeper } from './pve/versions/keeper.ts'
-import { createVersionReads } from './pve/versions/read.ts'
-import { changedBy } from './pve/versions/related.ts'
+import { emptyInternalInput } from './pve/diagnosis/rule-inputs.ts'
+import { createHistoryRecorder } from './pve/history/recorder.ts'
+import { createEventStreamHub } from './pve/live/hub.ts'
+import { createConsoleProxy } from './pve/pass-through/consoles.ts'
+import { createUploadService } from './pve/pass-through/uploads.ts'
+import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/keeper.ts'
+import { createVersionQueries } from './pve/versions/read.ts'
+import { settingsChangedByRun } from './pve/versions/related.ts'
 import { type Clock } from './runtime/clock.ts'
 import type { Log } from './runtime/log.ts'
-import { createAccessKeeper } from './users/access/access-keeper.ts'
+import { createPermissionRefresher } from './users/access/access-keeper.ts'
 import { createBoardTokens } from './users/boards/access.ts'
-import { createHousehold } from './users/boards/area.ts'
-import { createDevices, type Devices } from './users/boards/devices.ts'
+import { createBoardServices } from './users/boards/area.ts'
+import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
 import { createScriptTokens } from './users/sessions/script-tokens.ts'
 import { createSessions } from './users/sessions/sessions.ts'
-import { createSetupDoor, createTerminalCode } from './users/sessions/setup-door.ts'
-import { createSignIn } from './users/sessions/sign-in.ts'
+import { createSetupGate, createReadOnlyAccessCode } from './users/sessions/setup-door.ts'
+import { createSignInService } from './users/sessions/sign-in.ts'
 import { build, version } from './version.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import { guestIdentityStore } from './data/store/tables/guest-identities.ts'
 import { webPageStore } from './data/store/tables/web-pages.ts'
 
@@ -63,7 +63,7 @@ export type AppDeps = {
   clock: Clock
   log: FastifyBaseLogger
   database: Database
-  seal: Seal
+  seal: SecretCipher
   /** null: this server does not use TLS itself. */
   certificate: ServerCertificate | null
   /** The built web app; null: only the API is served. */
@@ -78,16 +78,16 @@ export type AppDeps = {
  */
 export async function createServices(deps: AppDeps) {
   const { config, clock, log, database, seal, certificate } = deps
-  const hub = createHub()
-  const consoles = createConsoles(clock)
+  const hub = createEventStreamHub()
+  const consoles = createConsoleProxy(clock)
   const audit = auditLog(database)
-  const note = settingsNotes({ clock, audit })
+  const note = createSettingsAuditor({ clock, audit })
   const history = historyStore(database)
   const versions = versionStore(database)
-  const outside = createOutside({ hosts: config.privateHosts, proxy: config.playedOutside })
+  const outside = createWebClient({ hosts: config.privateHosts, proxy: config.playedOutside })
   const sessions = await createSessions({
     store: sessionStore(database),
-    keptStore: keptSignInStore(database, seal),
+    keptStore: runSignInStore(database, seal),
     clock,
     onOpen() {
       runs.wake()
@@ -100,8 +100,8 @@ export async function createServices(deps: AppDeps) {
         if (!sessions.ticketOf(holder.cluster, holder.user)) void registry.find(holder.cluster)?.dismiss(holder.user)
     },
   })
-  const notifications = await createNotifications({ ...deps, note, history, registry: () => registry })
-  const releases = await createReleases({
+  const notifications = await createNotificationServices({ ...deps, note, history, registry: () => registry })
+  const releases = await createReleaseChecker({
     clock,
     note,
     version,
@@ -110,22 +110,22 @@ export async function createServices(deps: AppDeps) {
     proxy: config.playedOutside,
   })
   const storedBoards = boardStore(database, seal)
-  const devices: Devices = createDevices({
+  const devices: BoardDeviceService = createBoardDeviceService({
     clock,
     seal,
     store: storedBoards,
     onRollback: (unpaired) => ownData.rollbacks.noteNewerKey(unpaired),
   })
-  const ownData: OwnDataArea = await createOwnData({
+  const ownData: OwnDataServices = await createOwnDataServices({
     ...deps,
     note,
     unpairDevices: () => devices.unpairAll(),
     clusters: () => registry.all(),
   })
-  const channel = createChannelService({
+  const channel = createSshAccessService({
     clock,
     audit,
-    store: channelStore(database, seal),
+    store: sshAccessStore(database, seal),
     suggest: (cluster, node) => demo?.sshAddress(cluster, node) ?? null,
   })
   const runs: Runs = await createRuns({
@@ -141,7 +141,7 @@ export async function createServices(deps: AppDeps) {
   const freezes = freezeStore(database)
   const identities = guestIdentityStore(database)
   const webPages = webPageStore(database)
-  const registry = await createRegistry({
+  const registry = await createClusterRegistry({
     clock,
     log,
     hub,
@@ -152,14 +152,14 @@ export async function createServices(deps: AppDeps) {
     webPages,
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs }),
-    renumbered: (cluster) => readRenumbered(runs.store, cluster),
+    renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),
   })
-  if (config.pve && !config.demoControlUrl) await environmentConnection(registry, config.pve, clock)
+  if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, store: storedBoards })
   const drafts = draftStore(database)
-  const service = createConnections({
+  const service = createConnectionService({
     registry,
     audit,
     clock,
@@ -177,8 +177,8 @@ export async function createServices(deps: AppDeps) {
       if (registry.first() === null) door.reopen()
     },
   })
-  const signIn = createSignIn({ clock, registry, sessions, log })
-  const versionKeeper = createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() })
+  const signIn = createSignInService({ clock, registry, sessions, log })
+  const versionKeeper = createSettingsVersionRecorder({ clock, log, store: versions, clusters: () => registry.all() })
   const demo: Demo | null =
     config.demoControlUrl === null
       ? null
@@ -191,11 +191,11 @@ export async function createServices(deps: AppDeps) {
           saveVersions: () => versionKeeper.round(),
         })
   await demo?.start()
-  const door = createSetupDoor(
+  const door = createSetupGate(
     () => registry.first() !== null,
     (code) => log.warn(`No cluster is connected any more. The code that opens the setup page: ${code}`),
   )
-  const terminal = createTerminalCode((code) =>
+  const terminal = createReadOnlyAccessCode((code) =>
     // A warning, so that it is visible at any usual log level: the new code is shown nowhere else.
     log.warn(`A new read-only code for when PVE can sign nobody in: ${code}`),
   )
@@ -205,7 +205,7 @@ export async function createServices(deps: AppDeps) {
   followRuns({ log, runs, registry, service, channel, versionKeeper })
   return {
     ...deps,
-    ...createHousehold({
+    ...createBoardServices({
       ...deps,
       store: storedBoards,
       note,
@@ -214,9 +214,9 @@ export async function createServices(deps: AppDeps) {
       devices,
       tokens: boardTokens,
     }),
-    access: createAccessKeeper({ clock, log, registry, hub, sessions }),
+    access: createPermissionRefresher({ clock, log, registry, hub, sessions }),
     audit,
-    backups: createOwnBackups(config, database),
+    backups: createBackupDownloads(config, database),
     channel,
     consoles,
     cookies: jar,
@@ -229,13 +229,13 @@ export async function createServices(deps: AppDeps) {
     notifications,
     outside,
     ownData,
-    recorder: createRecorder({
+    recorder: createHistoryRecorder({
       clock,
       log,
       store: history,
       clusters: () => registry.all(),
       temperatures: async (cluster, node) =>
-        temperaturesIn((await channel.ask(cluster, node, { name: 'temperatures' }))?.output ?? ''),
+        parseTemperatures((await channel.ask(cluster, node, { name: 'temperatures' }))?.output ?? ''),
     }),
     registry,
     releases,
@@ -245,30 +245,30 @@ export async function createServices(deps: AppDeps) {
     sessions,
     signIn,
     terminal,
-    uploads: createUploads({ clock, audit }),
+    uploads: createUploadService({ clock, audit }),
     versionKeeper,
-    versionReads: createVersionReads({ clock, store: versions, keeper: versionKeeper }),
+    versionReads: createVersionQueries({ clock, store: versions, keeper: versionKeeper }),
   }
 }
 
 export type Services = Awaited<ReturnType<typeof createServices>>
 
 type OwnSources = {
-  ownData: OwnDataArea
-  notifications: Notifications
-  releases: Releases
-  devices: Devices
+  ownData: OwnDataServices
+  notifications: NotificationServices
+  releases: ReleaseChecker
+  devices: BoardDeviceService
   runs: Runs
 }
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
   ({ ownData, notifications, releases, devices, runs }: OwnSources) =>
-  (cluster: string, isHome: boolean): Omit<OwnInput, 'overload'> => ({
-    failingTargets: isHome ? notifications.notifier.failing() : nothingOwn.failingTargets,
-    newerVersions: isHome ? releases.newer() : nothingOwn.newerVersions,
-    lockedDevices: isHome ? devices.locked() : nothingOwn.lockedDevices,
-    ownData: isHome ? ownData.ruleInput() : nothingOwn.ownData,
+  (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload'> => ({
+    failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
+    newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
+    lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
+    ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     plannedChanges: runs.scheduleProblems.of(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
@@ -278,22 +278,22 @@ const ownInput =
 type Followed = {
   log: Log
   runs: Runs
-  registry: Registry
+  registry: ClusterRegistry
   service: ConnectionService
-  channel: ChannelService
-  versionKeeper: VersionKeeper
+  channel: SshAccessService
+  versionKeeper: SettingsVersionRecorder
 }
 
 /** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
 function followRuns({ log, runs, registry, service, channel, versionKeeper }: Followed) {
   const takeIn = async (run: RunRecord) => {
-    for (const joined of joinedBy(run)) await service.takeIn(run.cluster, joined, run)
+    for (const joined of nodesJoinedByRun(run)) await service.takeIn(run.cluster, joined, run)
   }
   const progressOf = new WeakMap<RunRecord, string>()
   function readSettings(run: RunRecord) {
     const cluster = registry.find(run.cluster)
     const read = async () => {
-      const objects = changedBy(run)
+      const objects = settingsChangedByRun(run)
       if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
     }
     read().catch((error: unknown) =>
@@ -310,7 +310,7 @@ function followRuns({ log, runs, registry, service, channel, versionKeeper }: Fo
     const cluster = registry.find(run.cluster)
     if (changesMembership(run)) cluster?.wake()
     if (cluster)
-      refreshAfter(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
+      refreshAfterRun(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
         log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
       })
     takeIn(run).catch((error: unknown) => {

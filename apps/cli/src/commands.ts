@@ -1,19 +1,19 @@
 import { build, version } from '@steward/bff/version'
 import { Command, Option } from 'commander'
-import type { Flags } from './diagnose/options.ts'
+import type { DiagnoseFlags } from './diagnose/options.ts'
 import { serve } from './serve.ts'
-import { end, WrongUse, type BackupOptions, type ServerOptions } from './usage.ts'
+import { exitWithError, UsageError, type BackupOptions, type ServerOptions } from './usage.ts'
 
 /** Runs the command line. Each command loads its code only when it is used. */
-export async function run(args: readonly string[]): Promise<void> {
+export async function runCli(args: readonly string[]): Promise<void> {
   const program = createProgram()
   // Package managers may pass on a "--".
   const words = args.filter((arg) => arg !== '--')
   const [first = 'serve'] = words
   const isKnown = first.startsWith('-') || first === 'help' || program.commands.some((one) => one.name() === first)
   // Commander would treat an unknown command as an argument of the default command.
-  if (!isKnown) end(new WrongUse(`There is no command "${first}". See steward --help.`))
-  await program.parseAsync(first === '--version' ? ['version'] : words, { from: 'user' }).catch(end)
+  if (!isKnown) exitWithError(new UsageError(`There is no command "${first}". See steward --help.`))
+  await program.parseAsync(first === '--version' ? ['version'] : words, { from: 'user' }).catch(exitWithError)
 }
 
 const port = () => new Option('--port <number>', 'the port of the web page (8088)')
@@ -58,7 +58,7 @@ function createProgram(): Command {
     .addOption(dataDir())
     .addOption(passwordFile())
     .action(async (file: string | undefined, options: BackupOptions) =>
-      (await import('./backup.ts')).backup(file, options),
+      (await import('./backup.ts')).backupCommand(file, options),
     )
 
   command('restore', 'restore a backup, or the data from before the last update')
@@ -66,13 +66,15 @@ function createProgram(): Command {
     .addOption(dataDir())
     .addOption(passwordFile())
     .action(async (file: string | undefined, options: BackupOptions) =>
-      (await import('./restore.ts')).restore(file, options),
+      (await import('./restore.ts')).restoreCommand(file, options),
     )
 
   command('versions', 'write all stored versions of the clusters’ settings as files')
     .argument('<FOLDER>', 'the directory for the files')
     .addOption(dataDir())
-    .action(async (folder: string, options: ServerOptions) => (await import('./versions.ts')).versions(folder, options))
+    .action(async (folder: string, options: ServerOptions) =>
+      (await import('./versions.ts')).exportVersionsCommand(folder, options),
+    )
 
   command('version', 'print the version (also: --version)').action(() =>
     // Scripts get the bare version, without the build stamp.
@@ -91,7 +93,7 @@ const asSentence = (text: string) =>
 async function startDemo({ port: ownPort, host: ownHost, ...world }: Record<string, string>) {
   if (ownPort !== undefined) process.env['STEWARD_PORT'] = ownPort
   if (ownHost !== undefined) process.env['STEWARD_HOST'] = ownHost
-  const { demo } = await import('./demo/demo.ts')
+  const { runDemo: demo } = await import('./demo/demo.ts')
   await demo(Object.entries(world).flatMap(([name, value]) => [`--${name}`, value]))
 }
 
@@ -124,5 +126,5 @@ Exit status: 0 no problems or notices only, 1 warning, 2 critical, 3 could not c
     )
     // Usage errors exit with 3, because status 1 means that a warning was found.
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 3))
-    .action(async (flags: Flags) => (await import('./diagnose/diagnose.ts')).diagnose(flags))
+    .action(async (flags: DiagnoseFlags) => (await import('./diagnose/diagnose.ts')).diagnose(flags))
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
-import { blameEncoding, readNewPassword, readPasswordsToTry, spellingsOf } from './password.ts'
+import { addEncodingHint, readNewPassword, readPasswordsToTry, passwordVariants } from './password.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'steward-password-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -44,13 +44,13 @@ test.each(Object.entries(files))(
   async (_form, bytes) => {
     const [used] = bytes.toString('utf8').split(/\r?\n/)
     expect(await readPasswordsToTry(saved(bytes))).toEqual(expect.arrayContaining([used, password]))
-    expect(spellingsOf(password)).toContain(used)
+    expect(passwordVariants(password)).toContain(used)
   },
 )
 
 test('a refused password is blamed on its file only if that is not UTF-8', () => {
   const refused = new Error('The password is wrong, or the file is damaged.')
   for (const bytes of [files['Windows-1252'], Buffer.from('correct horse', 'utf16le')])
-    expect(String(blameEncoding(refused, saved(bytes)))).toContain('is not UTF-8 text')
-  expect(blameEncoding(refused, saved(files['UTF-16']))).toBe(refused)
+    expect(String(addEncodingHint(refused, saved(bytes)))).toContain('is not UTF-8 text')
+  expect(addEncodingHint(refused, saved(files['UTF-16']))).toBe(refused)
 })

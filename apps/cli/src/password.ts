@@ -3,21 +3,21 @@ import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
 import { errorCode } from '@steward/bff/file-errors'
 import { decodeTextFile, shortestBackupPassword } from '@steward/contracts'
-import { WrongUse } from './usage.ts'
+import { UsageError } from './usage.ts'
 
 /** Reads the password for a new backup. It must be typeable, in case the password file is lost with the machine. */
 export async function readNewPassword(file: string | undefined): Promise<string> {
   const text = file === undefined ? await ask('Password for the backup: ') : decodeTextFile(readBytes(file))
   if (text === null || /[\0\uFFFD]/.test(text))
-    throw new WrongUse(
+    throw new UsageError(
       `The password ${file === undefined ? '' : `file ${file} `}is not UTF-8 text, so it could not be typed for a restore. Save it as UTF-8.`,
     )
   const password = firstLine(text).replace(/^\uFEFF/, '')
   if (password.length < shortestBackupPassword)
-    throw new WrongUse(`The password must have at least ${shortestBackupPassword} characters.`)
+    throw new UsageError(`The password must have at least ${shortestBackupPassword} characters.`)
   // Ask twice, because a typo would make the backup useless.
   if (file === undefined && process.stdin.isTTY && password !== (await ask('The same password again: ')))
-    throw new WrongUse('The passwords differ. Nothing was written.')
+    throw new UsageError('The passwords differ. Nothing was written.')
   if (password !== password.trim())
     process.stderr.write('Warning: the password begins or ends with a space, which is part of it.\n')
   return password
@@ -25,20 +25,20 @@ export async function readNewPassword(file: string | undefined): Promise<string>
 
 /** The passwords to try for a restore, the most likely first. */
 export async function readPasswordsToTry(file: string | undefined): Promise<string[]> {
-  if (file === undefined) return spellingsOf(await ask('Password of the backup: '))
+  if (file === undefined) return passwordVariants(await ask('Password of the backup: '))
   const bytes = readBytes(file)
   const text = decodeTextFile(bytes) ?? new TextDecoder('windows-1252').decode(bytes)
-  return [...new Set([firstLine(text), asEarlierReleasesRead(bytes), ...spellingsOf(firstLine(text))])]
+  return [...new Set([firstLine(text), asEarlierReleasesRead(bytes), ...passwordVariants(firstLine(text))])]
 }
 
 /**
  * Adds a hint to a wrong-password error if the password file is not UTF-8. Its encoding had to be guessed, so the
  * password may well be right.
  */
-export function blameEncoding(error: unknown, file: string | undefined): unknown {
+export function addEncodingHint(error: unknown, file: string | undefined): unknown {
   if (file === undefined || !(error instanceof Error) || !error.message.includes('password is wrong')) return error
   if (!/[\0\uFFFD]/.test(decodeTextFile(readBytes(file)) ?? '\0')) return error
-  return new WrongUse(`The password file ${file} is not UTF-8 text and does not open the backup. Save it as UTF-8.`)
+  return new UsageError(`The password file ${file} is not UTF-8 text and does not open the backup. Save it as UTF-8.`)
 }
 
 const firstLine = (text: string) => text.split(/\r\n?|\n/)[0] ?? ''
@@ -47,7 +47,7 @@ const firstLine = (text: string) => text.split(/\r\n?|\n/)[0] ?? ''
 const asEarlierReleasesRead = (bytes: Buffer) => bytes.toString('utf8').split(/\r?\n/)[0] ?? ''
 
 /** The forms that a password may have taken in a file that was saved on Windows or macOS. */
-export function spellingsOf(password: string): string[] {
+export function passwordVariants(password: string): string[] {
   const marked = `\uFEFF${password}`
   const utf16 = ['\r\n', '\n', ''].map((end) => Buffer.from(marked + end, 'utf16le'))
   const misread = [...utf16, Buffer.from(password, 'latin1')].map(asEarlierReleasesRead)
@@ -62,7 +62,7 @@ async function ask(question: string): Promise<string> {
   const lines = createInterface({ input: process.stdin, output: silent, terminal: process.stdin.isTTY })
   try {
     for await (const line of lines) return line
-    throw new WrongUse('No password was given. Pass it in a file: --password-file FILE')
+    throw new UsageError('No password was given. Pass it in a file: --password-file FILE')
   } finally {
     lines.close()
     process.stderr.write('\n')
@@ -73,6 +73,6 @@ function readBytes(file: string): Buffer {
   try {
     return readFileSync(file)
   } catch (error) {
-    throw new WrongUse(`The password file ${file} cannot be read (${errorCode(error)}).`)
+    throw new UsageError(`The password file ${file} cannot be read (${errorCode(error)}).`)
   }
 }

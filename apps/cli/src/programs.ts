@@ -5,7 +5,7 @@ const isBundle = import.meta.filename.endsWith('.js')
 const fileOf = (source: string, inBundle: string) => join(import.meta.dirname, isBundle ? inBundle : source)
 
 /** The paths of the programs that the CLI starts as separate processes. */
-export const programs = {
+export const programPaths = {
   server: fileOf('../../bff/src/main.ts', 'server.js'),
   simulator: fileOf('../../../packages/pve-simulator/src/main.ts', 'simulator.js'),
   endWithParent: fileOf('demo/end-with-parent.ts', 'end-with-parent.js'),

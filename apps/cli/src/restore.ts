@@ -1,26 +1,26 @@
 import { existsSync } from 'node:fs'
 import type { DataLocation } from '@steward/bff/files'
-import { downgrade, type DowngradeResult } from '@steward/bff/go-back'
-import { restoreBackup, type Restored } from '@steward/bff/put-back'
-import { safeText } from '@steward/bff/safe-text'
+import { downgradeData, type DowngradeResult } from '@steward/bff/go-back'
+import { restoreBackup, type RestoreResult } from '@steward/bff/put-back'
+import { toPrintableText } from '@steward/bff/safe-text'
 import { buildId } from '@steward/bff/version'
-import { blameEncoding, readPasswordsToTry } from './password.ts'
-import { configFor, exitOnSignal, noData, WrongUse, type BackupOptions } from './usage.ts'
+import { addEncodingHint, readPasswordsToTry } from './password.ts'
+import { configFromOptions, exitOnSignal, noDataError, UsageError, type BackupOptions } from './usage.ts'
 
 /**
  * Replaces Steward's data with a backup or, if no file is given, with the copy from before the last update. The
  * replaced data is kept alongside.
  */
-export async function restore(file: string | undefined, options: BackupOptions): Promise<void> {
-  const place = configFor(options)
+export async function restoreCommand(file: string | undefined, options: BackupOptions): Promise<void> {
+  const place = configFromOptions(options)
   exitOnSignal()
   if (file === undefined) return beforeUpdate(place)
-  if (!existsSync(file)) throw new WrongUse(`There is no file ${file}.`)
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`)
   const restored = await restoreBackup(place, {
     file,
     passwords: () => readPasswordsToTry(options.passwordFile),
   }).catch((error: unknown) => {
-    throw blameEncoding(error, options.passwordFile)
+    throw addEncodingHint(error, options.passwordFile)
   })
   const kept = restored.beside === null ? [] : [`The previous data is in ${restored.beside}.`]
   print(['Restored. Start Steward again.', ...kept, ...deviceLines(restored)])
@@ -30,12 +30,12 @@ const print = (lines: readonly string[]) => void process.stdout.write(`${lines.j
 const timeOf = (at: number) => new Date(at * 1000).toISOString().slice(0, 16).replace('T', ' ')
 
 async function beforeUpdate(place: DataLocation) {
-  if (!existsSync(place.dataDir)) throw noData(place.dataDir)
-  const back = await downgrade(place, buildId())
+  if (!existsSync(place.dataDir)) throw noDataError(place.dataDir)
+  const back = await downgradeData(place, buildId())
   if (back === 'unused')
     return print(['This version has not used the data, so it is still as it was before the update.'])
   if (back === null)
-    throw new WrongUse(
+    throw new UsageError(
       `There is no copy from before an update in ${place.dataDir} that this release understands. To restore a backup: steward restore FILE`,
     )
   print([
@@ -52,12 +52,18 @@ function lostLines({ lost }: DowngradeResult): string[] {
   if (lost.length === 0) return ['Nothing was changed since.']
   const lines = lost
     .slice(0, mostShown)
-    .map(({ at, user, action, detail }) => `  ${timeOf(at)}  ${safeText(user)}  ${action}  ${safeText(detail, 120)}`)
+    .map(
+      ({ at, user, action, detail }) =>
+        `  ${timeOf(at)}  ${toPrintableText(user)}  ${action}  ${toPrintableText(detail, 120)}`,
+    )
   if (lost.length > mostShown) lines.push(`  and ${lost.length - mostShown} more`)
   return ['These later changes exist only in that file:', ...lines]
 }
 
-const deviceLines = ({ rollback: { devices } }: Restored): string[] =>
+const deviceLines = ({ rollback: { devices } }: RestoreResult): string[] =>
   devices.length === 0
     ? []
-    : ['Pair these devices again, under Settings > Household boards:', ...devices.map((name) => `  ${safeText(name)}`)]
+    : [
+        'Pair these devices again, under Settings > Household boards:',
+        ...devices.map((name) => `  ${toPrintableText(name)}`),
+      ]

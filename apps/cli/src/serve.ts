@@ -1,6 +1,6 @@
-import { applyOptions, type ServerOptions } from './usage.ts'
+import { applyOptionsToEnv, type ServerOptions } from './usage.ts'
 
 export async function serve(options: ServerOptions): Promise<void> {
-  applyOptions(options, process.env)
+  applyOptionsToEnv(options, process.env)
   await import('@steward/bff/main')
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openDatabase } from '@steward/bff/database'
-import { openSeal } from '@steward/bff/seal'
+import { loadSecretCipher } from '@steward/bff/seal'
 import { versionStore } from '@steward/bff/version-store'
 
 const folder = mkdtempSync(join(tmpdir(), 'steward-command-'))
@@ -91,7 +91,7 @@ describe('backup and restore', () => {
     mkdirSync(from)
     writeFileSync(password, 'correct horse\r\n')
     const database = await openDatabase(from)
-    openSeal(from, null)
+    loadSecretCipher(from, null)
     await database.insertInto('settings').values({ key: 'mark', value: 'kept over all' }).execute()
     const device = { id: 'a', created_at: 0, name: 'Kitchen', board: 'b', code: '', key_hash: '', last_seen_at: 0 }
     await database

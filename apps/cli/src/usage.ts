@@ -4,26 +4,26 @@ import { join } from 'node:path'
 import { ConfigError, readConfig, type Config } from '@steward/bff/config'
 
 /** A usage error. Its message tells the user what to do. */
-export class WrongUse extends Error {}
+export class UsageError extends Error {}
 
 export type ServerOptions = { port?: string; host?: string; dataDir?: string }
 export type BackupOptions = { dataDir?: string; passwordFile?: string }
 
 /** Copies command-line options into the environment variables that the server reads. */
-export function applyOptions({ port, host, dataDir }: ServerOptions, env: NodeJS.ProcessEnv): void {
+export function applyOptionsToEnv({ port, host, dataDir }: ServerOptions, env: NodeJS.ProcessEnv): void {
   if (port !== undefined) env['STEWARD_PORT'] = port
   if (host !== undefined) env['STEWARD_HOST'] = host
   env['STEWARD_DATA_DIR'] = dataDir ?? env['STEWARD_DATA_DIR'] ?? usualFolder(env)
 }
 
 /** The settings that the server would have with these options. */
-export function configFor(options: ServerOptions): Config {
-  applyOptions(options, process.env)
+export function configFromOptions(options: ServerOptions): Config {
+  applyOptionsToEnv(options, process.env)
   return readConfig(process.env)
 }
 
-export const noData = (dataDir: string): WrongUse =>
-  new WrongUse(`There is no Steward data in ${dataDir}. Specify the directory with --data-dir.`)
+export const noDataError = (dataDir: string): UsageError =>
+  new UsageError(`There is no Steward data in ${dataDir}. Specify the directory with --data-dir.`)
 
 /** The default data directory. It does not depend on the working directory, unless that already contains data. */
 function usualFolder(env: NodeJS.ProcessEnv): string {
@@ -45,8 +45,8 @@ export function exitOnSignal(): void {
 }
 
 /** Prints an error and exits: only the message for a known problem, and the stack for a bug. */
-export function end(error: unknown): never {
-  const isKnown = error instanceof WrongUse || error instanceof ConfigError
+export function exitWithError(error: unknown): never {
+  const isKnown = error instanceof UsageError || error instanceof ConfigError
   console.error(isKnown ? `\n${error.message}\n` : error)
   process.exit(1)
 }

@@ -9,20 +9,24 @@ import {
 } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import {
-  loadReasonsWith,
-  notePageChange,
+  setReasonStringsLoader,
+  handlePageChange,
   onSignedOut,
-  ownPath,
+  basePath,
   readSession,
   refreshSession,
   resumeAfterSignIn,
 } from './api/index.ts'
-import { currentCluster, readAhead, rememberCluster } from './cluster/index.ts'
-import { withPageTexts } from './messages/index.ts'
-import { rememberLastPage, paths, resume, search } from './routes/index.ts'
-import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
+import { currentCluster, prefetchClusterLists, rememberCluster } from './cluster/index.ts'
+import { withPageStrings } from './messages/index.ts'
+import { rememberLastPage, paths, resumeLastPage, search } from './routes/index.ts'
+import { KnownCluster, NotFoundPage, PageErrorBoundary, RootLayout } from './shell/index.ts'
 
-const root = createRootRoute({ component: RootLayout, errorComponent: PageBroken, notFoundComponent: Missing })
+const root = createRootRoute({
+  component: RootLayout,
+  errorComponent: PageErrorBoundary,
+  notFoundComponent: NotFoundPage,
+})
 
 /** All pages that need a sign-in. After it, users return to the URL that they requested. */
 const inside = createRoute({
@@ -97,7 +101,7 @@ const pagesOf =
       getParentRoute: () => parent,
       path,
       validateSearch,
-      component: lazyRouteComponent(withPageTexts(load), name),
+      component: lazyRouteComponent(withPageStrings(load), name),
     })
 const clusterPage = pagesOf(cluster)
 const page = pagesOf(inside)
@@ -106,7 +110,7 @@ const openPage = pagesOf(root)
 const overview = createRoute({
   getParentRoute: () => cluster,
   path: '/',
-  loader: ({ params }) => readAhead(params.cluster),
+  loader: ({ params }) => prefetchClusterLists(params.cluster),
   component: lazyRouteComponent(() => import('./pages/overview/OverviewPage.tsx'), 'OverviewPage'),
 })
 
@@ -117,10 +121,10 @@ const guest = createRoute({
   validateSearch: search.guestSearch,
   loader: ({ params }) =>
     void loadGuestPage().then(
-      (found) => found.readGuestAhead(params.cluster, params.vmid, params.tab),
+      (found) => found.prefetchGuestPage(params.cluster, params.vmid, params.tab),
       () => null,
     ),
-  component: lazyRouteComponent(withPageTexts(loadGuestPage), 'GuestPage'),
+  component: lazyRouteComponent(withPageStrings(loadGuestPage), 'GuestPage'),
 })
 
 const clusterPages = [
@@ -170,7 +174,7 @@ const clusterPages = [
   clusterPage('permissions', () => import('./pages/permissions/PermissionsPage.tsx'), 'PermissionsPage'),
   clusterPage('runs', () => import('./pages/runs/RunsPage.tsx'), 'RunsPage', search.runsSearch),
   clusterPage('runs/new', () => import('./pages/runs/PlanPage.tsx'), 'PlanPage', search.planSearch),
-  clusterPage('runs/ask', () => import('./pages/runs/AskPage.tsx'), 'AskPage', search.askSearch),
+  clusterPage('runs/ask', () => import('./pages/runs/AskPage.tsx'), 'RunFormPage', search.runFormSearch),
   clusterPage('runs/$run', () => import('./pages/runs/RunPage.tsx'), 'RunPage'),
 ] as const
 
@@ -182,7 +186,7 @@ const kit = createRoute({
     if (!import.meta.env.DEV && (await readSession()).demo === null) throw notFound()
   },
   component: lazyRouteComponent(
-    withPageTexts(() => import('./pages/kit/KitPage.tsx')),
+    withPageStrings(() => import('./pages/kit/KitPage.tsx')),
     'KitPage',
   ),
 })
@@ -198,7 +202,7 @@ const pages = [
     'ConnectionPage',
     search.clusterSettingsSearch,
   ),
-  page('settings/clusters/$cluster/shell', () => import('./pages/settings/shell/ChannelPage.tsx'), 'ChannelPage'),
+  page('settings/clusters/$cluster/shell', () => import('./pages/settings/shell/ChannelPage.tsx'), 'SshAccessPage'),
   page('settings/boards', () => import('./pages/settings/boards/BoardsPage.tsx'), 'BoardsPage', search.boardsSearch),
   page('settings/boards/$board', () => import('./pages/settings/boards/BoardPage.tsx'), 'BoardPage'),
   page(
@@ -222,14 +226,14 @@ const openPages = [
 ] as const
 
 // Has to run before the router reads the address.
-resume()
+resumeLastPage()
 export const router = createRouter({
   routeTree: root.addChildren([inside.addChildren([home, cluster.addChildren(clusterPages), ...pages]), ...openPages]),
-  basepath: ownPath || '/',
+  basepath: basePath || '/',
   defaultPreload: 'intent',
   scrollRestoration: true,
-  defaultErrorComponent: PageBroken,
-  defaultNotFoundComponent: Missing,
+  defaultErrorComponent: PageErrorBoundary,
+  defaultNotFoundComponent: NotFoundPage,
   // All search values are plain text: ?q=100 stays a text and needs no quotes.
   parseSearch: (text) => Object.fromEntries(new URLSearchParams(text)),
   stringifySearch: (values) => {
@@ -247,12 +251,12 @@ declare module '@tanstack/react-router' {
 
 router.subscribe('onResolved', ({ toLocation, pathChanged }) => {
   rememberLastPage(toLocation.href)
-  if (pathChanged) notePageChange()
+  if (pathChanged) handlePageChange()
 })
 
 // The shell asks for the sign-in when it sees that the session has ended.
 onSignedOut(() => {
   if (!['/sign-in', '/setup'].includes(router.state.location.pathname)) void refreshSession().catch(() => undefined)
 })
-loadReasonsWith(withPageTexts(async () => null))
+setReasonStringsLoader(withPageStrings(async () => null))
 resumeAfterSignIn()

@@ -2,10 +2,10 @@ import { applyPatch, type GuestRow } from '@steward/contracts'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { diffRows } from './patch.ts'
-import { afterFailures, lastTroubles } from './tasks.ts'
+import { latestTasksAfterFailures, lastFailureActivityByNode } from './tasks.ts'
 import type { PveTask } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
-import { cluster, guest, member, node, read } from './testing/builders.ts'
+import { clusterStatusRow, guestResource, memberStatusRow, nodeResource, buildTestState } from './testing/builders.ts'
 
 test('a new storage is not reported as dead before the statistics could include it', () => {
   const storage = (name: string, status: string) => ({
@@ -17,8 +17,8 @@ test('a new storage is not reported as dead before the statistics could include 
   })
   const look = (status: string | null, now: number, before?: ClusterState) => {
     const added = status === null ? [] : [storage('keep', status)]
-    const resources = [node('alder', { uptime: now }), storage('local', 'available'), ...added]
-    return read({ resources, now }, before)
+    const resources = [nodeResource('alder', { uptime: now }), storage('local', 'available'), ...added]
+    return buildTestState({ resources, now }, before)
   }
   const reason = (picture: ClusterState) => picture.storages.get('alder/keep')?.unknown
   const first = look('unknown', 10_010, look(null, 10_000))
@@ -33,9 +33,9 @@ test('a new storage is not reported as dead before the statistics could include 
 
 describe('guests', () => {
   test('on a lost node are unknown although PVE still calls them running', () => {
-    const picture = read({
-      resources: [node('alder', { status: 'offline' }), guest(100)],
-      status: [cluster, member('alder', 0)],
+    const picture = buildTestState({
+      resources: [nodeResource('alder', { status: 'offline' }), guestResource(100)],
+      status: [clusterStatusRow, memberStatusRow('alder', 0)],
     })
     expect(picture.guests.get('100')).toMatchObject({
       state: 'unknown',
@@ -46,12 +46,12 @@ describe('guests', () => {
   })
 
   test('keep the name that PVE forgets after five minutes', () => {
-    const before = read({ resources: [node('alder'), guest(100)] })
-    const after = read(
+    const before = buildTestState({ resources: [nodeResource('alder'), guestResource(100)] })
+    const after = buildTestState(
       {
         now: 10_400,
         resources: [
-          node('alder', { status: 'unknown' }),
+          nodeResource('alder', { status: 'unknown' }),
           { id: 'qemu/100', type: 'qemu', vmid: 100, node: 'alder', status: 'unknown' },
         ],
       },
@@ -66,14 +66,20 @@ describe('guests', () => {
   })
 
   test('have rates based on their own uptime, so that a repeated reading changes nothing', () => {
-    const first = read({ resources: [node('alder'), guest(100, { uptime: 100, netin: 0 })] })
-    const second = read(
-      { now: 10_010, resources: [node('alder', { uptime: 5010 }), guest(100, { uptime: 110, netin: 20_000 })] },
+    const first = buildTestState({ resources: [nodeResource('alder'), guestResource(100, { uptime: 100, netin: 0 })] })
+    const second = buildTestState(
+      {
+        now: 10_010,
+        resources: [nodeResource('alder', { uptime: 5010 }), guestResource(100, { uptime: 110, netin: 20_000 })],
+      },
       first,
     )
     expect(second.guests.get('100')?.netIn).toBe(2000)
-    const repeated = read(
-      { now: 10_015, resources: [node('alder', { uptime: 5010 }), guest(100, { uptime: 110, netin: 20_000 })] },
+    const repeated = buildTestState(
+      {
+        now: 10_015,
+        resources: [nodeResource('alder', { uptime: 5010 }), guestResource(100, { uptime: 110, netin: 20_000 })],
+      },
       second,
     )
     expect(diffRows(second.guests, repeated.guests)).toBeNull()
@@ -81,9 +87,9 @@ describe('guests', () => {
 
   test('with a configured address stay the same rows while nothing changes', () => {
     const look = (address: string, before?: ClusterState) =>
-      read(
+      buildTestState(
         {
-          resources: [node('alder'), guest(100)],
+          resources: [nodeResource('alder'), guestResource(100)],
           guestConfigs: new Map([
             ['100', { startsAtBoot: true, addresses: [{ text: address, toldAt: null }], readAt: 10_000 }],
           ]),
@@ -101,24 +107,29 @@ describe('guests', () => {
   test('show the low usage of a small container, and nothing if PVE could not read it', () => {
     const small = { id: 'lxc/201', type: 'lxc', maxmem: 134_217_728, maxdisk: 1_020_702_720 }
     const look = (mem: number, disk: number, before?: ClusterState) =>
-      read({ resources: [node('alder'), guest(201, { ...small, mem, disk })] }, before).guests.get('201')
+      buildTestState(
+        { resources: [nodeResource('alder'), guestResource(201, { ...small, mem, disk })] },
+        before,
+      ).guests.get('201')
     expect(look(245_760, 2_498_560)).toMatchObject({ memory: 250_000, diskUsed: 2_500_000 })
     expect(look(0, 0)).toMatchObject({ memory: null, diskUsed: null })
     // A larger value still moves in steps of half a percent.
-    const first = read({ resources: [node('alder'), guest(201, { ...small, mem: 60e6, disk: 400e6 })] })
+    const first = buildTestState({
+      resources: [nodeResource('alder'), guestResource(201, { ...small, mem: 60e6, disk: 400e6 })],
+    })
     expect(look(60.5e6, 402e6, first)).toMatchObject(first.guests.get('201') ?? {})
   })
 
   test('keep their start time while they are running, and get a new one after a restart', () => {
-    const first = read({ resources: [node('alder'), guest(100, { uptime: 100 })] })
+    const first = buildTestState({ resources: [nodeResource('alder'), guestResource(100, { uptime: 100 })] })
     expect(first.guests.get('100')?.startedAt).toBe(9900)
-    const later = read(
-      { now: 10_030, resources: [node('alder', { uptime: 5030 }), guest(100, { uptime: 122 })] },
+    const later = buildTestState(
+      { now: 10_030, resources: [nodeResource('alder', { uptime: 5030 }), guestResource(100, { uptime: 122 })] },
       first,
     )
     expect(later.guests.get('100')?.startedAt).toBe(9900)
-    const restarted = read(
-      { now: 10_060, resources: [node('alder', { uptime: 5060 }), guest(100, { uptime: 3 })] },
+    const restarted = buildTestState(
+      { now: 10_060, resources: [nodeResource('alder', { uptime: 5060 }), guestResource(100, { uptime: 3 })] },
       later,
     )
     expect(restarted.guests.get('100')?.startedAt).toBe(10_057)
@@ -126,7 +137,10 @@ describe('guests', () => {
 
   test('do not count as restarted if their uptime was missing for a while', () => {
     const look = (now: number, uptime: number, before?: ClusterState) =>
-      read({ now, resources: [node('alder', { uptime: now - 5000 }), guest(100, { uptime })] }, before)
+      buildTestState(
+        { now, resources: [nodeResource('alder', { uptime: now - 5000 }), guestResource(100, { uptime })] },
+        before,
+      )
     const first = look(10_000, 100)
     const silent = look(10_040, 0, first)
     expect(silent.guests.get('100')?.startedAt).toBeNull()
@@ -138,10 +152,10 @@ describe('guests', () => {
 
   test('are only off on purpose for a reason that was read', () => {
     const resources = [
-      node('alder'),
-      guest(100, { status: 'stopped', uptime: 0 }),
-      guest(101, { status: 'stopped', uptime: 0, template: 1 }),
-      guest(102, { status: 'stopped', uptime: 0 }),
+      nodeResource('alder'),
+      guestResource(100, { status: 'stopped', uptime: 0 }),
+      guestResource(101, { status: 'stopped', uptime: 0, template: 1 }),
+      guestResource(102, { status: 'stopped', uptime: 0 }),
     ]
     const stop: PveTask = {
       upid: 'UPID:x',
@@ -153,16 +167,16 @@ describe('guests', () => {
       endtime: 2,
       status: 'OK',
     }
-    const blind = read({ resources, tasks: [stop] })
+    const blind = buildTestState({ resources, tasks: [stop] })
     expect([...blind.guests.values()].map((row) => row.offOnPurpose)).toEqual([null, 'template', 'stopped-by-person'])
     // Rolling back to a snapshot without RAM does not start the guest.
     const rollback = { ...stop, upid: 'UPID:y', type: 'qmrollback', starttime: 3, endtime: 4 }
-    expect(read({ resources, tasks: [stop, rollback] }, blind).guests.get('102')?.offOnPurpose).toBe(
+    expect(buildTestState({ resources, tasks: [stop, rollback] }, blind).guests.get('102')?.offOnPurpose).toBe(
       'stopped-by-person',
     )
     const created = { ...rollback, type: 'qmcreate' }
-    expect(read({ resources, tasks: [stop, created] }, blind).guests.get('102')?.offOnPurpose).toBeNull()
-    const swept = read(
+    expect(buildTestState({ resources, tasks: [stop, created] }, blind).guests.get('102')?.offOnPurpose).toBeNull()
+    const swept = buildTestState(
       { resources, guestConfigs: new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]]) },
       blind,
     )
@@ -170,12 +184,14 @@ describe('guests', () => {
     // A user tried to start the guest.
     const start = { ...stop, upid: 'UPID:z', id: '100', type: 'qmstart', status: "bridge 'vmbr9' does not exist" }
     const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]])
-    expect(read({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose).toBeNull()
+    expect(
+      buildTestState({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose,
+    ).toBeNull()
   })
 
   test('are off while their process only exists for a backup', () => {
-    const resources = [node('alder'), guest(100, { status: 'prelaunch', lock: 'backup' })]
-    expect(read({ resources }).guests.get('100')).toMatchObject({
+    const resources = [nodeResource('alder'), guestResource(100, { status: 'prelaunch', lock: 'backup' })]
+    expect(buildTestState({ resources }).guests.get('100')).toMatchObject({
       state: 'stopped',
       lock: 'backup',
       memory: null,
@@ -184,7 +200,11 @@ describe('guests', () => {
   })
 
   test('pass an unknown state of PVE on', () => {
-    expect(read({ resources: [node('alder'), guest(100, { status: 'save-vm' })] }).guests.get('100')).toMatchObject({
+    expect(
+      buildTestState({ resources: [nodeResource('alder'), guestResource(100, { status: 'save-vm' })] }).guests.get(
+        '100',
+      ),
+    ).toMatchObject({
       state: 'other',
       rawState: 'save-vm',
     })
@@ -193,9 +213,9 @@ describe('guests', () => {
 
 test('a running task of an offline node is unconfirmed', () => {
   const task: PveTask = { upid: 'UPID:y', node: 'alder', type: 'qmshutdown', id: '100', user: 'root@pam', starttime: 1 }
-  const picture = read({
-    resources: [node('alder', { status: 'offline' })],
-    status: [cluster, member('alder', 0)],
+  const picture = buildTestState({
+    resources: [nodeResource('alder', { status: 'offline' })],
+    status: [clusterStatusRow, memberStatusRow('alder', 0)],
     tasks: [task],
   })
   expect(picture.tasks.get('UPID:y')).toMatchObject({ state: 'running', unconfirmed: true })
@@ -219,17 +239,17 @@ test('failures of the last day are kept when newer tasks push them out of the li
     ...failed,
     { ...task('vzdump', 250, 'OK'), id: '7' },
   ]
-  const after = afterFailures(failed, since)
+  const after = latestTasksAfterFailures(failed, since)
   expect(after.map(({ starttime }) => starttime)).toEqual([300, 200])
-  const resources = [node('alder'), guest(100, { status: 'stopped', uptime: 0 })]
-  const stopped = read({ resources, tasks: [task('qmstop', 300, 'OK')] })
+  const resources = [nodeResource('alder'), guestResource(100, { status: 'stopped', uptime: 0 })]
+  const stopped = buildTestState({ resources, tasks: [task('qmstop', 300, 'OK')] })
   const failures = new Map([['alder', [...failed, ...after]]])
-  const later = read({ resources, tasks: [], failures }, stopped)
+  const later = buildTestState({ resources, tasks: [], failures }, stopped)
   expect([...later.tasks.values()].map(({ state }) => state)).toEqual(['failed', 'ok', 'ok'])
   expect(later.guests.get('100')?.offOnPurpose).toBe('stopped-by-person')
-  expect(lastTroubles(later.tasks.values())).toEqual(new Map([['alder', 301]]))
+  expect(lastFailureActivityByNode(later.tasks.values())).toEqual(new Map([['alder', 301]]))
   // The tasks of a removed node are removed too.
-  expect(read({ tasks: [], failures: new Map([['gone', failed]]) }, later).tasks.size).toBe(0)
+  expect(buildTestState({ tasks: [], failures: new Map([['gone', failed]]) }, later).tasks.size).toBe(0)
 })
 
 test('patches lead from any state of the lists to any other', () => {
@@ -245,7 +265,8 @@ test('patches lead from any state of the lists to any other', () => {
   fc.assert(
     fc.property(world, world, (one, two) => {
       const rows = (raws: typeof one) =>
-        read({ resources: [node('alder'), ...raws.map((raw) => guest(raw.vmid, raw))] }).guests
+        buildTestState({ resources: [nodeResource('alder'), ...raws.map((raw) => guestResource(raw.vmid, raw))] })
+          .guests
       const before = rows(one)
       const after = rows(two)
       const diff = diffRows(before, after)
@@ -272,18 +293,21 @@ test('a load that is no longer reported is unknown, while constant values are ke
     swap: { used: 5, total: 10, free: 5 },
   }
   const details = new Map([['alder', told]])
-  const first = read({ resources: [node('alder')], nodeDetails: details })
+  const first = buildTestState({ resources: [nodeResource('alder')], nodeDetails: details })
   expect(first.nodes.get('alder')?.load).toBeCloseTo(1.5)
-  const next = read({ now: 10_100, resources: [node('alder', { uptime: 5100 })] }, first)
+  const next = buildTestState({ now: 10_100, resources: [nodeResource('alder', { uptime: 5100 })] }, first)
   expect(next.nodes.get('alder')).toMatchObject({ load: null, swapUsed: null, version: '9.2.11', swapMax: 10 })
 })
 
 describe('a guest that is off in the first reading after a gap', () => {
   const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 0 }]])
-  const before = read({ resources: [node('alder'), guest(100, { uptime: 4000 })], guestConfigs })
+  const before = buildTestState({
+    resources: [nodeResource('alder'), guestResource(100, { uptime: 4000 })],
+    guestConfigs,
+  })
   const after = (uptime: number) => {
-    const resources = [node('alder', { uptime }), guest(100, { status: 'stopped', uptime: 0 })]
-    return read({ now: 10_200, resources, guestConfigs }, before)
+    const resources = [nodeResource('alder', { uptime }), guestResource(100, { status: 'stopped', uptime: 0 })]
+    return buildTestState({ now: 10_200, resources, guestConfigs }, before)
   }
 
   test('was lost with its node if that has booted meanwhile', () => {

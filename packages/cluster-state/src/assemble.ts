@@ -1,11 +1,11 @@
 import type { GuestAddress } from '@steward/contracts'
-import { toGuests, type GuestConfigSummary, type GuestExtras } from './guests.ts'
-import { waitForNew } from './new-storages.ts'
-import { toNodes } from './nodes.ts'
-import { withOwnRows } from './own-rows.ts'
-import { reuseRows } from './patch.ts'
-import { followPresence, type Presence, stillValid } from './presence.ts'
-import { doubtLowered, judgeQuorum, type NodeAnswer } from './quorum.ts'
+import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
+import { applyNewStorageGrace } from './new-storages.ts'
+import { buildNodeRows } from './nodes.ts'
+import { withSelfReportedRows } from './own-rows.ts'
+import { reuseUnchangedRows } from './patch.ts'
+import { updateNodePresence, type NodePresence, dropStaleNodeView } from './presence.ts'
+import { debounceLoweredVotes, deriveQuorumStatus, type NodeClusterView } from './quorum.ts'
 import type {
   PveConfigNode,
   PveHaRow,
@@ -16,11 +16,11 @@ import type {
   PveTask,
 } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
-import { toStorages } from './storages.ts'
-import { failedStarts, followStops, toTasks, withFailures } from './tasks.ts'
+import { buildStorageRows } from './storages.ts'
+import { guestsWithFailedStart, trackUserStoppedGuests, buildTaskRows, withOlderFailedTasks } from './tasks.ts'
 
 /** The latest results of all readers; null for a section that was never read. */
-export type Readings = {
+export type ClusterReadings = {
   /** Unix seconds at which the resources were read. */
   now: number
   resources: readonly PveResource[] | null
@@ -29,7 +29,7 @@ export type Readings = {
   ha: readonly PveHaRow[] | null
   configNodes: readonly PveConfigNode[] | null
   qdevice: PveQdevice | null
-  answers: readonly NodeAnswer[]
+  answers: readonly NodeClusterView[]
   nodeDetails: ReadonlyMap<string, PveNodeStatus>
   guestConfigs: ReadonlyMap<string, GuestConfigSummary>
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
@@ -46,7 +46,7 @@ export const emptyClusterState: ClusterState = {
   nodes: new Map(),
   storages: new Map(),
   tasks: new Map(),
-  quorum: judgeQuorum({ answers: [], configNodes: null, qdevice: null }),
+  quorum: deriveQuorumStatus({ answers: [], configNodes: null, qdevice: null }),
   memory: {
     guests: new Map(),
     nodes: new Map(),
@@ -72,30 +72,30 @@ const steadyNodes = (before: ClusterState['nodes'], now: ClusterState['nodes']):
  * Whether a node accepts connections but cannot answer. One of its services has stopped or hangs, and its guests may
  * still be running.
  */
-const isMute = (notAsked: NodeAnswer['notAsked']) =>
+const isMute = (notAsked: NodeClusterView['notAsked']) =>
   notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
 
 /**
  * Builds the next cluster state from the readings and the previous state, as a pure function. `rests` says whether only
  * a guest's metrics have changed, so that its previous row can be reused.
  */
-export function assemble(
-  readings: Readings,
+export function buildClusterState(
+  readings: ClusterReadings,
   before: ClusterState,
   { rests }: { rests?: ((row: PveResource) => boolean) | undefined } = {},
 ): ClusterState {
   const viewer = readings.status?.find((row) => row.type === 'node' && row.local)?.name ?? before.memory.viewer
   // In a split, another node sees other members, so a difference does not mean that a node has left or returned.
-  const seenBefore = viewer === before.memory.viewer ? before.memory.presence : new Map<string, Presence>()
-  const answers = readings.answers.map(stillValid(seenBefore))
-  const { resources, selfReported } = withOwnRows(readings.resources ?? [], {
+  const seenBefore = viewer === before.memory.viewer ? before.memory.presence : new Map<string, NodePresence>()
+  const answers = readings.answers.map(dropStaleNodeView(seenBefore))
+  const { resources, selfReported } = withSelfReportedRows(readings.resources ?? [], {
     answers,
     status: readings.status,
   })
-  const nodesThat = (say: (notAsked: NodeAnswer['notAsked']) => boolean) =>
+  const nodesThat = (say: (notAsked: NodeClusterView['notAsked']) => boolean) =>
     new Set(answers.flatMap(({ node, notAsked }) => (say(notAsked) ? [node] : [])))
   const mute = nodesThat(isMute)
-  const nodes = toNodes(resources, {
+  const nodes = buildNodeRows(resources, {
     now: readings.now,
     status: readings.status,
     configNodes: readings.configNodes,
@@ -107,24 +107,26 @@ export function assemble(
     selfReported,
     mute,
   })
-  const presence = followPresence(seenBefore, nodes.rows, {
+  const presence = updateNodePresence(seenBefore, nodes.rows, {
     now: readings.now,
     selfReported,
     mute,
     off: nodesThat((notAsked) => notAsked === 'offline'),
   })
-  const listed = readings.tasks === null ? before.tasks : toTasks(readings.tasks, nodes.rows)
+  const listed = readings.tasks === null ? before.tasks : buildTaskRows(readings.tasks, nodes.rows)
   const tasks =
-    readings.tasks === null ? before.tasks : withFailures(listed, { failures: readings.failures, nodes: nodes.rows })
+    readings.tasks === null
+      ? before.tasks
+      : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows })
   const managed = new Set(
     resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),
   )
-  const stoppedByPerson = followStops(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
+  const stoppedByPerson = trackUserStoppedGuests(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
     resources.some(({ vmid, status }) => status === 'stopped' && String(vmid) === guest),
   )
-  const failedToStart = failedStarts(tasks.values())
+  const failedToStart = guestsWithFailedStart(tasks.values())
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
-  const guests = toGuests(resources, {
+  const guests = buildGuestRows(resources, {
     now: readings.now,
     nodes: nodes.rows,
     before: before.guests,
@@ -142,23 +144,23 @@ export function assemble(
       stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id) &&
       failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),
   })
-  const { quorum, firstAt: loweredAt } = doubtLowered(
-    judgeQuorum({
-      answers: readings.answers.map(stillValid(presence)),
+  const { quorum, firstAt: loweredAt } = debounceLoweredVotes(
+    deriveQuorumStatus({
+      answers: readings.answers.map(dropStaleNodeView(presence)),
       configNodes: readings.configNodes,
       qdevice: readings.qdevice,
     }),
     before.memory.loweredAt,
   )
-  const storages = waitForNew(
-    toStorages(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),
+  const storages = applyNewStorageGrace(
+    buildStorageRows(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),
     { now: readings.now, before },
   )
   return {
-    guests: reuseRows(before.guests, guests.rows),
-    nodes: reuseRows(before.nodes, nodes.rows),
-    storages: reuseRows(before.storages, storages.rows),
-    tasks: reuseRows(before.tasks, tasks),
+    guests: reuseUnchangedRows(before.guests, guests.rows),
+    nodes: reuseUnchangedRows(before.nodes, nodes.rows),
+    storages: reuseUnchangedRows(before.storages, storages.rows),
+    tasks: reuseUnchangedRows(before.tasks, tasks),
     quorum,
     memory: {
       guests: guests.motion,

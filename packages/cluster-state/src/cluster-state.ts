@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, QuorumStatus, StorageRow, TaskRow } from '@steward/contracts'
-import type { Motion } from './motion.ts'
-import type { Presence } from './presence.ts'
+import type { UsageSample } from './motion.ts'
+import type { NodePresence } from './presence.ts'
 
 /** The current rows of all lists by id, plus what must be remembered until the next poll. */
 export type ClusterState = {
@@ -10,11 +10,11 @@ export type ClusterState = {
   tasks: ReadonlyMap<string, TaskRow>
   quorum: QuorumStatus
   memory: {
-    guests: ReadonlyMap<string, Motion>
-    nodes: ReadonlyMap<string, Motion>
+    guests: ReadonlyMap<string, UsageSample>
+    nodes: ReadonlyMap<string, UsageSample>
     stoppedByPerson: ReadonlySet<string>
     failedToStart?: ReadonlySet<string>
-    presence: ReadonlyMap<string, Presence>
+    presence: ReadonlyMap<string, NodePresence>
     /** Guests that were running when their node failed, and have not run since. */
     lostWithNode: ReadonlySet<string>
     /** The node whose view is used. */

@@ -1,5 +1,5 @@
 import type { GuestAddress } from '@steward/contracts'
-import { plainAddress } from '@steward/pve-format'
+import { normalizeAddress } from '@steward/pve-format'
 
 /** The links that a guest's configuration suggests for its web page. */
 export type WebPageHints = {
@@ -21,8 +21,8 @@ export function mergeAddresses(fixed = none, reported = none): readonly GuestAdd
   if (fixed.length === 0) return reported
   const known = merged.get(reported)
   if (known?.fixed === fixed) return known.all
-  const configured = new Set(fixed.map(({ text }) => plainAddress(text)))
-  const all = [...fixed, ...reported.filter(({ text }) => !configured.has(plainAddress(text)))].toSorted(
+  const configured = new Set(fixed.map(({ text }) => normalizeAddress(text)))
+  const all = [...fixed, ...reported.filter(({ text }) => !configured.has(normalizeAddress(text)))].toSorted(
     (a, b) => Number(a.text.includes(':')) - Number(b.text.includes(':')),
   )
   merged.set(reported, { fixed, all })
@@ -30,7 +30,7 @@ export function mergeAddresses(fixed = none, reported = none): readonly GuestAdd
 }
 
 /** The link to offer for a guest that has no confirmed one. */
-export function proposalOf(hints: WebPageHints | undefined, address: GuestAddress | undefined): string | null {
+export function suggestWebPage(hints: WebPageHints | undefined, address: GuestAddress | undefined): string | null {
   if (!hints) return null
   const inNotes = hints.written ?? hints.likely
   if (inNotes !== null || hints.usual === null || !address) return inNotes

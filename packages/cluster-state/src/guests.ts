@@ -7,11 +7,11 @@ import type {
   OffOnPurpose,
   UnknownReason,
 } from '@steward/contracts'
-import { mergeAddresses, proposalOf, type WebPageHints } from './guest-links.ts'
-import { follow, type Motion } from './motion.ts'
+import { mergeAddresses, suggestWebPage, type WebPageHints } from './guest-links.ts'
+import { updateUsageSample, type UsageSample } from './motion.ts'
 import type { PveResource } from '@steward/pve-format'
-import type { Presence } from './presence.ts'
-import { settleBytes, settleLoad, settleRate } from './settle.ts'
+import type { NodePresence } from './presence.ts'
+import { stabilizeBytes, stabilizeLoad, stabilizeRate } from './settle.ts'
 
 /** The values that Steward keeps from a guest's configuration. */
 export type GuestConfigSummary = {
@@ -34,7 +34,7 @@ export type GuestContext = {
   now: number
   nodes: ReadonlyMap<string, NodeRow>
   before: ReadonlyMap<string, GuestRow>
-  motion: ReadonlyMap<string, Motion>
+  motion: ReadonlyMap<string, UsageSample>
   configs: ReadonlyMap<string, GuestConfigSummary>
   /** Addresses that containers and guest agents have reported. */
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
@@ -45,7 +45,7 @@ export type GuestContext = {
   failedToStart: ReadonlySet<string>
   /** Guests that were running when their node failed, and have not run since. */
   lostWithNode: ReadonlySet<string>
-  presence: ReadonlyMap<string, Presence>
+  presence: ReadonlyMap<string, NodePresence>
   /** Whether this row from the previous cluster state can be reused. */
   rests: (raw: PveResource, row: GuestRow) => boolean
 }
@@ -72,13 +72,13 @@ const isGuest = (raw: PveResource): raw is RawGuest =>
   (raw.type === 'qemu' || raw.type === 'lxc') && raw.vmid !== undefined && raw.node !== undefined
 
 /** Builds the rows of VMs and containers, and the samples to remember for the next poll. */
-export function toGuests(resources: readonly PveResource[], context: GuestContext) {
+export function buildGuestRows(resources: readonly PveResource[], context: GuestContext) {
   const listed = resources.filter(isGuest)
   // With thousands of guests, copying the previous maps is much cheaper than building new ones.
   const isSameSet =
     listed.length === context.before.size && listed.every(({ vmid }) => context.before.has(String(vmid)))
   const rows = new Map<string, GuestRow>(isSameSet ? context.before : [])
-  const motion = new Map<string, Motion>(isSameSet ? context.motion : [])
+  const motion = new Map<string, UsageSample>(isSameSet ? context.motion : [])
   const lost = new Set<string>()
   for (const raw of listed) {
     const id = String(raw.vmid)
@@ -92,7 +92,7 @@ export function toGuests(resources: readonly PveResource[], context: GuestContex
       if (last.lostWithNode) lost.add(id)
       continue
     }
-    const moved = raw.uptime ? follow(held, raw.uptime, countersOf(raw), context.now) : undefined
+    const moved = raw.uptime ? updateUsageSample(held, raw.uptime, countersOf(raw), context.now) : undefined
     // Unless the guest is stopped, a missing uptime does not mean that it has exited: pvestatd may hang while the guest
     // runs on.
     const kept = moved ?? (raw.status === 'stopped' ? undefined : held)
@@ -128,7 +128,7 @@ const startSlackSec = 30
  * Detects a guest that was stopped by its node's reboot. No poll shows a node as offline while the whole cluster is
  * off, so only its new start time reveals this.
  */
-function endedWithBoot(row: GuestRow, held: Motion | undefined, context: GuestContext): boolean {
+function endedWithBoot(row: GuestRow, held: UsageSample | undefined, context: GuestContext): boolean {
   if (row.state !== 'stopped' || !held || context.stoppedByPerson.has(row.id)) return false
   const bootedAt = context.nodes.get(row.node)?.startedAt ?? 0
   return context.before.get(row.id)?.node === row.node && bootedAt > held.startedAt + startSlackSec
@@ -136,7 +136,12 @@ function endedWithBoot(row: GuestRow, held: Motion | undefined, context: GuestCo
 
 type Identity = Pick<GuestRow, 'id' | 'vmid' | 'kind' | 'node'>
 
-function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined, context: GuestContext): GuestRow {
+function toGuest(
+  identity: Identity,
+  raw: PveResource,
+  moved: UsageSample | undefined,
+  context: GuestContext,
+): GuestRow {
   const before = context.before.get(identity.id)
   const seen = stateOf(raw, context.nodes.get(identity.node))
   const template = raw.template === undefined ? (before?.template ?? false) : Boolean(raw.template)
@@ -167,12 +172,12 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
     address: addresses[0] ?? null,
     addresses,
     webPage: isConfirmed ? written : null,
-    proposedWebPage: isConfirmed ? null : proposalOf(config?.webPage, addresses[0]),
+    proposedWebPage: isConfirmed ? null : suggestWebPage(config?.webPage, addresses[0]),
     lastBackup: context.extras?.lastBackup(identity.id) ?? null,
     // A restored copy may have the same MAC address, but cannot run at the same time as the original.
     ...(config?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
     lock: raw.lock ?? null,
-    tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : tagsOf(raw.tags).slice(),
+    tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : parseTags(raw.tags).slice(),
     pool: raw.pool ?? null,
     ha: raw.hastate ?? null,
     startedAt: numbers.startedAt,
@@ -222,18 +227,18 @@ const noNumbers: Numbers = {
   diskWrite: null,
 }
 
-function numbersOf(raw: PveResource, moved: Motion | undefined, before: GuestRow | undefined): Numbers {
+function numbersOf(raw: PveResource, moved: UsageSample | undefined, before: GuestRow | undefined): Numbers {
   if (!moved) return noNumbers
   return {
     startedAt: moved.startedAt,
-    cpu: settleLoad(before?.cpu, raw.cpu),
-    memory: settleBytes(before?.memory, known(raw.mem), raw.maxmem),
+    cpu: stabilizeLoad(before?.cpu, raw.cpu),
+    memory: stabilizeBytes(before?.memory, known(raw.mem), raw.maxmem),
     // QEMU guests always report 0 here: PVE cannot read the usage of their disks.
-    diskUsed: raw.type === 'lxc' ? settleBytes(before?.diskUsed, known(raw.disk), raw.maxdisk) : null,
-    netIn: settleRate(before?.netIn, moved.rates.netIn),
-    netOut: settleRate(before?.netOut, moved.rates.netOut),
-    diskRead: settleRate(before?.diskRead, moved.rates.diskRead),
-    diskWrite: settleRate(before?.diskWrite, moved.rates.diskWrite),
+    diskUsed: raw.type === 'lxc' ? stabilizeBytes(before?.diskUsed, known(raw.disk), raw.maxdisk) : null,
+    netIn: stabilizeRate(before?.netIn, moved.rates.netIn),
+    netOut: stabilizeRate(before?.netOut, moved.rates.netOut),
+    diskRead: stabilizeRate(before?.diskRead, moved.rates.diskRead),
+    diskWrite: stabilizeRate(before?.diskWrite, moved.rates.diskWrite),
   }
 }
 
@@ -256,5 +261,5 @@ const countersOf = (raw: PveResource) => ({
 })
 
 /** PVE separates tags by ";" and also accepts "," and spaces (pve-common: PVE/JSONSchema.pm, format pve-tag-list). */
-export const tagsOf = (text: string | undefined) =>
+export const parseTags = (text: string | undefined) =>
   text === undefined ? [] : text.split(/[;,\s]+/).filter((tag) => tag !== '')

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { follow } from './motion.ts'
+import { updateUsageSample } from './motion.ts'
 
 const counters = { netIn: 0, netOut: 0, diskRead: 0, diskWrite: 0 }
 
 test('the start time is the earliest calculated, until the clock is set forward', () => {
-  const first = follow(undefined, 100, counters, 1008)
+  const first = updateUsageSample(undefined, 100, counters, 1008)
   expect(first.startedAt).toBe(908)
-  const second = follow(first, 110, counters, 1011)
+  const second = updateUsageSample(first, 110, counters, 1011)
   expect(second.startedAt).toBe(901)
-  expect(follow(second, 120, counters, 1028).startedAt).toBe(901)
+  expect(updateUsageSample(second, 120, counters, 1028).startedAt).toBe(901)
   // Calculated with a clock that was 40 s slow.
-  expect(follow(second, 120, counters, 1062).startedAt).toBe(942)
+  expect(updateUsageSample(second, 120, counters, 1062).startedAt).toBe(942)
 })

@@ -3,16 +3,16 @@
  * every 10 s, and PVE repeats the old values in between, or forever if that daemon hangs. Rates are therefore based on
  * the guest's own uptime, and frozen values are detected.
  */
-export type Motion = {
+export type UsageSample = {
   uptime: number
   /** The time of the poll in which `uptime` last changed, in Unix seconds. */
   movedAt: number
   startedAt: number
-  counters: Counters
-  rates: Rates
+  counters: IoCounters
+  rates: IoRates
 }
-export type Counters = { netIn: number; netOut: number; diskRead: number; diskWrite: number }
-export type Rates = { [K in keyof Counters]: number | null }
+export type IoCounters = { netIn: number; netOut: number; diskRead: number; diskWrite: number }
+export type IoRates = { [K in keyof IoCounters]: number | null }
 
 /**
  * Metrics arrive every 10 s. If the clock advanced this much more than the uptime, the clock must have been set
@@ -20,14 +20,19 @@ export type Rates = { [K in keyof Counters]: number | null }
  */
 const clockWasSetSec = 12
 
-const noRates: Rates = { netIn: null, netOut: null, diskRead: null, diskWrite: null }
+const noRates: IoRates = { netIn: null, netOut: null, diskRead: null, diskWrite: null }
 
 /**
  * Updates the tracked sample of a guest or node. `uptime` is in seconds. The earliest computed start time is kept,
  * because metrics are up to 10 s old and `now - uptime` can only be too late. The exception is a clock that was slow
  * until now: then the kept time is too early, and would make every running guest look unresponsive.
  */
-export function follow(before: Motion | undefined, uptime: number, counters: Counters, now: number): Motion {
+export function updateUsageSample(
+  before: UsageSample | undefined,
+  uptime: number,
+  counters: IoCounters,
+  now: number,
+): UsageSample {
   const fresh = now - uptime
   if (!before || uptime < before.uptime) {
     return { uptime, movedAt: now, startedAt: fresh, counters, rates: noRates }

@@ -5,7 +5,7 @@ import type { ClusterState } from './cluster-state.ts'
 const firstSeenWithinSec = 30
 
 /** Gives new storages a grace period, during which an unknown state is normal. */
-export function waitForNew(
+export function applyNewStorageGrace(
   rows: ReadonlyMap<string, StorageRow>,
   { now, before }: { now: number; before: ClusterState },
 ) {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { PveResource } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
-import { cluster, guest, member, node, read } from './testing/builders.ts'
+import { clusterStatusRow, guestResource, memberStatusRow, nodeResource, buildTestState } from './testing/builders.ts'
 
 describe('nodes', () => {
   test('whose usage data does not change are stalled, with everything on them', () => {
-    const first = read({ resources: [node('alder'), guest(100)] })
-    const later = read({ now: 10_060, resources: [node('alder'), guest(100)] }, first)
+    const first = buildTestState({ resources: [nodeResource('alder'), guestResource(100)] })
+    const later = buildTestState({ now: 10_060, resources: [nodeResource('alder'), guestResource(100)] }, first)
     expect(later.nodes.get('alder')).toMatchObject({
       state: 'online',
       unknown: 'statistics-stalled',
@@ -16,15 +16,15 @@ describe('nodes', () => {
   })
 
   test('that only guests still refer to are ghosts', () => {
-    const picture = read({
-      resources: [node('alder'), guest(100, { node: 'cedar', status: 'unknown', name: undefined })],
+    const picture = buildTestState({
+      resources: [nodeResource('alder'), guestResource(100, { node: 'cedar', status: 'unknown', name: undefined })],
     })
     expect(picture.nodes.get('cedar')).toMatchObject({ ghost: true, state: 'offline' })
     expect(picture.guests.get('100')?.unknown).toBe('node-offline')
   })
 
   test('have a state but no usage data without permissions', () => {
-    const picture = read({
+    const picture = buildTestState({
       resources: [{ id: 'node/alder', type: 'node', node: 'alder', status: 'online' }],
       status: null,
     })
@@ -33,29 +33,29 @@ describe('nodes', () => {
 })
 
 describe('a node that has lost the others and answers Steward', () => {
-  const split = [cluster, member('alder', 1), member('birch', 0)]
+  const split = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
   const own = (values: Partial<PveResource> = {}) => [
     {
       node: 'birch',
-      status: [{ ...cluster, quorate: 0 }, member('alder', 0), member('birch', 1)],
+      status: [{ ...clusterStatusRow, quorate: 0 }, memberStatusRow('alder', 0), memberStatusRow('birch', 1)],
       ha: null,
       resources: [
-        node('alder', { status: 'offline' }),
-        node('birch', { uptime: 5200, ...values }),
+        nodeResource('alder', { status: 'offline' }),
+        nodeResource('birch', { uptime: 5200, ...values }),
         onBirch({ uptime: 320 }),
       ],
       readAt: 10_200,
       notAsked: null,
     },
   ]
-  const onBirch = (values: Partial<PveResource> = {}) => guest(100, { node: 'birch', ...values })
-  const before = read({
-    status: [cluster, member('alder', 1), member('birch', 1)],
-    resources: [node('alder'), node('birch'), onBirch()],
+  const onBirch = (values: Partial<PveResource> = {}) => guestResource(100, { node: 'birch', ...values })
+  const before = buildTestState({
+    status: [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)],
+    resources: [nodeResource('alder'), nodeResource('birch'), onBirch()],
   })
-  const stale = [node('alder', { uptime: 5200 }), node('birch', { status: 'offline' }), onBirch()]
-  const lost = read({ now: 10_195, status: split, resources: stale }, before)
-  const cutOff = read({ now: 10_200, status: split, resources: stale, answers: own() }, lost)
+  const stale = [nodeResource('alder', { uptime: 5200 }), nodeResource('birch', { status: 'offline' }), onBirch()]
+  const lost = buildTestState({ now: 10_195, status: split, resources: stale }, before)
+  const cutOff = buildTestState({ now: 10_200, status: split, resources: stale, answers: own() }, lost)
 
   test('reports its own state and guests', () => {
     expect(lost.guests.get('100')?.unknown).toBe('node-offline')
@@ -64,15 +64,18 @@ describe('a node that has lost the others and answers Steward', () => {
   })
 
   test('is not the one that is cut off if it has quorum', () => {
-    const answers = own().map((answer) => ({ ...answer, status: [cluster, member('alder', 0), member('birch', 1)] }))
-    const alone = [{ ...cluster, quorate: 0 }, member('alder', 1), member('birch', 0)]
+    const answers = own().map((answer) => ({
+      ...answer,
+      status: [clusterStatusRow, memberStatusRow('alder', 0), memberStatusRow('birch', 1)],
+    }))
+    const alone = [{ ...clusterStatusRow, quorate: 0 }, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
     const main = { node: 'alder', status: alone, ha: null, readAt: 10_200, notAsked: null }
-    const picture = read({ now: 10_202, status: alone, resources: stale, answers: [main, ...answers] }, lost)
+    const picture = buildTestState({ now: 10_202, status: alone, resources: stale, answers: [main, ...answers] }, lost)
     expect([...picture.nodes.values()].map(({ name, state }) => [name, state])).toEqual([
       ['alder', 'cut-off'],
       ['birch', 'online'],
     ])
-    const next = read({ now: 10_205, status: alone, resources: stale, answers: [main, ...answers] }, picture)
+    const next = buildTestState({ now: 10_205, status: alone, resources: stale, answers: [main, ...answers] }, picture)
     expect(next.nodes.get('birch')?.state).toBe('online')
     expect(picture.guests.get('100')).toMatchObject({ state: 'running', unknown: null })
   })
@@ -81,25 +84,37 @@ describe('a node that has lost the others and answers Steward', () => {
     const local = { id: 'storage/birch/local', type: 'storage', node: 'birch', storage: 'local', status: 'unknown' }
     const answers = own({ uptime: undefined }).map((answer) => ({ ...answer, resources: [...answer.resources, local] }))
     const blank = { ...before, memory: { ...before.memory, nodes: new Map() } }
-    const picture = read({ now: 10_200, status: split, resources: stale, answers }, blank)
+    const picture = buildTestState({ now: 10_200, status: split, resources: stale, answers }, blank)
     expect(picture.storages.get('birch/local')?.unknown).toBe('starting')
   })
 
   test('is ignored for a guest that was recovered on another node', () => {
-    const recovered = [node('alder'), node('birch', { status: 'offline' }), guest(100, { uptime: 5 })]
-    const picture = read({ now: 10_260, status: split, resources: recovered, answers: own() }, cutOff)
+    const recovered = [
+      nodeResource('alder'),
+      nodeResource('birch', { status: 'offline' }),
+      guestResource(100, { uptime: 5 }),
+    ]
+    const picture = buildTestState({ now: 10_260, status: split, resources: recovered, answers: own() }, cutOff)
     expect(picture.guests.get('100')).toMatchObject({ node: 'alder', state: 'running' })
   })
 
   test('is not starting when it sees the others again', () => {
-    const whole = [cluster, member('alder', 1), member('birch', 1)]
-    const healed = read(
-      { now: 10_210, status: whole, resources: [node('alder'), node('birch', { uptime: 5200 }), onBirch()] },
+    const whole = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
+    const healed = buildTestState(
+      {
+        now: 10_210,
+        status: whole,
+        resources: [nodeResource('alder'), nodeResource('birch', { uptime: 5200 }), onBirch()],
+      },
       cutOff,
     )
     expect(healed.nodes.get('birch')).toMatchObject({ state: 'online', unknown: null })
-    const next = read(
-      { now: 10_215, status: whole, resources: [node('alder'), node('birch', { uptime: 5200 }), onBirch()] },
+    const next = buildTestState(
+      {
+        now: 10_215,
+        status: whole,
+        resources: [nodeResource('alder'), nodeResource('birch', { uptime: 5200 }), onBirch()],
+      },
       healed,
     )
     expect(next.nodes.get('birch')?.unknown).toBeNull()
@@ -107,14 +122,18 @@ describe('a node that has lost the others and answers Steward', () => {
 })
 
 test('a guest is not lost if its node is on but cannot report its state', () => {
-  const whole = [cluster, member('alder', 1), member('birch', 1)]
-  const split = [cluster, member('alder', 1), member('birch', 0)]
-  const onBirch = guest(100, { node: 'birch' })
-  const before = read({ status: whole, resources: [node('alder'), node('birch'), onBirch] })
+  const whole = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
+  const split = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
+  const onBirch = guestResource(100, { node: 'birch' })
+  const before = buildTestState({ status: whole, resources: [nodeResource('alder'), nodeResource('birch'), onBirch] })
   const look = (notAsked: 'no-file-system' | 'offline', now: number, last: ClusterState) => {
     const answers = [{ node: 'birch', status: null, ha: null, readAt: null, askedAt: now, notAsked }]
-    const resources = [node('alder'), node('birch', { status: 'offline' }), { ...onBirch, status: 'unknown' }]
-    return read({ now, status: split, resources, answers }, last)
+    const resources = [
+      nodeResource('alder'),
+      nodeResource('birch', { status: 'offline' }),
+      { ...onBirch, status: 'unknown' },
+    ]
+    return buildTestState({ now, status: split, resources, answers }, last)
   }
   const mute = look('no-file-system', 10_010, before)
   expect(mute.nodes.get('birch')).toMatchObject({ state: 'offline', unknown: 'node-silent' })
@@ -122,46 +141,63 @@ test('a guest is not lost if its node is on but cannot report its state', () => 
   const lastSeen = { state: 'unknown', rawState: 'running' }
   expect(mute.guests.get('100')).toMatchObject({ ...lastSeen, unknown: 'node-silent', lostWithNode: false })
   // The node was up all along, so it does not count as starting when the others see it again.
-  const healed = read({ now: 10_015, status: whole, resources: [node('alder'), node('birch'), onBirch] }, mute)
+  const healed = buildTestState(
+    { now: 10_015, status: whole, resources: [nodeResource('alder'), nodeResource('birch'), onBirch] },
+    mute,
+  )
   expect(healed.guests.get('100')).toMatchObject({ state: 'running', unknown: null })
   const off = look('offline', 10_020, mute)
   const booted = look('no-file-system', 10_025, off)
-  const back = read({ now: 10_030, status: whole, resources: [node('alder'), node('birch'), onBirch] }, booted)
+  const back = buildTestState(
+    { now: 10_030, status: whole, resources: [nodeResource('alder'), nodeResource('birch'), onBirch] },
+    booted,
+  )
   expect(back.nodes.get('birch')?.unknown).toBe('starting')
   expect(off.guests.get('100')).toMatchObject({ ...lastSeen, unknown: 'node-offline', lostWithNode: true })
   // While the node boots, its services do not respond either: the guest counts as lost until it is running.
-  const stopped = read(
-    { now: 10_090, status: whole, resources: [node('alder'), node('birch'), { ...onBirch, status: 'stopped' }] },
+  const stopped = buildTestState(
+    {
+      now: 10_090,
+      status: whole,
+      resources: [nodeResource('alder'), nodeResource('birch'), { ...onBirch, status: 'stopped' }],
+    },
     back,
   )
   for (const { guests } of [booted, back, stopped]) expect(guests.get('100')?.lostWithNode).toBe(true)
 })
 
 test('a node that has just joined is starting, not offline', () => {
-  const two = [cluster, member('alder', 1)]
-  const before = read({ now: 10_000, status: two, resources: [node('alder')] })
-  const status = [cluster, member('alder', 1), member('birch', 0)]
-  const resources = [node('alder'), node('birch', { status: 'offline' })]
-  const joining = read({ now: 10_005, status, resources }, before)
+  const two = [clusterStatusRow, memberStatusRow('alder', 1)]
+  const before = buildTestState({ now: 10_000, status: two, resources: [nodeResource('alder')] })
+  const status = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
+  const resources = [nodeResource('alder'), nodeResource('birch', { status: 'offline' })]
+  const joining = buildTestState({ now: 10_005, status, resources }, before)
   expect(joining.nodes.get('birch')).toMatchObject({ state: 'unknown', unknown: 'starting' })
-  const still = read({ now: 10_010, status, resources }, joining)
+  const still = buildTestState({ now: 10_010, status, resources }, joining)
   expect(still.nodes.get('birch')?.unknown).toBe('starting')
-  const inVain = read({ now: 10_200, status, resources }, still)
+  const inVain = buildTestState({ now: 10_200, status, resources }, still)
   expect(inVain.nodes.get('birch')?.state).toBe('offline')
-  const there = [cluster, member('alder', 1), member('birch', 1)]
-  const joined = read({ now: 10_015, status: there, resources: [node('alder'), node('birch')] }, still)
+  const there = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
+  const joined = buildTestState(
+    { now: 10_015, status: there, resources: [nodeResource('alder'), nodeResource('birch')] },
+    still,
+  )
   expect(joined.nodes.get('birch')?.state).toBe('online')
 })
 
 test('a guest that was off on purpose when its node failed does not count as lost', () => {
-  const there = [cluster, member('alder', 1), member('birch', 1)]
-  const off = guest(100, { node: 'birch', status: 'stopped', uptime: 0 })
+  const there = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
+  const off = guestResource(100, { node: 'birch', status: 'stopped', uptime: 0 })
   const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]])
-  const before = read({ status: there, resources: [node('alder'), node('birch'), off], guestConfigs })
-  const status = [cluster, member('alder', 1), member('birch', 0)]
-  const resources = [node('alder'), node('birch', { status: 'offline' }), { ...off, status: 'unknown' }]
-  const lost = read({ now: 10_195, status, resources, guestConfigs }, before)
-  const later = read({ now: 10_200, status, resources, guestConfigs }, lost)
+  const before = buildTestState({
+    status: there,
+    resources: [nodeResource('alder'), nodeResource('birch'), off],
+    guestConfigs,
+  })
+  const status = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
+  const resources = [nodeResource('alder'), nodeResource('birch', { status: 'offline' }), { ...off, status: 'unknown' }]
+  const lost = buildTestState({ now: 10_195, status, resources, guestConfigs }, before)
+  const later = buildTestState({ now: 10_200, status, resources, guestConfigs }, lost)
   expect(later.guests.get('100')).toMatchObject({ state: 'unknown', offOnPurpose: 'not-started-at-boot' })
 })
 
@@ -169,17 +205,20 @@ test('the expected votes only count as lowered after two readings', () => {
   const answers = (readAt: number, quorate = 1) => [
     {
       node: 'alder',
-      status: [{ ...cluster, quorate }, member('alder', 1), member('birch', 0)],
+      status: [{ ...clusterStatusRow, quorate }, memberStatusRow('alder', 1), memberStatusRow('birch', 0)],
       ha: null,
       readAt,
       notAsked: null,
     },
   ]
-  const first = read({ answers: answers(10_000) })
+  const first = buildTestState({ answers: answers(10_000) })
   expect(first.quorum).toMatchObject({ expectedLowered: false, present: null, mayFail: null })
-  const same = read({ answers: answers(10_000) }, first)
+  const same = buildTestState({ answers: answers(10_000) }, first)
   expect(same.quorum.expectedLowered).toBe(false)
-  const second = read({ answers: answers(10_005) }, same)
+  const second = buildTestState({ answers: answers(10_005) }, same)
   expect(second.quorum).toMatchObject({ expectedLowered: true, present: 1, needed: 1 })
-  expect(read({ answers: answers(10_005, 0) }, first).quorum).toMatchObject({ state: 'lost', expectedLowered: false })
+  expect(buildTestState({ answers: answers(10_005, 0) }, first).quorum).toMatchObject({
+    state: 'lost',
+    expectedLowered: false,
+  })
 })

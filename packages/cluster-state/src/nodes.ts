@@ -1,8 +1,8 @@
 import type { NodeRow, NodeState, UnknownReason } from '@steward/contracts'
-import { follow, type Motion } from './motion.ts'
+import { updateUsageSample, type UsageSample } from './motion.ts'
 import type { PveConfigNode, PveHaRow, PveNodeStatus, PveResource, PveStatusRow } from '@steward/pve-format'
-import type { Presence } from './presence.ts'
-import { settle, settleBytes, settleLoad } from './settle.ts'
+import type { NodePresence } from './presence.ts'
+import { roundWithHysteresis, stabilizeBytes, stabilizeLoad } from './settle.ts'
 
 /**
  * If the usage data of an online node does not change for this long, its statistics daemon hangs (PVE updates the data
@@ -20,8 +20,8 @@ export type NodeContext = {
   ha: readonly PveHaRow[] | null
   details: ReadonlyMap<string, PveNodeStatus>
   before: ReadonlyMap<string, NodeRow>
-  motion: ReadonlyMap<string, Motion>
-  presence: ReadonlyMap<string, Presence>
+  motion: ReadonlyMap<string, UsageSample>
+  presence: ReadonlyMap<string, NodePresence>
   /** The state that each node reports for itself during a split, which shows which side is cut off. */
   selfReported: ReadonlyMap<string, 'online' | 'cut-off'>
   /**
@@ -33,16 +33,16 @@ export type NodeContext = {
 /**
  * Node rows from `/cluster/resources`, completed from `/cluster/status`, and removed nodes that guests still refer to.
  */
-export function toNodes(resources: readonly PveResource[], context: NodeContext) {
+export function buildNodeRows(resources: readonly PveResource[], context: NodeContext) {
   const rows = new Map<string, NodeRow>()
-  const motion = new Map<string, Motion>()
+  const motion = new Map<string, UsageSample>()
   const members = new Map((context.status ?? []).filter((row) => row.type === 'node').map((row) => [row.name, row]))
   for (const raw of resources) {
     if (raw.type !== 'node' || raw.node === undefined) continue
     const moved =
       raw.uptime === undefined
         ? context.motion.get(raw.node)
-        : follow(context.motion.get(raw.node), raw.uptime, noCounters, context.now)
+        : updateUsageSample(context.motion.get(raw.node), raw.uptime, noCounters, context.now)
     if (moved) motion.set(raw.node, moved)
     rows.set(raw.node, toNode({ ...raw, node: raw.node }, members.get(raw.node), moved, context))
   }
@@ -76,7 +76,7 @@ function ghostsOf(
 function toNode(
   raw: PveResource & { node: string },
   member: PveStatusRow | undefined,
-  moved: Motion | undefined,
+  moved: UsageSample | undefined,
   context: NodeContext,
 ): NodeRow {
   const name = raw.node
@@ -109,11 +109,11 @@ function toNode(
     address: member?.ip ?? before?.address ?? config?.ring0_addr ?? null,
     votes: votesOf(config),
     startedAt: tells ? (moved?.startedAt ?? null) : null,
-    cpu: tells ? settleLoad(before?.cpu, raw.cpu) : null,
+    cpu: tells ? stabilizeLoad(before?.cpu, raw.cpu) : null,
     cpuMax: raw.maxcpu ?? before?.cpuMax ?? null,
     ...(tells ? memoryOf(raw, details, before) : { memory: null }),
     memoryMax: raw.maxmem ?? before?.memoryMax ?? null,
-    rootUsed: tells ? settleBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
+    rootUsed: tells ? stabilizeBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
     rootMax: raw.maxdisk ?? before?.rootMax ?? null,
     ...detailsOf(details, before),
     // PVE eventually drops stale metrics, but the stall is still the same one.
@@ -133,12 +133,12 @@ function memoryOf(
 ): Pick<NodeRow, 'memory' | 'arc'> {
   // The two values are read at different times. A cache larger than all used memory must have shrunk in between.
   const arc = mem !== undefined && details?.arc && details.arc < mem ? details.arc : 0
-  const memory = settleBytes(before?.memory, mem === undefined ? mem : mem - arc, maxmem)
-  return arc === 0 ? { memory } : { memory, arc: settleBytes(before?.arc, arc, maxmem) ?? arc }
+  const memory = stabilizeBytes(before?.memory, mem === undefined ? mem : mem - arc, maxmem)
+  return arc === 0 ? { memory } : { memory, arc: stabilizeBytes(before?.arc, arc, maxmem) ?? arc }
 }
 
 /** Whether a node has just returned and has sent no metrics since it failed. */
-function isStarting(name: string, moved: Motion | undefined, { presence, now }: NodeContext): boolean {
+function isStarting(name: string, moved: UsageSample | undefined, { presence, now }: NodeContext): boolean {
   const held = presence.get(name)
   if (held?.stayedUp) return false
   const since = held === undefined ? (presence.size === 0 ? 0 : now) : held.online ? held.since : now
@@ -176,11 +176,14 @@ function detailsOf(details: PveNodeStatus | undefined, before: NodeRow | undefin
   if (!details) return { load: null, ioWait: null, swapUsed: null, ...lasting }
   const firstLoad = details.loadavg?.[0]
   return {
-    load: settle(before?.load, firstLoad === undefined ? undefined : Number(firstLoad), { step: 0.1, band: 0.1 }),
-    ioWait: settleLoad(before?.ioWait, details.wait),
-    swapUsed: settleBytes(before?.swapUsed, details.swap?.used, details.swap?.total),
+    load: roundWithHysteresis(before?.load, firstLoad === undefined ? undefined : Number(firstLoad), {
+      step: 0.1,
+      band: 0.1,
+    }),
+    ioWait: stabilizeLoad(before?.ioWait, details.wait),
+    swapUsed: stabilizeBytes(before?.swapUsed, details.swap?.used, details.swap?.total),
     swapMax: details.swap?.total ?? lasting.swapMax,
-    version: releaseOf(details.pveversion) ?? lasting.version,
+    version: parseManagerVersion(details.pveversion) ?? lasting.version,
     kernel: details['current-kernel']?.release ?? details.kversion ?? lasting.kernel,
     cpuModel: details.cpuinfo?.model ?? lasting.cpuModel,
     // `hvm` is an empty string without hardware virtualization (pve-common: src/PVE/ProcFSTools.pm, read_cpuinfo).
@@ -189,7 +192,7 @@ function detailsOf(details: PveNodeStatus | undefined, before: NodeRow | undefin
 }
 
 /** "pve-manager/9.2.11/14a22df3" → "9.2.11". */
-export function releaseOf(text: string | undefined): string | null {
+export function parseManagerVersion(text: string | undefined): string | null {
   return text?.split('/')[1] ?? null
 }
 

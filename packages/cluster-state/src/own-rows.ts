@@ -1,9 +1,9 @@
-import { type NodeAnswer, quorateOf } from './quorum.ts'
+import { type NodeClusterView, reportedQuorate } from './quorum.ts'
 import type { PveResource, PveStatusRow } from '@steward/pve-format'
 
 type Asked = {
   /** The first answer is from the node whose view is used. */
-  answers: readonly NodeAnswer[]
+  answers: readonly NodeClusterView[]
   status: readonly PveStatusRow[] | null
 }
 
@@ -12,16 +12,16 @@ type Asked = {
  * been recovered on another node keeps that node's row. `selfReported` says which nodes are cut off and which still
  * have quorum.
  */
-export function withOwnRows(resources: readonly PveResource[], { answers, status }: Asked) {
+export function withSelfReportedRows(resources: readonly PveResource[], { answers, status }: Asked) {
   const selfReported = new Map<string, 'online' | 'cut-off'>()
   const lost = new Set((status ?? []).filter((row) => row.type === 'node' && !row.online).map((row) => row.name))
   const own = new Map(
     answers.flatMap((answer) => (answer.resources && lost.has(answer.node) ? [[answer.node, answer] as const] : [])),
   )
   if (own.size === 0) return { resources, selfReported }
-  for (const answer of own.values()) selfReported.set(answer.node, quorateOf(answer) ? 'online' : 'cut-off')
+  for (const answer of own.values()) selfReported.set(answer.node, reportedQuorate(answer) ? 'online' : 'cut-off')
   const [viewer] = answers
-  if (viewer && quorateOf(viewer) === false && [...selfReported.values()].includes('online'))
+  if (viewer && reportedQuorate(viewer) === false && [...selfReported.values()].includes('online'))
     selfReported.set(viewer.node, 'cut-off')
   const elsewhere = new Set(resources.flatMap(({ vmid, node }) => (vmid && !own.has(node ?? '') ? [vmid] : [])))
   const rows = [...own.values()].flatMap((answer) =>

@@ -48,7 +48,7 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
  * Reuses the previous objects for unchanged rows, and the previous list if nothing changed, so that later comparisons
  * can be by reference.
  */
-export function reuseRows<Row extends { id: string }>(
+export function reuseUnchangedRows<Row extends { id: string }>(
   before: ReadonlyMap<string, Row>,
   after: ReadonlyMap<string, Row>,
 ): ReadonlyMap<string, Row> {
@@ -69,7 +69,7 @@ export function reuseRows<Row extends { id: string }>(
 }
 
 /** Whether two lists have the same rows, apart from these fields. */
-export function isSameBut<Row extends object>(
+export function isSameExceptFields<Row extends object>(
   fields: ReadonlySet<string>,
   before: ReadonlyMap<string, Row>,
   after: ReadonlyMap<string, Row>,

@@ -1,16 +1,16 @@
 import type { NodeRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { followPresence } from './presence.ts'
+import { updateNodePresence } from './presence.ts'
 
 const nobody = new Set<string>()
 const birch = new Set(['birch'])
 const seen = (state: NodeRow['state']) => new Map([['birch', { name: 'birch', state, unknown: null }]])
 const follow = (
-  before: Parameters<typeof followPresence>[0],
+  before: Parameters<typeof updateNodePresence>[0],
   state: NodeRow['state'],
   now: number,
   how: { mute?: Set<string>; off?: Set<string> } = {},
-) => followPresence(before, seen(state), { now, selfReported: new Map(), mute: nobody, off: nobody, ...how })
+) => updateNodePresence(before, seen(state), { now, selfReported: new Map(), mute: nobody, off: nobody, ...how })
 
 test('a node that was off has booted, though its API is still silent when it is back', () => {
   const there = follow(new Map(), 'online', 1)

@@ -1,15 +1,15 @@
 import type { NodeRow } from '@steward/contracts'
-import type { NodeAnswer } from './quorum.ts'
+import type { NodeClusterView } from './quorum.ts'
 
 /**
  * Whether the cluster sees a node, and since when (Unix seconds; 0 means since the first poll). `stayedUp`: Steward
  * could reach the node while the cluster could not, so it has not rebooted. `wasOff`: Steward could not reach it
  * either. `joining`: the node is a new member that no other has seen yet.
  */
-export type Presence = { online: boolean; since: number; stayedUp?: boolean; wasOff?: boolean; joining?: true }
+export type NodePresence = { online: boolean; since: number; stayedUp?: boolean; wasOff?: boolean; joining?: true }
 
-export function followPresence(
-  before: ReadonlyMap<string, Presence>,
+export function updateNodePresence(
+  before: ReadonlyMap<string, NodePresence>,
   nodes: ReadonlyMap<string, Pick<NodeRow, 'name' | 'state' | 'unknown'>>,
   {
     now,
@@ -25,7 +25,7 @@ export function followPresence(
     /** Nodes that do not accept connections. */
     off: ReadonlySet<string>
   },
-): Map<string, Presence> {
+): Map<string, NodePresence> {
   return new Map(
     [...nodes.values()].map(({ name, state, unknown }) => {
       const held = before.get(name)
@@ -48,9 +48,9 @@ export function followPresence(
 /**
  * Discards a node's response, or its lack of one, from before the node left or returned. The node must be polled again.
  */
-export const stillValid =
-  (presence: ReadonlyMap<string, Presence>) =>
-  (answer: NodeAnswer): NodeAnswer =>
+export const dropStaleNodeView =
+  (presence: ReadonlyMap<string, NodePresence>) =>
+  (answer: NodeClusterView): NodeClusterView =>
     (answer.askedAt ?? answer.readAt ?? Number.MAX_SAFE_INTEGER) >= (presence.get(answer.node)?.since ?? 0)
       ? answer
       : { node: answer.node, status: null, ha: null, readAt: null, notAsked: 'not-yet' }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeQuorum, type NodeAnswer } from './quorum.ts'
+import { deriveQuorumStatus, type NodeClusterView } from './quorum.ts'
 import type { PveHaRow, PveStatusRow } from '@steward/pve-format'
 
 const status = (quorate: 0 | 1, online: Record<string, 0 | 1>): PveStatusRow[] => [
@@ -7,7 +7,7 @@ const status = (quorate: 0 | 1, online: Record<string, 0 | 1>): PveStatusRow[] =
   ...Object.entries(online).map(([name, on]) => ({ type: 'node', name, online: on, local: 0 })),
 ]
 const ha = (quorate: 0 | 1): PveHaRow[] => [{ id: 'quorum', type: 'quorum', quorate }]
-const answer = (node: string, rows: PveStatusRow[] | null, haRows: PveHaRow[] | null = null): NodeAnswer => ({
+const answer = (node: string, rows: PveStatusRow[] | null, haRows: PveHaRow[] | null = null): NodeClusterView => ({
   node,
   status: rows,
   ha: haRows,
@@ -17,7 +17,7 @@ const answer = (node: string, rows: PveStatusRow[] | null, haRows: PveHaRow[] | 
 const votes = (...names: string[]) => names.map((node) => ({ node, quorum_votes: '1' }))
 
 test('with three of three nodes, one more may fail', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 1 }), ha(1))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -33,7 +33,7 @@ test('with three of three nodes, one more may fail', () => {
 })
 
 test('with two of three nodes, the next failure stops changes', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 0 }))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -43,7 +43,7 @@ test('with two of three nodes, the next failure stops changes', () => {
 })
 
 test('after "pvecm expected" the status call still reports no quorum, and the HA manager’s answer is used', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(0, { a: 1, b: 0 }), ha(1))],
     configNodes: votes('a', 'b'),
     qdevice: {},
@@ -52,7 +52,7 @@ test('after "pvecm expected" the status call still reports no quorum, and the HA
 })
 
 test('a lost QDevice vote does not update the status call, but the HA manager reports it', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 0 }), ha(0))],
     configNodes: votes('a', 'b'),
     qdevice: { State: 'Connect failed', 'QNetd host': 'q:5403' },
@@ -61,7 +61,7 @@ test('a lost QDevice vote does not update the status call, but the HA manager re
 })
 
 test('two halves that both answer are a split', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 0 }), ha(1)), answer('c', status(0, { a: 0, b: 0, c: 1 }), ha(0))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -71,7 +71,7 @@ test('two halves that both answer are a split', () => {
 })
 
 test('a node that was never in a cluster is a single node, never "quorum lost"', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('pve', [{ type: 'node', name: 'pve', nodeid: 0, online: 1, local: 1 }], ha(1))],
     configNodes: [],
     qdevice: {},
@@ -80,7 +80,7 @@ test('a node that was never in a cluster is a single node, never "quorum lost"',
 })
 
 test('a connected QDevice adds a vote', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1 }), ha(1))],
     configNodes: votes('a', 'b'),
     qdevice: { State: 'Connected', 'QNetd host': '10.0.0.9:5403' },
@@ -89,21 +89,23 @@ test('a connected QDevice adds a vote', () => {
 })
 
 test('without a reading, without permission, or after a failure, quorum is unknown with its reason', () => {
-  expect(judgeQuorum({ answers: [], configNodes: null, qdevice: null })).toMatchObject({
+  expect(deriveQuorumStatus({ answers: [], configNodes: null, qdevice: null })).toMatchObject({
     state: 'unknown',
     unknown: 'not-read-yet',
   })
   expect(
-    judgeQuorum({ answers: [{ ...answer('a', null), notAsked: 'no-right' }], configNodes: null, qdevice: null })
+    deriveQuorumStatus({ answers: [{ ...answer('a', null), notAsked: 'no-right' }], configNodes: null, qdevice: null })
       .unknown,
   ).toBe('no-right')
-  expect(judgeQuorum({ answers: [answer('a', null)], configNodes: null, qdevice: null }).unknown).toBe('read-failed')
+  expect(deriveQuorumStatus({ answers: [answer('a', null)], configNodes: null, qdevice: null }).unknown).toBe(
+    'read-failed',
+  )
 })
 
 const device = (state: string) => ({ State: state, 'QNetd host': '192.0.2.9:5403' })
 
 test('with three of three nodes, two remain after any failure', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 1 }), ha(1))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -113,7 +115,7 @@ test('with three of three nodes, two remain after any failure', () => {
 })
 
 test('with one of four nodes missing, each further failure stops the others, and its return would fix that', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 1, d: 0 }), ha(1))],
     configNodes: votes('a', 'b', 'c', 'd'),
     qdevice: {},
@@ -128,7 +130,7 @@ test('a node with several votes counts with all of them', () => {
     { node: 'b', quorum_votes: '1' },
     { node: 'c', quorum_votes: '1' },
   ]
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, { a: 1, b: 1, c: 1 }), ha(1))],
     configNodes,
     qdevice: {},
@@ -142,15 +144,19 @@ test('a node with several votes counts with all of them', () => {
 
 test('the QDevice is a voter like the others, without a name', () => {
   const asked = [answer('a', status(1, { a: 1, b: 1 }), ha(1))]
-  const whole = judgeQuorum({ answers: asked, configNodes: votes('a', 'b'), qdevice: device('Connected') })
+  const whole = deriveQuorumStatus({ answers: asked, configNodes: votes('a', 'b'), qdevice: device('Connected') })
   expect(whole.ifFails.at(-1)).toEqual({ node: null, votes: 2, quorate: true })
-  const without = judgeQuorum({ answers: asked, configNodes: votes('a', 'b'), qdevice: device('Connect failed') })
+  const without = deriveQuorumStatus({
+    answers: asked,
+    configNodes: votes('a', 'b'),
+    qdevice: device('Connect failed'),
+  })
   expect(without.ifFails.map(({ quorate }) => quorate)).toEqual([false, false])
   expect(without.ifReturns).toEqual([{ node: null, votes: 3, quorate: true }])
 })
 
 test('without quorum no further failure is counted, and each returning node is counted alone', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(0, { a: 1, b: 0, c: 0, d: 0, e: 0 }), ha(0))],
     configNodes: votes('a', 'b', 'c', 'd', 'e'),
     qdevice: {},
@@ -163,7 +169,7 @@ test('without quorum no further failure is counted, and each returning node is c
 
 test('after "pvecm expected" the required number is not known, and neither is the effect of a failure', () => {
   const lowered = (online: Record<string, 0 | 1>) =>
-    judgeQuorum({
+    deriveQuorumStatus({
       answers: [answer('a', status(1, online), ha(1))],
       configNodes: votes(...Object.keys(online)),
       qdevice: {},
@@ -177,7 +183,7 @@ test('after "pvecm expected" the required number is not known, and neither is th
 })
 
 test('a node that answers Steward but that others do not see is cut off, unlike one that does not answer', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [
       answer('a', status(0, { a: 1, b: 0, c: 0 }), ha(0)),
       answer('b', status(0, { a: 0, b: 1, c: 0 }), ha(0)),
@@ -204,7 +210,7 @@ test.each([
   [['a'], {}, null],
 ] as const)('nodes %j with QDevice %j: %s', (names, qdevice, advice) => {
   const online = Object.fromEntries(names.map((name) => [name, 1 as const]))
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', status(1, online), ha(1))],
     configNodes: votes(...names),
     qdevice,
@@ -213,7 +219,7 @@ test.each([
 })
 
 test('present nodes are not counted if the answering node did not report them', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('a', null, ha(1)), answer('c', status(0, { a: 1, b: 1, c: 1 }), ha(0))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -222,7 +228,7 @@ test('present nodes are not counted if the answering node did not report them', 
 })
 
 test('a node whose corosync has stopped calls all others online, which is ignored', () => {
-  const facts = judgeQuorum({
+  const facts = deriveQuorumStatus({
     answers: [answer('c', status(0, { a: 1, b: 1, c: 1 }), ha(0))],
     configNodes: votes('a', 'b', 'c'),
     qdevice: {},
@@ -233,7 +239,7 @@ test('a node whose corosync has stopped calls all others online, which is ignore
 
 test('a cluster that was just created has not lost quorum, but one whose corosync has stopped has', () => {
   const stateOf = (rows: PveStatusRow[]) =>
-    judgeQuorum({ answers: [answer('a', rows, ha(0))], configNodes: votes('a'), qdevice: {} }).state
+    deriveQuorumStatus({ answers: [answer('a', rows, ha(0))], configNodes: votes('a'), qdevice: {} }).state
   expect(stateOf(status(0, {}))).toBe('unknown')
   expect(stateOf(status(1, { a: 1 }))).toBe('unknown')
   expect(stateOf(status(0, { a: 1 }))).toBe('lost')

@@ -2,7 +2,7 @@ import type { QdeviceAdvice, QuorumStatus, QuorumStep, QuorumView, QuorumVote } 
 import type { PveConfigNode, PveHaRow, PveQdevice, PveResource, PveStatusRow } from '@steward/pve-format'
 
 /** One node's own view of the cluster. */
-export type NodeAnswer = {
+export type NodeClusterView = {
   node: string
   status: readonly PveStatusRow[] | null
   ha: readonly PveHaRow[] | null
@@ -19,7 +19,7 @@ export type NodeAnswer = {
 }
 
 export type QuorumInput = {
-  answers: readonly NodeAnswer[]
+  answers: readonly NodeClusterView[]
   configNodes: readonly PveConfigNode[] | null
   qdevice: PveQdevice | null
 }
@@ -47,7 +47,7 @@ const nothingKnown: QuorumStatus = {
  * after `pvecm expected`, and stays "1" if only a QDevice vote is lost. `/cluster/ha/status/current` is always current,
  * so it decides if both are available (docs/pve-behaviour.md §6.4).
  */
-export function judgeQuorum(input: QuorumInput): QuorumStatus {
+export function deriveQuorumStatus(input: QuorumInput): QuorumStatus {
   const answered = input.answers.filter((answer) => answer.status !== null)
   const views = input.answers.map(toView)
   if (answered.length === 0) {
@@ -81,7 +81,7 @@ export function judgeQuorum(input: QuorumInput): QuorumStatus {
  * `/cluster/status` and the HA manager are read at different moments, which can look the same once. `firstAt` is the
  * time of the first such poll (Unix seconds).
  */
-export function doubtLowered(
+export function debounceLoweredVotes(
   quorum: QuorumStatus,
   firstAt: number | null,
 ): { quorum: QuorumStatus; firstAt: number | null } {
@@ -103,13 +103,13 @@ const isSingleNode = (status: readonly PveStatusRow[] | null) =>
  * For a few seconds, a new cluster does not list its only node, and the HA manager's older response still reports no
  * quorum. A single member has no votes to lose, so neither counts as a loss.
  */
-function isStartingAlone(answer: NodeAnswer): boolean {
+function isStartingAlone(answer: NodeClusterView): boolean {
   const members = answer.status?.filter((row) => row.type === 'node').length
   const isCluster = answer.status?.some((row) => row.type === 'cluster') ?? false
   return isCluster && (members === 0 || (members === 1 && fromStatus(answer) === true && fromHa(answer) === false))
 }
 
-function toView(answer: NodeAnswer): QuorumView {
+function toView(answer: NodeClusterView): QuorumView {
   const online =
     answer.status === null
       ? null
@@ -119,7 +119,7 @@ function toView(answer: NodeAnswer): QuorumView {
           .toSorted()
   const { node, readAt, notAsked, refused, unreachable } = answer
   const how = { ...(refused && { refused }), ...(unreachable && { unreachable }) }
-  return { node, quorate: quorateOf(answer), online, readAt, notAsked, ...how }
+  return { node, quorate: reportedQuorate(answer), online, readAt, notAsked, ...how }
 }
 
 /**
@@ -149,11 +149,11 @@ function adviseQdevice({ configNodes, qdevice }: QuorumInput): QdeviceAdvice | n
   return device.state === 'Connected' ? 'keep' : 'repair'
 }
 
-const fromStatus = (answer: NodeAnswer) => flag(answer.status?.find((row) => row.type === 'cluster')?.quorate)
-const fromHa = (answer: NodeAnswer) => flag(answer.ha?.find((row) => row.type === 'quorum')?.quorate)
+const fromStatus = (answer: NodeClusterView) => flag(answer.status?.find((row) => row.type === 'cluster')?.quorate)
+const fromHa = (answer: NodeClusterView) => flag(answer.ha?.find((row) => row.type === 'quorum')?.quorate)
 const flag = (value: number | boolean | undefined) => (value === undefined ? null : Boolean(value))
-export const quorateOf = (answer: NodeAnswer) => fromHa(answer) ?? fromStatus(answer)
-const disagrees = (answer: NodeAnswer) =>
+export const reportedQuorate = (answer: NodeClusterView) => fromHa(answer) ?? fromStatus(answer)
+const disagrees = (answer: NodeClusterView) =>
   fromHa(answer) !== null && fromStatus(answer) !== null && fromHa(answer) !== fromStatus(answer)
 
 type Count = Pick<
@@ -245,7 +245,7 @@ function votesOf(input: QuorumInput, leader: QuorumView): QuorumVote[] {
     .toSorted((a, b) => (a.node < b.node ? -1 : 1))
 }
 
-function statusNodes(answers: readonly NodeAnswer[]): PveConfigNode[] {
+function statusNodes(answers: readonly NodeClusterView[]): PveConfigNode[] {
   const rows = answers.find((answer) => answer.status !== null)?.status ?? []
   return rows.filter((row) => row.type === 'node').map((row) => ({ node: row.name }))
 }

@@ -4,7 +4,7 @@
  */
 
 /** Keeps `shown` while `next` is within `band` of it, otherwise rounds `next` to `step`. */
-export function settle(
+export function roundWithHysteresis(
   shown: number | null | undefined,
   next: number | undefined,
   grid: { step: number; band: number },
@@ -19,10 +19,11 @@ export function settle(
 const load = { step: 0.01, band: 0.012 }
 
 /** Rounds a fraction from 0 to 1 to whole percent, with hysteresis. */
-export const settleLoad = (shown: number | null | undefined, next: number | undefined) => settle(shown, next, load)
+export const stabilizeLoad = (shown: number | null | undefined, next: number | undefined) =>
+  roundWithHysteresis(shown, next, load)
 
 /** Rounds used bytes, with hysteresis, in steps of about half a percent of `max` and at least 1 MiB. */
-export function settleBytes(
+export function stabilizeBytes(
   shown: number | null | undefined,
   next: number | undefined,
   max: number | undefined,
@@ -34,7 +35,7 @@ export function settleBytes(
  * Rounds bytes to the three significant digits that are displayed. Half a percent of a large disk would be many times
  * the size of a guest.
  */
-export function settleExactly(shown: number | null | undefined, next: number | undefined): number | null {
+export function stabilizeSignificantBytes(shown: number | null | undefined, next: number | undefined): number | null {
   return settleInSteps(shown, next, Math.max(1_048_576, 10 ** (Math.floor(Math.log10(Math.max(1, next ?? 0))) - 2)))
 }
 
@@ -45,11 +46,11 @@ export function settleExactly(shown: number | null | undefined, next: number | u
 function settleInSteps(shown: number | null | undefined, next: number | undefined, coarse: number): number | null {
   const fine = 10 ** (Math.floor(Math.log10(Math.max(1, next ?? 0))) - 1)
   const step = next !== undefined && next < 4 * coarse ? Math.min(coarse, fine) : coarse
-  return settle(shown, next, { step, band: step })
+  return roundWithHysteresis(shown, next, { step, band: step })
 }
 
 /** A rate in bytes per second, rounded to 1, 2 or 5 times a power of ten; below 100 B/s it is 0. */
-export function settleRate(shown: number | null | undefined, next: number | null): number | null {
+export function stabilizeRate(shown: number | null | undefined, next: number | null): number | null {
   if (next === null) return null
   if (next < 100) return 0
   if (shown !== null && shown !== undefined && shown > 0 && next > shown * 0.5 && next < shown * 1.9) return shown

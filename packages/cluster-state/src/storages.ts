@@ -1,6 +1,6 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import { settleExactly } from './settle.ts'
+import { stabilizeSignificantBytes } from './settle.ts'
 
 type StorageContext = {
   nodes: ReadonlyMap<string, NodeRow>
@@ -10,7 +10,7 @@ type StorageContext = {
 }
 
 /** Builds one row per storage and node. */
-export function toStorages(resources: readonly PveResource[], context: StorageContext): Map<string, StorageRow> {
+export function buildStorageRows(resources: readonly PveResource[], context: StorageContext): Map<string, StorageRow> {
   const rows = new Map<string, StorageRow>()
   for (const raw of resources) {
     if (raw.type !== 'storage' || raw.storage === undefined || raw.node === undefined) continue
@@ -30,7 +30,7 @@ function toStorage(
   // PVE calls a lost node's storages "available" for five minutes, like its guests.
   const nodeLost = node === undefined || node.state === 'offline'
   const available = raw.status === 'available' && !nodeLost
-  const used = available ? settleExactly(before?.used, raw.disk) : null
+  const used = available ? stabilizeSignificantBytes(before?.used, raw.disk) : null
   const max = raw.maxdisk ?? before?.max ?? null
   const reserved = context.reserved?.get(identity.id) ?? reservedBefore(before)
   return {

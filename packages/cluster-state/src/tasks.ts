@@ -2,7 +2,7 @@ import type { NodeRow, TaskRow, TaskState } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 
 /** Rows of `/cluster/tasks`: up to 25 finished tasks for each node, and the running ones. */
-export function toTasks(tasks: readonly PveTask[], nodes: ReadonlyMap<string, NodeRow>): Map<string, TaskRow> {
+export function buildTaskRows(tasks: readonly PveTask[], nodes: ReadonlyMap<string, NodeRow>): Map<string, TaskRow> {
   const rows = new Map<string, TaskRow>()
   for (const raw of tasks) rows.set(raw.upid, toTask(raw, nodes.get(raw.node)))
   return rows
@@ -14,7 +14,7 @@ type Failures = {
 }
 
 /** Adds the failed tasks that have dropped out of PVE's list of 25, except for removed nodes. */
-export function withFailures(listed: ReadonlyMap<string, TaskRow>, { failures, nodes }: Failures) {
+export function withOlderFailedTasks(listed: ReadonlyMap<string, TaskRow>, { failures, nodes }: Failures) {
   const rows = new Map(listed)
   for (const [name, tasks] of failures ?? []) {
     const node = nodes.get(name)
@@ -30,7 +30,7 @@ const aboutOf = ({ id, type }: Pick<PveTask, 'id' | 'type'>) => id || type
  * Picks the newest task of each type for every subject that had a failure, from a node's tasks since its first failure
  * (newest first). Without them, a failure would look like the latest result although a later task succeeded.
  */
-export function afterFailures(failed: readonly PveTask[], since: readonly PveTask[]): PveTask[] {
+export function latestTasksAfterFailures(failed: readonly PveTask[], since: readonly PveTask[]): PveTask[] {
   const troubled = new Set(failed.map(aboutOf))
   const newest = new Map<string, PveTask>()
   for (const task of since) {
@@ -44,7 +44,7 @@ export function afterFailures(failed: readonly PveTask[], since: readonly PveTas
  * By node: when a task last failed, or last ended for a subject with an earlier failure. A change triggers rereading
  * the failures.
  */
-export function lastTroubles(tasks: Iterable<TaskRow>): Map<string, number> {
+export function lastFailureActivityByNode(tasks: Iterable<TaskRow>): Map<string, number> {
   const ended = [...tasks].filter(({ endedAt }) => endedAt !== null)
   const about = ({ node, subject, type }: TaskRow) => `${node}/${subject || type}`
   const troubled = new Set(ended.filter(({ state }) => state === 'failed').map(about))
@@ -102,20 +102,21 @@ function lastPowerTasks(tasks: Iterable<TaskRow>): Map<string, TaskRow> {
 }
 
 /** Guests whose latest power task in this list is a start that failed. */
-export function failedStarts(tasks: Iterable<TaskRow>): ReadonlySet<string> {
+export function guestsWithFailedStart(tasks: Iterable<TaskRow>): ReadonlySet<string> {
   const last = [...lastPowerTasks(tasks).values()]
   const failed = last.filter(({ type, state }) => state === 'failed' && (type === 'qmstart' || type === 'vzstart'))
   return new Set(failed.map(({ subject }) => subject))
 }
 
 /** Guests that were stopped by their latest power task in this list. */
-export const stoppedIn = (tasks: Iterable<TaskRow>): ReadonlySet<string> => followStops(new Set(), tasks, new Set())
+export const guestsStoppedByTasks = (tasks: Iterable<TaskRow>): ReadonlySet<string> =>
+  trackUserStoppedGuests(new Set(), tasks, new Set())
 
 /**
  * Updates the set of guests that a user has stopped, based on each guest's latest power task. HA acts as root@pam, so
  * for guests under HA only other users' tasks count.
  */
-export function followStops(
+export function trackUserStoppedGuests(
   before: ReadonlySet<string>,
   tasks: Iterable<TaskRow>,
   haManaged: ReadonlySet<string>,

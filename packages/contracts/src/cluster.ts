@@ -4,7 +4,7 @@ import type { FindingRow, GuestRow, NodeRow, StorageRow, TaskRow } from './repli
  * Guests that react to a shutdown have stopped within this time, so only then does Steward report a hang. An
  * administrator can change the threshold of that problem.
  */
-export const shutdownPatienceSec = 30
+export const shutdownHangAfterSec = 30
 /** Force stop is offered this early to a user who is watching a shutdown, before a slow guest counts as a problem. */
 export const forceStopOfferSec = 10
 

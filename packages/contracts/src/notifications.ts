@@ -63,7 +63,7 @@ export const targetFields = {
 
 export type TargetKind = keyof typeof targetFields
 /** Whether a kind of target is read by programs rather than people, so that no problems are sent to it. */
-export const isForPrograms = (kind: TargetKind) => kind === 'heartbeat' || kind === 'homeassistant'
+export const isMachineReadTarget = (kind: TargetKind) => kind === 'heartbeat' || kind === 'homeassistant'
 export const isTargetKind = (text: string): text is TargetKind => Object.hasOwn(targetFields, text)
 
 /** The path to which a cluster's PVE posts its own notifications. */

@@ -168,4 +168,4 @@ export const openIdReturnPath = '/api/session/openid'
  * The value of the `x-steward` header on background requests, sent with no user action since the previous request.
  * These do not keep the session alive.
  */
-export const byItself = 'by-itself'
+export const backgroundRequestMarker = 'by-itself'

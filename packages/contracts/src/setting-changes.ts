@@ -16,7 +16,7 @@ export function settingsBefore({ settings, versions }: SettingsVersions, id: num
 /**
  * For each kind of object, a setting that is always present, so that it appears and disappears only with the object.
  */
-export const existsBy = {
+export const alwaysPresentSetting = {
   storage: 'type',
   ha: 'type',
   'ha-rule': 'type',
@@ -25,8 +25,8 @@ export const existsBy = {
 } as const
 
 /** Whether a change of settings created or removed its object. */
-export function cameOrWent(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
-  const keys: Partial<Record<VersionKind, string>> = existsBy
+export function addedOrRemoved(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
+  const keys: Partial<Record<VersionKind, string>> = alwaysPresentSetting
   const change = changes.find(({ key }) => key === keys[kind])
   return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
 }

@@ -3,33 +3,40 @@ export {
   type AnyRule,
   type Evidence,
   type Profile,
-  type Setting,
+  type ThresholdDefinition,
   type Severity,
-  type Subject,
+  type ProblemSubject,
 } from './engine/define-rule.ts'
-export { confirmSecOf, isLasting, usualConfirmSec } from './engine/confirmation.ts'
-export { isMissing } from './engine/rule-input.ts'
+export { confirmSecOf, isPersistentProblem, defaultConfirmSec } from './engine/confirmation.ts'
+export { isMissingInput } from './engine/rule-input.ts'
 export type * from './engine/rule-input.ts'
-export { agentEnabled, bootOrderOf, dataDisksOf, disksOf, netsOf, vcpusOf } from './helpers/guest-config.ts'
-export { passedDevicesOf } from './helpers/guest-config.ts'
+export { agentEnabled, bootOrderOf, dataDisksOf, disksOf, networkCardsOf, vcpusOf } from './helpers/guest-config.ts'
+export { passthroughDevicesOf } from './helpers/guest-config.ts'
 export { storageId } from './helpers/storages.ts'
-export { covers } from './helpers/backup-jobs.ts'
-export { fullIn } from './helpers/growth.ts'
-export { isDown, missedSeverity } from './helpers/node-services.ts'
-export { ignoredShutdown } from './helpers/ignored-shutdown.ts'
+export { jobCoversGuest } from './helpers/backup-jobs.ts'
+export { forecastDaysUntilFull } from './helpers/growth.ts'
+export { isServiceDown, stoppedServiceSeverity } from './helpers/node-services.ts'
+export { findIgnoredShutdown } from './helpers/ignored-shutdown.ts'
 export { rules } from './rules/index.ts'
-export { shutdownForecast, type Forecast } from './stuck/forecast.ts'
-export type { ActiveTask, Current, LockHolder, StuckAnswer, StuckInputs, StuckVerdict } from './stuck/inputs.ts'
-export { haStanceOf } from './stuck/ha-stance.ts'
-export { whyStuck } from './stuck/why-stuck.ts'
+export { forecastShutdown, type ShutdownForecast } from './stuck/forecast.ts'
+export type {
+  ActiveTask,
+  GuestCurrentStatus,
+  LockHolder,
+  StuckDiagnosis,
+  StuckInputs,
+  StuckVerdict,
+} from './stuck/inputs.ts'
+export { haHandlingOf } from './stuck/ha-stance.ts'
+export { diagnoseStuckGuest } from './stuck/why-stuck.ts'
 export {
-  fold,
-  isOn,
+  groupByCause,
+  isRuleEnabled,
   runRule,
   runRules,
-  type Judged,
-  type Outcome,
-  type RunSettings,
-  type Unseen,
+  type DetectedProblem,
+  type RuleOutcome,
+  type RuleRunSettings,
+  type UncheckedObject,
 } from './engine/run-rules.ts'
 export { hasArmedWatchdog } from './helpers/ha.ts'

@@ -1,9 +1,9 @@
-import { bannedIn } from '@steward/messages/banned-words'
+import { findBannedWords } from '@steward/messages/banned-words'
 import { globSync, readFileSync } from 'node:fs'
 import { basename, join, sep } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { Context, Settings } from './engine/define-rule.ts'
-import { retired } from './engine/retired.ts'
+import type { RuleContext, ThresholdDefinitions } from './engine/define-rule.ts'
+import { retiredRuleIds } from './engine/retired.ts'
 import { runRule, runRules } from './engine/run-rules.ts'
 import { en } from './messages/en.ts'
 import { zhCN } from './messages/zh-CN.ts'
@@ -30,7 +30,7 @@ test('ids are unique, in kebab case, and never those of removed rules', () => {
   expect(new Set(ids).size).toBe(ids.length)
   for (const id of ids) expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)+$/)
   for (const id of ids) expect(id).not.toMatch(/^no-|critical|warning|notice/)
-  expect(ids.filter((id) => retired.includes(id))).toEqual([])
+  expect(ids.filter((id) => retiredRuleIds.includes(id))).toEqual([])
 })
 
 describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
@@ -57,8 +57,8 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('uses PVE’s terms in both languages', () => {
     for (const part of ['title', 'says', 'detail', 'cost']) {
-      expect(bannedIn('en', english[`${id}.${part}`] ?? ''), `${id}.${part}`).toEqual([])
-      expect(bannedIn('zh-CN', chinese[`${id}.${part}`] ?? ''), `${id}.${part}`).toEqual([])
+      expect(findBannedWords('en', english[`${id}.${part}`] ?? ''), `${id}.${part}`).toEqual([])
+      expect(findBannedWords('zh-CN', chinese[`${id}.${part}`] ?? ''), `${id}.${part}`).toEqual([])
     }
     for (const name of Object.keys(rule.settings ?? {})) {
       expect(english[`threshold.${name}`], name).toBeTruthy()
@@ -102,7 +102,7 @@ test('a rule that waits for time to pass returns the time of its next run', () =
   const waiting = {
     ...rules[0],
     needs: [],
-    check: (_: unknown, { passed }: Context<Settings>) => {
+    check: (_: unknown, { passed }: RuleContext<ThresholdDefinitions>) => {
       expect([passed(now - 60, 60), passed(now - 60, 90), passed(now - 60, 61)]).toEqual([true, false, false])
       return []
     },

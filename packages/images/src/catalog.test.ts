@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { catalog, findImage } from './catalog.ts'
+import { imageCatalog, findImage } from './catalog.ts'
 import { cpuLevel } from './cpu.ts'
-import { atMirror, mirrors } from './mirrors.ts'
-import { buildsIn, findNewest, storedName } from './newest.ts'
-import { readNotes, replaceNotes, writeNotes, type TemplateNotes } from './notes.ts'
+import { mirrorUrlOf, imageMirrors } from './mirrors.ts'
+import { parseBuildIndex, findNewestBuild, storedImageName } from './newest.ts'
+import { parseTemplateNotes, replaceTemplateNotes, formatTemplateNotes, type TemplateNotes } from './notes.ts'
 
 const hash = 'a1'.repeat(32)
 const noble = findImage('ubuntu-24.04')
@@ -18,12 +18,14 @@ const vendor = (pages: Readonly<Record<string, string>>) => async (url: string) 
 }
 
 test('every entry uses TLS, has a unique name and can be stored by PVE', () => {
-  expect(new Set(catalog.map(({ id }) => id)).size).toBe(catalog.length)
-  for (const image of catalog) {
+  expect(new Set(imageCatalog.map(({ id }) => id)).size).toBe(imageCatalog.length)
+  for (const image of imageCatalog) {
     const addresses = [image.latest, image.builds?.url, image.builds?.index].filter((url) => typeof url === 'string')
     expect(addresses.length, image.id).toBeGreaterThan(0)
     for (const url of addresses) expect(url).toMatch(/^https:\/\//)
-    expect(storedName(image, { build: null, sum: { algorithm: 'sha256', value: hash } })).toMatch(/^[\w.-]+\.qcow2$/)
+    expect(storedImageName(image, { build: null, sum: { algorithm: 'sha256', value: hash } })).toMatch(
+      /^[\w.-]+\.qcow2$/,
+    )
     if (image.builds) expect(image.builds.pattern.global, image.id).toBe(true)
   }
 })
@@ -33,19 +35,19 @@ test('the newest build is used under its own name', async () => {
   const index = '<a href="release-20260905/">…</a> <a href="release-20261016/">…</a> <a href="release/">…</a>'
   const pinned = `${folder}release-20261016/`
   const ask = vendor({ [folder]: index, [`${pinned}SHA256SUMS`]: `${hash} *${file}` })
-  const build = await findNewest(noble, ask)
+  const build = await findNewestBuild(noble, ask)
   expect(build).toEqual({ url: pinned + file, build: '20261016', sum: { algorithm: 'sha256', value: hash } })
-  expect(storedName(noble, build)).toBe('ubuntu-24.04-20261016.qcow2')
+  expect(storedImageName(noble, build)).toBe('ubuntu-24.04-20261016.qcow2')
 })
 
 test('the permanent URL is used if the vendor is in the middle of publishing, or lists nothing', async () => {
   if (!noble) throw new Error('no Ubuntu 24.04')
   const moving = { [`${folder}release/SHA256SUMS`]: `${hash} *${file}` }
   const expected = { url: `${folder}release/${file}`, build: null }
-  await expect(findNewest(noble, vendor(moving))).resolves.toMatchObject(expected)
+  await expect(findNewestBuild(noble, vendor(moving))).resolves.toMatchObject(expected)
   const half = vendor({ ...moving, [folder]: '<a href="release-20261217/">' })
-  await expect(findNewest(noble, half)).resolves.toMatchObject(expected)
-  await expect(findNewest(noble, vendor({}))).rejects.toThrow('404')
+  await expect(findNewestBuild(noble, half)).resolves.toMatchObject(expected)
+  await expect(findNewestBuild(noble, vendor({}))).rejects.toThrow('404')
 })
 
 test('10 is newer than 9', () => {
@@ -53,19 +55,19 @@ test('10 is newer than 9', () => {
     (one) => `href="alpine-${one}.qcow2"`,
   )
   const alpine = findImage('alpine-3.24')?.builds
-  expect(alpine && buildsIn(alpine, builds.join(' ')).at(-1)).toBe('3.24.10-x86_64-cloudinit-r0')
+  expect(alpine && parseBuildIndex(alpine, builds.join(' ')).at(-1)).toBe('3.24.10-x86_64-cloudinit-r0')
 })
 
 test('mirrors only offer files whose names do not change', () => {
   const url = `${folder}release-20261016/${file}`
-  expect(atMirror('nju', { url, build: '20261016' })).toBe(
+  expect(mirrorUrlOf('nju', { url, build: '20261016' })).toBe(
     `https://mirror.nju.edu.cn/ubuntu-cloud-images/releases/noble/release-20261016/${file}`,
   )
-  expect(atMirror('nju', { url, build: null })).toBeNull()
-  expect(atMirror('tuna', { url, build: '20261016' })).toBeNull()
+  expect(mirrorUrlOf('nju', { url, build: null })).toBeNull()
+  expect(mirrorUrlOf('tuna', { url, build: '20261016' })).toBeNull()
   // Each mirror rule belongs to a vendor in the catalogue.
-  const urls = catalog.flatMap(({ builds }) => builds?.url ?? [])
-  for (const [from] of mirrors.flatMap(({ trees }) => trees))
+  const urls = imageCatalog.flatMap(({ builds }) => builds?.url ?? [])
+  for (const [from] of imageMirrors.flatMap(({ trees }) => trees))
     expect(urls.some((one) => one.startsWith(from))).toBe(true)
 })
 
@@ -90,8 +92,10 @@ const notes: TemplateNotes = {
 }
 
 test('notes can be read back, whatever users write around them', () => {
-  expect(readNotes(writeNotes(notes))).toEqual(notes)
-  expect(readNotes(`# Ours\r\n\r\n${writeNotes(notes).replaceAll('\n', '\r\n')}\r\n- ask Mia first\n`)).toEqual(notes)
+  expect(parseTemplateNotes(formatTemplateNotes(notes))).toEqual(notes)
+  expect(
+    parseTemplateNotes(`# Ours\r\n\r\n${formatTemplateNotes(notes).replaceAll('\n', '\r\n')}\r\n- ask Mia first\n`),
+  ).toEqual(notes)
   const own: TemplateNotes = {
     ...notes,
     image: null,
@@ -101,16 +105,16 @@ test('notes can be read back, whatever users write around them', () => {
     agent: null,
     user: null,
   }
-  expect(readNotes(writeNotes(own))).toEqual(own)
-  expect(readNotes('- Image: something\n- Created: yesterday')).toBeNull()
-  expect(readNotes('')).toBeNull()
-  expect(writeNotes({ ...notes, name: 'a\n- User: root' }).split('\n')).toHaveLength(8)
+  expect(parseTemplateNotes(formatTemplateNotes(own))).toEqual(own)
+  expect(parseTemplateNotes('- Image: something\n- Created: yesterday')).toBeNull()
+  expect(parseTemplateNotes('')).toBeNull()
+  expect(formatTemplateNotes({ ...notes, name: 'a\n- User: root' }).split('\n')).toHaveLength(8)
 })
 
 test('new notes replace old ones, and keep other text', () => {
-  const before = `Ours\n\n${writeNotes(notes)}\n- ask Mia first`
-  const after = replaceNotes(before, { ...notes, template: 'web', build: null, created: '2026-12-18' })
+  const before = `Ours\n\n${formatTemplateNotes(notes)}\n- ask Mia first`
+  const after = replaceTemplateNotes(before, { ...notes, template: 'web', build: null, created: '2026-12-18' })
   expect(after).toMatch(/^Ours\n\n- ask Mia first\n\n- Template: web\n/)
-  expect(readNotes(after)).toMatchObject({ template: 'web', build: null, created: '2026-12-18' })
-  expect(replaceNotes('', notes)).toBe(writeNotes(notes))
+  expect(parseTemplateNotes(after)).toMatchObject({ template: 'web', build: null, created: '2026-12-18' })
+  expect(replaceTemplateNotes('', notes)).toBe(formatTemplateNotes(notes))
 })

@@ -8,10 +8,10 @@ import { flatcar } from './catalog/flatcar.ts'
 import { leap16, tumbleweed } from './catalog/opensuse.ts'
 import { rocky10, rocky9 } from './catalog/rocky.ts'
 import { ubuntu2204, ubuntu2404, ubuntu2604 } from './catalog/ubuntu.ts'
-import type { Image } from './image.ts'
+import type { CloudImage } from './image.ts'
 
 /** The cloud images on offer. The first is preselected. */
-export const catalog: readonly Image[] = [
+export const imageCatalog: readonly CloudImage[] = [
   debian13,
   ubuntu2404,
   ubuntu2604,
@@ -33,4 +33,4 @@ export const catalog: readonly Image[] = [
   flatcar,
 ]
 
-export const findImage = (id: string): Image | null => catalog.find((image) => image.id === id) ?? null
+export const findImage = (id: string): CloudImage | null => imageCatalog.find((image) => image.id === id) ?? null

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findChecksum, readChecksum } from './checksums.ts'
+import { findChecksum, parseChecksum } from './checksums.ts'
 
 const a = 'a1'.repeat(32)
 const b = 'b2'.repeat(32)
@@ -40,10 +40,10 @@ test('pages that are not lists contain no checksum', () => {
 })
 
 test('accepts a pasted hash or its whole line', () => {
-  expect(readChecksum(` ${a.toUpperCase()} `)).toEqual(sha256(a))
-  expect(readChecksum(`${long}  debian-13.qcow2`)).toEqual({ algorithm: 'sha512', value: long })
-  expect(readChecksum('d41d8cd98f00b204e9800998ecf8427e')).toBeNull()
-  expect(readChecksum('a'.repeat(65))).toBeNull()
+  expect(parseChecksum(` ${a.toUpperCase()} `)).toEqual(sha256(a))
+  expect(parseChecksum(`${long}  debian-13.qcow2`)).toEqual({ algorithm: 'sha512', value: long })
+  expect(parseChecksum('d41d8cd98f00b204e9800998ecf8427e')).toBeNull()
+  expect(parseChecksum('a'.repeat(65))).toBeNull()
 })
 
 test('takes the stronger of two checksums with different algorithms', () => {

@@ -37,7 +37,7 @@ export function findChecksum(list: string, file: string, { own = false } = {}): 
 }
 
 /** Parses a checksum that the user entered: a bare hash, or a whole line of a checksum list. */
-export function readChecksum(typed: string): Checksum | null {
+export function parseChecksum(typed: string): Checksum | null {
   const [hash] = /[0-9a-f]{64,}/i.exec(typed.trim()) ?? []
   return hash === undefined ? null : toSum(hash)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatOf, formatMismatch } from './image-format.ts'
+import { detectImageFormat, findFormatMismatch } from './image-format.ts'
 
 const begins = (text: string, at = 0) => {
   const bytes = new Uint8Array(33_000)
@@ -22,12 +22,12 @@ test.each([
   ['\n<!DOCTYPE html>', 0, 'text'],
   ['', 0, 'raw'],
 ])('%j at %i begins %s', (text, at, format) => {
-  expect(formatOf(begins(text, at))).toEqual({ format, isPart: false })
+  expect(detectImageFormat(begins(text, at))).toEqual({ format, isPart: false })
 })
 
 test('an incomplete image is reported', () => {
-  expect(formatOf(begins('QFI\xfb\0\0\0\x03\0\0\0\0\0\0\x02\0')).isPart).toBe(true)
-  expect(formatOf(begins('# Disk DescriptorFile')).isPart).toBe(true)
+  expect(detectImageFormat(begins('QFI\xfb\0\0\0\x03\0\0\0\0\0\0\x02\0')).isPart).toBe(true)
+  expect(detectImageFormat(begins('# Disk DescriptorFile')).isPart).toBe(true)
 })
 
 test.each([
@@ -43,9 +43,9 @@ test.each([
   ['import', 'debian.raw', '<!doctype html>', 0, 'text'],
   ['import', 'debian.raw', '', 0, null],
 ] as const)('a file for %s: the problem with %s and %j at %i is %s', (kind, name, text, at, found) => {
-  expect(formatMismatch(kind, name, begins(text, at))).toBe(found)
+  expect(findFormatMismatch(kind, name, begins(text, at))).toBe(found)
 })
 
 test('a few bytes are not an ISO image', () => {
-  expect(formatMismatch('iso', 'small.iso', new Uint8Array(41))).toBe('other')
+  expect(findFormatMismatch('iso', 'small.iso', new Uint8Array(41))).toBe('other')
 })

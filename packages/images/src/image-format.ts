@@ -1,14 +1,14 @@
 /** The type of a file by its first bytes. `raw`: no other type was recognized. */
 export type ImageFormat = 'qcow2' | 'vmdk' | 'ova' | 'iso' | 'raw' | 'packed' | 'foreign' | 'text'
 
-export type ImageStart = {
+export type DetectedImageFormat = {
   format: ImageFormat
   /** Whether the image depends on another file, in which case PVE rejects it. */
   isPart: boolean
 }
 
 /** The number of bytes that are needed to recognize the format: an ISO image has its signature at 32 KiB. */
-export const formatBytes = 32_774
+export const formatDetectionBytes = 32_774
 
 const is = (bytes: Uint8Array, at: number, text: string) =>
   Array.from({ length: text.length }, (_, index) => bytes[at + index] === text.codePointAt(index)).every(Boolean)
@@ -16,8 +16,8 @@ const is = (bytes: Uint8Array, at: number, text: string) =>
 /** gzip, xz, zstd, bzip2; zip, 7z */
 const packed = ['\x1f\x8b', '\xfd7zXZ', '\x28\xb5\x2f\xfd', 'BZh', 'PK\x03\x04', '7z\xbc\xaf']
 
-export function formatOf(start: Uint8Array): ImageStart {
-  const whole = (format: ImageFormat): ImageStart => ({ format, isPart: false })
+export function detectImageFormat(start: Uint8Array): DetectedImageFormat {
+  const whole = (format: ImageFormat): DetectedImageFormat => ({ format, isPart: false })
   if (packed.some((magic) => is(start, 0, magic))) return whole('packed')
   if (is(start, 0, 'QFI\xfb')) return { format: 'qcow2', isPart: hasMore(start) }
   if (is(start, 0, 'KDMV')) return whole('vmdk')
@@ -37,7 +37,7 @@ const isDisc = (start: Uint8Array) => ['CD001', 'BEA01', 'NSR0'].some((magic) =>
  * Checks a file's first bytes against the content type that it is uploaded as. PVE only checks disk images, and stores
  * everything else unchecked. Returns `other` if the file is neither that type nor a web page, and null if it matches.
  */
-export function formatMismatch(
+export function findFormatMismatch(
   kind: 'iso' | 'vztmpl' | 'import',
   name: string,
   start: Uint8Array,

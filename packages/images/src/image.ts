@@ -4,7 +4,7 @@ export type CpuLevel = 1 | 2 | 3
 export type Firmware = 'bios' | 'uefi' | 'secure-boot'
 
 /** A distribution's cloud image: where to download it, and the properties of the system inside. */
-export type Image = {
+export type CloudImage = {
   /** The id is stored in the notes of templates, so it must never be reused. */
   id: string
   name: string
@@ -37,7 +37,7 @@ export type Image = {
 }
 
 /** The defaults for catalogue entries. */
-export const usual = {
+export const imageDefaults = {
   cpu: 1,
   firmware: ['bios', 'uefi', 'secure-boot'],
   console: 'screen',

@@ -1,11 +1,36 @@
-export { catalog, findImage } from './catalog.ts'
-export { findChecksum, readChecksum, type Checksum } from './checksums.ts'
+export { imageCatalog, findImage } from './catalog.ts'
+export { findChecksum, parseChecksum, type Checksum } from './checksums.ts'
 export { cpuLevel } from './cpu.ts'
-export { formatBytes, formatOf, formatMismatch, type ImageFormat, type ImageStart } from './image-format.ts'
-export type { CpuLevel, Firmware, Image } from './image.ts'
-export { atMirror, mirrors } from './mirrors.ts'
-export { indexOf, packageMirrors, type PackageMirror } from './package-mirrors.ts'
-export { findNewest, isOutdated, storedName, waysTo, type Ask, type Build } from './newest.ts'
-export { findRelease, findSystem, isReady, systems, type System } from './systems.ts'
-export { guestSource, readNotes, replaceNotes, writeNotes, type TemplateNotes } from './notes.ts'
-export { readOrigin, type Origin } from './origin.ts'
+export {
+  formatDetectionBytes,
+  detectImageFormat,
+  findFormatMismatch,
+  type ImageFormat,
+  type DetectedImageFormat,
+} from './image-format.ts'
+export type { CpuLevel, Firmware, CloudImage } from './image.ts'
+export { mirrorUrlOf, imageMirrors } from './mirrors.ts'
+export { mirrorIndexUrl, packageMirrors, type PackageMirror } from './package-mirrors.ts'
+export {
+  findNewestBuild,
+  isBuildOutdated,
+  storedImageName,
+  buildLookupStrategies,
+  type FetchText,
+  type ImageBuild,
+} from './newest.ts'
+export {
+  findNewestRelease,
+  findPrebuiltSystem,
+  isDirectDownload,
+  prebuiltSystems,
+  type PrebuiltSystem,
+} from './systems.ts'
+export {
+  guestSourceLabel,
+  parseTemplateNotes,
+  replaceTemplateNotes,
+  formatTemplateNotes,
+  type TemplateNotes,
+} from './notes.ts'
+export { detectTemplateOrigin, type TemplateOrigin } from './origin.ts'

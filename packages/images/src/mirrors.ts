@@ -9,7 +9,7 @@ const almalinux = 'https://repo.almalinux.org/almalinux/'
 const arch = 'https://geo.mirror.pkgbuild.com/images/'
 const alpine = 'https://dl-cdn.alpinelinux.org/alpine/'
 
-export const mirrors: readonly Mirror[] = [
+export const imageMirrors: readonly Mirror[] = [
   {
     id: 'nju',
     trees: [
@@ -46,8 +46,8 @@ export const mirrors: readonly Mirror[] = [
  * Returns the URL of the same file on a mirror, or null if it has none. Mirrors lag by hours, so a permanent URL there
  * may not match the vendor's checksum.
  */
-export function atMirror(id: string, { url, build }: { url: string; build: string | null }): string | null {
+export function mirrorUrlOf(id: string, { url, build }: { url: string; build: string | null }): string | null {
   if (build === null) return null
-  const tree = mirrors.find((mirror) => mirror.id === id)?.trees.find(([vendor]) => url.startsWith(vendor))
+  const tree = imageMirrors.find((mirror) => mirror.id === id)?.trees.find(([vendor]) => url.startsWith(vendor))
   return tree ? tree[1] + url.slice(tree[0].length) : null
 }

@@ -1,10 +1,10 @@
 import { findChecksum, type Checksum } from './checksums.ts'
-import type { Image } from './image.ts'
+import type { CloudImage } from './image.ts'
 
 /** Fetches a vendor's page; throws if that fails. */
-export type Ask = (url: string) => Promise<string>
+export type FetchText = (url: string) => Promise<string>
 
-export type Build = {
+export type ImageBuild = {
   url: string
   /** The build's name; null if the URL is a permanent one. */
   build: string | null
@@ -14,22 +14,22 @@ export type Build = {
 /** Sorts numbers in names by value, newest last: 9 comes before 10. */
 const byNumber = (one: string, other: string) => one.localeCompare(other, 'en', { numeric: true })
 
-export function buildsIn({ pattern }: { pattern: RegExp }, index: string): string[] {
+export function parseBuildIndex({ pattern }: { pattern: RegExp }, index: string): string[] {
   const found = [...index.matchAll(pattern)].flatMap(([, build]) => build ?? [])
   return [...new Set(found)].toSorted(byNumber)
 }
 
-type Way = { what: 'builds' | 'latest'; find: () => Promise<Build> }
+type Way = { what: 'builds' | 'latest'; find: () => Promise<ImageBuild> }
 
 /** Lists the strategies for finding the newest build, versioned URLs first. */
-export function waysTo(image: Image, ask: Ask): Way[] {
+export function buildLookupStrategies(image: CloudImage, ask: FetchText): Way[] {
   const { builds, latest } = image
   const ways: Way[] = []
   if (builds)
     ways.push({
       what: 'builds',
       async find() {
-        const build = buildsIn(builds, await ask(builds.index)).at(-1)
+        const build = parseBuildIndex(builds, await ask(builds.index)).at(-1)
         if (build === undefined) throw new Error(`no build is listed at ${builds.index}`)
         return withSum(image, { url: builds.url.replaceAll('{build}', build), build }, ask)
       },
@@ -42,9 +42,9 @@ export function waysTo(image: Image, ask: Ask): Way[] {
  * Finds the newest build and its current checksum. A versioned URL is preferred to a permanent one, because its file
  * cannot change before the download starts. If the vendor is in the middle of publishing, the other is used.
  */
-export async function findNewest(image: Image, ask: Ask): Promise<Build> {
+export async function findNewestBuild(image: CloudImage, ask: FetchText): Promise<ImageBuild> {
   let last: unknown
-  for (const { find } of waysTo(image, ask)) {
+  for (const { find } of buildLookupStrategies(image, ask)) {
     try {
       return await find()
     } catch (error) {
@@ -54,7 +54,7 @@ export async function findNewest(image: Image, ask: Ask): Promise<Build> {
   throw last
 }
 
-async function withSum(image: Image, at: Pick<Build, 'url' | 'build'>, ask: Ask): Promise<Build> {
+async function withSum(image: CloudImage, at: Pick<ImageBuild, 'url' | 'build'>, ask: FetchText): Promise<ImageBuild> {
   const cut = at.url.lastIndexOf('/') + 1
   const file = at.url.slice(cut)
   const list = at.url.slice(0, cut) + image.sums.replaceAll('{file}', file).replaceAll('{build}', at.build ?? '')
@@ -70,13 +70,15 @@ async function withSum(image: Image, at: Pick<Build, 'url' | 'build'>, ask: Ask)
 }
 
 /** The file name under which PVE stores an image. It describes the image, and is unique per build. */
-export const storedName = (image: Pick<Image, 'id'>, { build, sum }: Pick<Build, 'build' | 'sum'>): string =>
-  `${image.id}-${(build ?? sum.value.slice(0, 12)).replaceAll(/[^A-Za-z0-9_.-]/g, '_')}.qcow2`
+export const storedImageName = (
+  image: Pick<CloudImage, 'id'>,
+  { build, sum }: Pick<ImageBuild, 'build' | 'sum'>,
+): string => `${image.id}-${(build ?? sum.value.slice(0, 12)).replaceAll(/[^A-Za-z0-9_.-]/g, '_')}.qcow2`
 
 /** Whether the vendor has a newer build than this one; null if not known. */
-export function isOutdated(
-  { build, sum }: Pick<Build, 'build'> & { sum: Checksum | null },
-  newest: Build,
+export function isBuildOutdated(
+  { build, sum }: Pick<ImageBuild, 'build'> & { sum: Checksum | null },
+  newest: ImageBuild,
 ): boolean | null {
   if (sum !== null && sum.value === newest.sum.value) return false
   if (build !== null && newest.build !== null) return byNumber(build, newest.build) < 0

@@ -21,7 +21,7 @@ export type TemplateNotes = {
 }
 
 /** The source in the notes of a template that was made from a guest. */
-export const guestSource = (vmid: number): string => `VM ${vmid}`
+export const guestSourceLabel = (vmid: number): string => `VM ${vmid}`
 export const isGuestSource = (source: string): boolean => /^VM [1-9]\d{2,8}$/.test(source)
 
 const line = (name: string, value: string | null) => (value === null ? [] : [`- ${name}: ${oneLine(value)}`])
@@ -31,7 +31,7 @@ const oneLine = (text: string) =>
     .trim()
     .slice(0, 500)
 
-export const writeNotes = ({
+export const formatTemplateNotes = ({
   template,
   image,
   name,
@@ -56,13 +56,13 @@ export const writeNotes = ({
 const ownLine = /^- (?:Template|Image|Build|Source|SHA256|SHA512|User|Guest agent|Created): /
 
 /** Replaces the origin block in a template's notes, and keeps all other text. */
-export function replaceNotes(description: string, notes: TemplateNotes): string {
+export function replaceTemplateNotes(description: string, notes: TemplateNotes): string {
   const others = description.split(/\r?\n/).filter((text) => !ownLine.test(text))
-  return [others.join('\n').trim(), writeNotes(notes)].filter(Boolean).join('\n\n')
+  return [others.join('\n').trim(), formatTemplateNotes(notes)].filter(Boolean).join('\n\n')
 }
 
 /** Parses the origin block, even with other text around or inside it. Returns null if there is none. */
-export function readNotes(description: string): TemplateNotes | null {
+export function parseTemplateNotes(description: string): TemplateNotes | null {
   const values = new Map<string, string>()
   for (const text of description.split(/\r?\n/)) {
     const [, name, value] = /^[-*] ([A-Z][A-Za-z0-9 ]{1,20}): (\S.{0,499})$/.exec(text.trim()) ?? []

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { catalog } from './catalog.ts'
-import { isOutdated, type Build } from './newest.ts'
-import { writeNotes } from './notes.ts'
-import { readOrigin } from './origin.ts'
+import { imageCatalog } from './catalog.ts'
+import { isBuildOutdated, type ImageBuild } from './newest.ts'
+import { formatTemplateNotes } from './notes.ts'
+import { detectTemplateOrigin } from './origin.ts'
 
 const sum = { algorithm: 'sha256', value: 'a1'.repeat(32) } as const
 const imageOf = (description: string, guest = 'vm') => {
-  const origin = readOrigin(description, guest)
+  const origin = detectTemplateOrigin(description, guest)
   return origin && [origin.image, origin.build, origin.by]
 }
 
@@ -22,7 +22,7 @@ test('Steward’s own notes take precedence', () => {
     agent: null,
     created: '2026-10-02',
   }
-  expect(readOrigin(`For ubuntu 24.04\n${writeNotes(notes)}`, 'ubuntu-24.04')).toEqual({
+  expect(detectTemplateOrigin(`For ubuntu 24.04\n${formatTemplateNotes(notes)}`, 'ubuntu-24.04')).toEqual({
     image: 'debian-12',
     name: 'Debian 12',
     build: '20261001-2600',
@@ -35,7 +35,7 @@ test('Steward’s own notes take precedence', () => {
 
 test('a template that was made from a guest is recognized', () => {
   const notes = '- Image: web\n- Source: VM 101\n- Created: 2026-12-18'
-  expect(readOrigin(notes, 'base')).toMatchObject({ image: null, name: 'web', source: 'VM 101', by: 'guest' })
+  expect(detectTemplateOrigin(notes, 'base')).toMatchObject({ image: null, name: 'web', source: 'VM 101', by: 'guest' })
 })
 
 test('the address of an image in custom notes identifies it, with its build if it has one', () => {
@@ -50,7 +50,7 @@ test('the address of an image in custom notes identifies it, with its build if i
   ])
   const trixie = 'https://cloud.debian.org/images/cloud/trixie'
   expect(imageOf(`${trixie}/20261026-2643/debian-13-generic-amd64-20261026-2643.qcow2`)?.[1]).toBe('20261026-2643')
-  expect(readOrigin(`https://example.org/own.qcow2 sha256:${sum.value}`, 'x')).toMatchObject({
+  expect(detectTemplateOrigin(`https://example.org/own.qcow2 sha256:${sum.value}`, 'x')).toMatchObject({
     image: null,
     name: 'own.qcow2',
     sum,
@@ -58,7 +58,7 @@ test('the address of an image in custom notes identifies it, with its build if i
 })
 
 test('otherwise the name decides, and an unknown name has no result', () => {
-  for (const { id, name } of catalog) {
+  for (const { id, name } of imageCatalog) {
     // "arch" alone is also a word for the type of CPU.
     const short = id === 'arch' ? 'archlinux' : id.replaceAll('.', '')
     expect(imageOf('', `${short}-template`)?.[0], id).toBe(id)
@@ -71,14 +71,14 @@ test('otherwise the name decides, and an unknown name has no result', () => {
 })
 
 test('an image is only outdated if that is known', () => {
-  const newest: Build = { url: '', build: '20261026-2643', sum: { algorithm: 'sha512', value: 'b2'.repeat(64) } }
-  expect(isOutdated({ build: '20261001-2600', sum: null }, newest)).toBe(true)
-  expect(isOutdated({ build: '20261026-2643', sum: null }, newest)).toBe(false)
-  expect(isOutdated({ build: null, sum: newest.sum }, newest)).toBe(false)
-  expect(isOutdated({ build: null, sum: null }, newest)).toBeNull()
-  expect(isOutdated({ build: null, sum }, newest)).toBeNull()
+  const newest: ImageBuild = { url: '', build: '20261026-2643', sum: { algorithm: 'sha512', value: 'b2'.repeat(64) } }
+  expect(isBuildOutdated({ build: '20261001-2600', sum: null }, newest)).toBe(true)
+  expect(isBuildOutdated({ build: '20261026-2643', sum: null }, newest)).toBe(false)
+  expect(isBuildOutdated({ build: null, sum: newest.sum }, newest)).toBe(false)
+  expect(isBuildOutdated({ build: null, sum: null }, newest)).toBeNull()
+  expect(isBuildOutdated({ build: null, sum }, newest)).toBeNull()
   // A build under a permanent name is only recognized by its checksum.
   const moving = { ...newest, build: null }
-  expect(isOutdated({ build: null, sum: { algorithm: 'sha512', value: 'c3'.repeat(64) } }, moving)).toBe(true)
-  expect(isOutdated({ build: '20261001', sum }, moving)).toBeNull()
+  expect(isBuildOutdated({ build: null, sum: { algorithm: 'sha512', value: 'c3'.repeat(64) } }, moving)).toBe(true)
+  expect(isBuildOutdated({ build: '20261001', sum }, moving)).toBeNull()
 })

@@ -1,10 +1,10 @@
-import { catalog } from './catalog.ts'
-import { readChecksum, type Checksum } from './checksums.ts'
-import type { Image } from './image.ts'
-import { isGuestSource, readNotes } from './notes.ts'
+import { imageCatalog } from './catalog.ts'
+import { parseChecksum, type Checksum } from './checksums.ts'
+import type { CloudImage } from './image.ts'
+import { isGuestSource, parseTemplateNotes } from './notes.ts'
 
 /** The origin of a template. */
-export type Origin = {
+export type TemplateOrigin = {
   /** The id in the catalogue. */
   image: string | null
   /** The displayed name. */
@@ -34,7 +34,7 @@ const codenames: Readonly<Record<string, string>> = {
 const escaped = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)
 
 /** Builds a pattern for an image's id with any separators: "Debian 13", "debian13-template", "ubuntu_24.04". */
-function soundsLike({ id, name }: Image): RegExp {
+function soundsLike({ id, name }: CloudImage): RegExp {
   const parts = id === 'arch' ? ['arch', 'linux'] : id.split(/[-.]/)
   const words = [
     parts.map(escaped).join('[^a-z0-9]{0,3}(?:linux[^a-z0-9]{0,3})?'),
@@ -45,13 +45,13 @@ function soundsLike({ id, name }: Image): RegExp {
 }
 
 /** The longest name first: AlmaLinux 10 for older CPUs is not AlmaLinux 10. */
-const patterns = catalog
+const patterns = imageCatalog
   .map((image) => ({ image, pattern: soundsLike(image) }))
   .toSorted((one, other) => other.image.id.length - one.image.id.length)
-const imageIn = (text: string): Image | null => patterns.find(({ pattern }) => pattern.test(text))?.image ?? null
+const imageIn = (text: string): CloudImage | null => patterns.find(({ pattern }) => pattern.test(text))?.image ?? null
 
 /** Extracts the build's name from a vendor's URL. */
-function buildIn(url: string, { builds }: Image): string | null {
+function buildIn(url: string, { builds }: CloudImage): string | null {
   if (builds === null) return null
   const [first = '', ...rest] = builds.url.split('{build}').map(escaped)
   const pattern = rest.reduce(
@@ -64,8 +64,8 @@ function buildIn(url: string, { builds }: Image): string | null {
 const imageUrl = /https?:\/\/[^\s<>"')\]]{1,400}\.(?:img|qcow2|raw|vmdk|ova|iso)(?!\.?\w)/i
 
 /** The origin from a template's notes, including custom ones, or guessed from its name. null: not known. */
-export function readOrigin(description: string, guest: string): Origin | null {
-  const notes = readNotes(description)
+export function detectTemplateOrigin(description: string, guest: string): TemplateOrigin | null {
+  const notes = parseTemplateNotes(description)
   if (notes) {
     const { image, name, build, source, sum, created } = notes
     return { image, name, build, source, sum, created, by: isGuestSource(source) ? 'guest' : 'notes' }
@@ -79,7 +79,7 @@ export function readOrigin(description: string, guest: string): Origin | null {
       name: image?.name ?? file,
       build: image && buildIn(url, image),
       source: url,
-      sum: readChecksum(description),
+      sum: parseChecksum(description),
       created: null,
       by: 'address',
     }

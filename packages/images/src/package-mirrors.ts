@@ -27,4 +27,4 @@ export const packageMirrors: readonly PackageMirror[] = [
 ]
 
 /** The URL of the index file that every mirror has, and that each `apt-get update` fetches. */
-export const indexOf = ({ debian }: PackageMirror): string => `${debian}/dists/stable/InRelease`
+export const mirrorIndexUrl = ({ debian }: PackageMirror): string => `${debian}/dists/stable/InRelease`

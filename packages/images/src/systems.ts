@@ -1,8 +1,8 @@
 import type { Firmware } from './image.ts'
-import { buildsIn, type Ask } from './newest.ts'
+import { parseBuildIndex, type FetchText } from './newest.ts'
 
 /** A system that is published as a complete disk and does not use cloud-init: a VM is created from it unchanged. */
-export type System = {
+export type PrebuiltSystem = {
   id: string
   name: string
   firmware: Firmware
@@ -27,9 +27,9 @@ type Ready = { index: string; pattern: RegExp; url: string; disk: string | null 
 /** A compressed disk image that PVE cannot unpack, so the user must unpack and upload it. */
 type Packed = { page: string }
 
-export const isReady = (from: System['from']): from is Ready => 'url' in from
+export const isDirectDownload = (from: PrebuiltSystem['from']): from is Ready => 'url' in from
 
-export const systems: readonly System[] = [
+export const prebuiltSystems: readonly PrebuiltSystem[] = [
   {
     id: 'haos',
     name: 'Home Assistant OS',
@@ -96,15 +96,16 @@ export const systems: readonly System[] = [
   },
 ]
 
-export const findSystem = (id: string): System | null => systems.find((system) => system.id === id) ?? null
+export const findPrebuiltSystem = (id: string): PrebuiltSystem | null =>
+  prebuiltSystems.find((system) => system.id === id) ?? null
 
 /** The newest file, and the name under which PVE stores it. */
-export async function findRelease(
-  { id }: System,
+export async function findNewestRelease(
+  { id }: PrebuiltSystem,
   from: Ready,
-  ask: Ask,
+  ask: FetchText,
 ): Promise<{ url: string; file: string; version: string }> {
-  const version = buildsIn(from, await ask(from.index)).at(-1)
+  const version = parseBuildIndex(from, await ask(from.index)).at(-1)
   if (version === undefined) throw new Error(`no version is listed at ${from.index}`)
   const url = from.url.replaceAll('{version}', version)
   return { url, version, file: `${id}-${version}.${from.disk === null ? 'qcow2' : 'ova'}` }

@@ -48,7 +48,7 @@ const banned: Readonly<Record<Locale, readonly (readonly [RegExp, string])[]>> =
 }
 
 /** Lists the banned words in a string, each with its replacement. */
-export const bannedIn = (locale: Locale, text: string): string[] =>
+export const findBannedWords = (locale: Locale, text: string): string[] =>
   banned[locale].flatMap(([word, instead]) => {
     const [found] = word.exec(text) ?? []
     return found === undefined ? [] : [`“${found}”: ${instead}`]

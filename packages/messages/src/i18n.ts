@@ -3,7 +3,7 @@ import type { Locale } from './index.ts'
 import { pluralLookup } from './plurals.ts'
 
 /** The strings of one language: area → key → string. */
-export type TextTree = Readonly<Record<string, Readonly<Record<string, string>>>>
+export type StringTree = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 /**
  * Creates an i18next instance without detector, backend or fallback language. A missing string is a bug, and is
@@ -31,11 +31,11 @@ export function createI18n(onMissing: (area: string, key: string) => void): i18n
 }
 
 /** Formats every `count` with grouped thousands ("4,378"), so that individual strings need not ask for it. */
-const withGroupedCounts = (words: TextTree[string]): TextTree[string] =>
+const withGroupedCounts = (words: StringTree[string]): StringTree[string] =>
   Object.fromEntries(
     Object.entries(words).map(([key, text]) => [key, text.replaceAll('{{count}}', '{{count, number}}')]),
   )
 
-export function addTexts(instance: i18n, locale: Locale, texts: TextTree): void {
+export function addStrings(instance: i18n, locale: Locale, texts: StringTree): void {
   for (const [area, words] of Object.entries(texts)) instance.addResourceBundle(locale, area, withGroupedCounts(words))
 }

@@ -24,21 +24,21 @@ const between: Readonly<Record<Locale, string>> = { en: ', ', 'zh-CN': '、' }
  * Replaces the ", " between names with the language's list separator. A value whose items contain spaces is a sentence,
  * and is left unchanged.
  */
-export const separateNames = (value: string, locale: Locale): string =>
+export const localizeListSeparators = (value: string, locale: Locale): string =>
   /^[^\s,]+(?:, [^\s,]+)+$/.test(value) ? value.replaceAll(', ', between[locale]) : value
 
 /** The names of a string's placeholders, such as `{{name}}` and `{{count, number}}`. */
-export type Names<Text> = Text extends `${string}{{${infer P}}}${infer Rest}`
-  ? (P extends `${infer Name},${string}` ? Name : P) | Names<Rest>
+export type PlaceholderNames<Text> = Text extends `${string}{{${infer P}}}${infer Rest}`
+  ? (P extends `${infer Name},${string}` ? Name : P) | PlaceholderNames<Rest>
   : never
 
 /**
  * A valid translation: it has every English key except the `_one` forms (Chinese has no plural), no other keys, and no
  * placeholder that English lacks.
  */
-export type Checked<English, Other> = {
+export type CheckedTranslation<English, Other> = {
   [K in Exclude<keyof English, `${string}_one`>]: K extends keyof Other
-    ? [Names<Other[K]>] extends [Names<English[K]>]
+    ? [PlaceholderNames<Other[K]>] extends [PlaceholderNames<English[K]>]
       ? string
       : never
     : string
@@ -47,5 +47,5 @@ export type Checked<English, Other> = {
 /** Checks a translation at compile time: a missing key, an unknown key or an unknown placeholder is an error. */
 export const translationOf =
   <English extends Record<string, string>>() =>
-  <const Other extends Checked<English, Other>>(texts: Other): Other =>
+  <const Other extends CheckedTranslation<English, Other>>(texts: Other): Other =>
     texts

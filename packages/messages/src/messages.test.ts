@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { addTexts, createI18n } from './i18n.ts'
-import { chooseLocale, separateNames, translationOf } from './index.ts'
+import { addStrings, createI18n } from './i18n.ts'
+import { chooseLocale, localizeListSeparators, translationOf } from './index.ts'
 
 test('the first supported language is chosen', () => {
   expect(chooseLocale(['de-CH', 'zh-TW', 'en'])).toBe('zh-CN')
@@ -9,15 +9,15 @@ test('the first supported language is chosen', () => {
 })
 
 test('lists of names get the separator of the language, and PVE’s sentences are not changed', () => {
-  expect(separateNames('alder, birch', 'zh-CN')).toBe('alder、birch')
-  expect(separateNames('alder, birch', 'en')).toBe('alder, birch')
-  expect(separateNames('timeout, no answer', 'zh-CN')).toBe('timeout, no answer')
+  expect(localizeListSeparators('alder, birch', 'zh-CN')).toBe('alder、birch')
+  expect(localizeListSeparators('alder, birch', 'en')).toBe('alder, birch')
+  expect(localizeListSeparators('timeout, no answer', 'zh-CN')).toBe('timeout, no answer')
 })
 
 test('strings are returned in the requested language, with plurals', () => {
   const i18n = createI18n(() => {})
-  addTexts(i18n, 'en', { guests: { n_one: '{{count}} guest', n_other: '{{count}} guests' } })
-  addTexts(i18n, 'zh-CN', { guests: { n_other: '{{count}} 台客户机' } })
+  addStrings(i18n, 'en', { guests: { n_one: '{{count}} guest', n_other: '{{count}} guests' } })
+  addStrings(i18n, 'zh-CN', { guests: { n_other: '{{count}} 台客户机' } })
   const say = (locale: string, count: number) => String(i18n.getFixedT(locale)('guests:n', { count }))
   expect(say('en', 1)).toBe('1 guest')
   expect(say('en', 3)).toBe('3 guests')
@@ -36,7 +36,7 @@ test('the parameter marked as plural selects the form, and otherwise count', () 
     every_one: 'every minute',
     every_other: 'every {{count}} minutes',
   }
-  addTexts(i18n, 'en', { a: texts })
+  addStrings(i18n, 'en', { a: texts })
   const t = i18n.getFixedT('en')
   const say = (key: string, params: Record<string, string | number>) => String(t(`a:${key}`, params))
   expect(say('votes', { present: 1, total: 3, needed: 2 })).toBe('1 of 3 votes present, 2 needed')
@@ -62,7 +62,7 @@ test('a context selects its own string and plurals, and a string for zero takes 
     fail_one: '{{count}} vote may be lost',
     fail_other: '{{count}} votes may be lost',
   }
-  addTexts(i18n, 'en', { a: texts })
+  addStrings(i18n, 'en', { a: texts })
   const t = i18n.getFixedT('en')
   const say = (key: string, params: Record<string, string | number>) => String(t(`a:${key}`, params))
   expect(say('quorum', { context: 'lost' })).toBe('Quorum is lost')
@@ -80,7 +80,7 @@ test('a context selects its own string and plurals, and a string for zero takes 
 test('a missing string is reported', () => {
   const missing: string[] = []
   const i18n = createI18n((area, key) => missing.push(`${area}:${key}`))
-  addTexts(i18n, 'en', { guests: {} })
+  addStrings(i18n, 'en', { guests: {} })
   String(i18n.getFixedT('en')('guests:nothing'))
   expect(missing).toEqual(['guests:nothing'])
 })

@@ -2,14 +2,14 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { createApi } from './api.ts'
 import type { PveAuth } from './auth.ts'
 import { PveError } from './errors.ts'
-import { type Answer, ok, refuse, startServer } from './testing/server.ts'
+import { type RequestHandler, respondOk, respondWithError, startServer } from './testing/server.ts'
 import { createTransport } from './transport.ts'
 
 const secret = '01234567-89ab-cdef-0123-456789abcdef'
 const token: PveAuth = { kind: 'token', token: `steward@pve!main=${secret}` }
 const ticket: PveAuth = { kind: 'ticket', ticket: 'PVE:root@pam:6B02FE00::c2ln/+==', csrf: '6B02FE00:csrf/+' }
 
-async function setUp(answer: Answer, auth: PveAuth | (() => PveAuth) = token) {
+async function setUp(answer: RequestHandler, auth: PveAuth | (() => PveAuth) = token) {
   const server = await startServer('pve1', answer)
   const transport = createTransport({ endpoints: [server.endpoint] })
   onTestFinished(() => transport.close())
@@ -27,7 +27,7 @@ const failure = async (promise: Promise<unknown>): Promise<PveError> => {
 
 describe('requests', () => {
   it('carry a token without cookie or CSRF header', async () => {
-    const { server, api } = await setUp(ok(null))
+    const { server, api } = await setUp(respondOk(null))
     await api.call('taskStop', { node: 'pve1', upid: 'UPID:pve1:00000001:00000002:6B02FE00:vzdump::root@pam:' })
     const [seen] = server.seen
     expect(seen).toMatchObject({ method: 'DELETE', body: '' })
@@ -42,7 +42,7 @@ describe('requests', () => {
 
   it('carry a ticket as a cookie, with its CSRF token for writes only, and use a renewed one from the next call on', async () => {
     let auth = ticket
-    const { server, api } = await setUp(ok([]), () => auth)
+    const { server, api } = await setUp(respondOk([]), () => auth)
     await api.call('nodes')
     auth = { kind: 'ticket', ticket: 'PVE:root@pam:6B030000::bmV3', csrf: 'new' }
     await api.call('userDelete', { userid: 'a@pve' })
@@ -57,7 +57,7 @@ describe('requests', () => {
   })
 
   it('have their parameters in the query for reads, and in a form of known length for writes', async () => {
-    const { server, api } = await setUp(ok([]))
+    const { server, api } = await setUp(respondOk([]))
     await api.call('nodeTasks', {
       node: 'pve1',
       source: 'active',
@@ -81,7 +81,7 @@ describe('requests', () => {
   })
 
   it('have length 0 and no content type for a write without parameters', async () => {
-    const { server, api } = await setUp(ok('UPID:pve1:00000001:00000002:6B02FE00:qmstart:100:root@pam:'))
+    const { server, api } = await setUp(respondOk('UPID:pve1:00000001:00000002:6B02FE00:qmstart:100:root@pam:'))
     const { data } = await api.call('qemuStart', { node: 'pve1', vmid: 100 })
     expect(data).toMatch(/^UPID:pve1/)
     expect(server.seen[0]?.headers['content-length']).toBe('0')
@@ -89,7 +89,7 @@ describe('requests', () => {
   })
 
   it('may be calls that are not in the table', async () => {
-    const { server, api } = await setUp(ok({ anything: 1 }))
+    const { server, api } = await setUp(respondOk({ anything: 1 }))
     const { data } = await api.callRaw({
       method: 'PUT',
       path: '/nodes/{node}/qemu/{vmid}/config',
@@ -103,7 +103,7 @@ describe('requests', () => {
   })
 
   it('are refused before anything is sent if their arguments are wrong', async () => {
-    const { server, api } = await setUp(ok(null))
+    const { server, api } = await setUp(respondOk(null))
     const wrong = [
       api.call('nodeStatus'),
       api.call('nodeStatus', { node: '../access' }),
@@ -116,7 +116,7 @@ describe('requests', () => {
   })
 
   it('are refused if the credential would break out of its header', async () => {
-    const { server, api } = await setUp(ok(null), { kind: 'token', token: 'a@pam!x=1\r\nX-Evil: 1' })
+    const { server, api } = await setUp(respondOk(null), { kind: 'token', token: 'a@pam!x=1\r\nX-Evil: 1' })
     expect(await failure(api.call('version'))).toMatchObject({ kind: 'bad-request' })
     expect(server.seen).toHaveLength(0)
   })
@@ -124,7 +124,7 @@ describe('requests', () => {
 
 describe('replies', () => {
   it('include total and changes', async () => {
-    const { api } = await setUp(ok([], { total: 7, changes: '--- a\n+++ b' }))
+    const { api } = await setUp(respondOk([], { total: 7, changes: '--- a\n+++ b' }))
     expect(await api.call('nodeNetwork', { node: 'pve1' })).toMatchObject({
       data: [],
       total: 7,
@@ -145,7 +145,7 @@ describe('replies', () => {
       tags: null,
       newKey: {},
     }
-    const { api } = await setUp(ok([row]))
+    const { api } = await setUp(respondOk([row]))
     const { data } = await api.call('clusterResources', { type: 'vm' })
     expect(data).toEqual([
       { id: 'qemu/100', type: 'qemu', vmid: 100, cpu: 0, template: 1, shared: 1, name: '4711', tags: undefined },
@@ -153,18 +153,18 @@ describe('replies', () => {
   })
 
   it('keep a row with an odd value, without that value', async () => {
-    const { api } = await setUp(ok([{ id: 'qemu/101', type: 'qemu', maxmem: 'lots' }]))
+    const { api } = await setUp(respondOk([{ id: 'qemu/101', type: 'qemu', maxmem: 'lots' }]))
     expect((await api.call('clusterResources')).data).toEqual([{ id: 'qemu/101', type: 'qemu' }])
   })
 
   it('are refused with the place and value of the error', async () => {
-    const { api } = await setUp(ok([{ id: 'qemu/101', type: ['qemu'] }]))
+    const { api } = await setUp(respondOk([{ id: 'qemu/101', type: ['qemu'] }]))
     expect(await failure(api.call('clusterResources'))).toMatchObject({
       kind: 'bad-reply',
       status: 200,
       reason: expect.stringMatching(/^data\[0\]\.type: .*, got \["qemu"\]$/),
     })
-    const other = await setUp(ok({ uptime: 1, loadavg: ['0.1'] }))
+    const other = await setUp(respondOk({ uptime: 1, loadavg: ['0.1'] }))
     expect(await failure(other.api.call('nodeStatus', { node: 'pve1' }))).toMatchObject({
       reason: expect.stringMatching(/^data\.pveversion: .*, got nothing$/),
     })
@@ -181,7 +181,7 @@ describe('replies', () => {
   )
 
   it('that redirect are not followed', async () => {
-    const { api } = await setUp(refuse(301, 'Moved Permanently'))
+    const { api } = await setUp(respondWithError(301, 'Moved Permanently'))
     expect(await failure(api.call('version'))).toMatchObject({ kind: 'bad-reply', status: 301 })
   })
 })
@@ -219,7 +219,7 @@ describe('errors', () => {
     [500, 'Größe ungültig', '', 'failed', 'Größe ungültig'],
   ] as const)('%i %s', async (...[status, words, body, kind, reason]) => {
     // Node writes status lines as Latin-1, while PVE sends UTF-8 bytes.
-    const { api } = await setUp(refuse(status, Buffer.from(words, 'utf8').toString('latin1'), body))
+    const { api } = await setUp(respondWithError(status, Buffer.from(words, 'utf8').toString('latin1'), body))
     expect(await failure(api.call('nodeStatus', { node: 'pve2' }))).toMatchObject({
       status,
       kind,
@@ -232,7 +232,7 @@ describe('errors', () => {
 
   it('name the wrong parameters', async () => {
     const { api } = await setUp(
-      refuse(400, 'Parameter verification failed.', {
+      respondWithError(400, 'Parameter verification failed.', {
         data: null,
         errors: { userid: 'invalid format - x\n' },
         message: 'Parameter verification failed.\n',
@@ -247,7 +247,9 @@ describe('errors', () => {
 
   it('never contain a secret', async () => {
     const words = `got 'hunter2!' and ${secret}`
-    const { api } = await setUp(refuse(400, words, { data: null, errors: { password: words }, message: `${words}\n` }))
+    const { api } = await setUp(
+      respondWithError(400, words, { data: null, errors: { password: words }, message: `${words}\n` }),
+    )
     const error = await failure(api.call('userCreate', { userid: 'a@pve', password: 'hunter2!' }))
     expect(error.reason).toBe("got '***' and ***")
     expect(error.fields).toEqual({ password: "got '***' and ***" })

@@ -1,13 +1,13 @@
 import type { WebSocket } from 'undici'
 import { authHeaders, authSecrets, type PveAuth } from './auth.ts'
-import { type CallArgs, type CallName, type CallReply, definitions } from './calls.ts'
-import type { CallDefinition, Method } from './calls/define.ts'
+import { type CallArgs, type CallName, type CallReply, callDefinitions } from './calls.ts'
+import type { CallDefinition, HttpMethod } from './calls/define.ts'
 import { PveError } from './errors.ts'
 import { encodeForm, fillPath, type ParamValue, pathParams } from './form.ts'
 import { type ParamTable, splitArgs } from './params.ts'
-import { readData, readEnvelope } from './reply.ts'
-import type { TransportReply, TransportRequest } from './transport-request.ts'
+import { parseReplyData, parseReplyEnvelope } from './reply.ts'
 import type { PveTransport } from './transport.ts'
+import type { TransportReply, TransportRequest } from './transport-request.ts'
 
 export type CallOptions = {
   signal?: AbortSignal | undefined
@@ -42,7 +42,7 @@ export type PveReply<T> = {
 }
 
 /** A call that is not in the call table. Its parameters are not validated, and its reply is untyped. */
-export type RawCall = { method: Method; path: string; args?: Readonly<Record<string, ParamValue>> }
+export type RawCall = { method: HttpMethod; path: string; args?: Readonly<Record<string, ParamValue>> }
 
 export type PveApi = {
   /**
@@ -70,7 +70,7 @@ export function createApi(transport: PveTransport, auth: PveAuth | (() => PveAut
 
   const send = async ({ request, secrets }: Prepared, keepRow?: CallOptions['keepRow']) => {
     const reply = await transport.send(request)
-    return { reply, envelope: readEnvelope(reply, { request, secrets }, keepRow) }
+    return { reply, envelope: parseReplyEnvelope(reply, { request, secrets }, keepRow) }
   }
 
   return {
@@ -81,10 +81,10 @@ export function createApi(transport: PveTransport, auth: PveAuth | (() => PveAut
         authHeaders(identity(), 'GET'),
       ),
     async call(name, args, options) {
-      const definition = definitions[name]
+      const definition = callDefinitions[name]
       const prepared = prepare(name, definition, args ?? {}, { identity: identity(), ...options })
       const { reply, envelope } = await send(prepared, options?.keepRow)
-      return toReply(readData(definition.reply, envelope.data, reply, prepared), reply, envelope)
+      return toReply(parseReplyData(definition.reply, envelope.data, reply, prepared), reply, envelope)
     },
     async callRaw({ method, path, args = {} }, options) {
       const names = new Set(pathParams(path))

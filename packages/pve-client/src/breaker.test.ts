@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { createBreaker } from './breaker.ts'
+import { createCircuitBreaker } from './breaker.ts'
 
 it('pauses for 5 s after two failures, doubles that up to 60 s, and then allows one trial', () => {
-  const breaker = createBreaker()
+  const breaker = createCircuitBreaker()
   expect(breaker.state(0)).toBe('untried')
   breaker.failed(0)
   expect(breaker.state(0)).toBe('failing')
@@ -26,7 +26,7 @@ it('pauses for 5 s after two failures, doubles that up to 60 s, and then allows 
 })
 
 it('counts consecutive failures, without those of requests that were sent before the pause', () => {
-  const breaker = createBreaker()
+  const breaker = createCircuitBreaker()
   breaker.failed(0)
   breaker.succeeded()
   breaker.failed(1)
@@ -38,7 +38,7 @@ it('counts consecutive failures, without those of requests that were sent before
 })
 
 it('allows another trial if the last one had no result', () => {
-  const breaker = createBreaker()
+  const breaker = createCircuitBreaker()
   breaker.failed(0)
   breaker.failed(0)
   expect(breaker.admit(5_000)).toBe(true)

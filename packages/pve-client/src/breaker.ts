@@ -8,7 +8,7 @@ const growth = 1.5
 export type BreakerState = 'untried' | 'ok' | 'failing' | 'paused' | 'trial'
 
 /** The circuit breaker of one endpoint. Times are in milliseconds, on the caller's clock. */
-export type Breaker = {
+export type CircuitBreaker = {
   state(now: number): BreakerState
   pausedUntil(): number | null
   /** Whether a request may be sent. False during a pause; afterwards, exactly one caller may send a trial request. */
@@ -22,7 +22,7 @@ export type Breaker = {
 /**
  * A breaker that pauses after 2 consecutive failures for 5 s, growing to 60 s, with one trial at the end of each pause.
  */
-export function createBreaker(): Breaker {
+export function createCircuitBreaker(): CircuitBreaker {
   let tried = false
   let failures = 0
   let pauseMs = 0

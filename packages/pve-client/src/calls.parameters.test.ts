@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { callTable, params as described } from '../../pve-simulator/src/generated/call-table.ts'
-import { calls } from './calls.ts'
+import { pveCalls } from './calls.ts'
 import { pathParams } from './form.ts'
 
 const jsonTypes: Record<string, readonly string[]> = {
@@ -16,7 +16,7 @@ const jsonTypes: Record<string, readonly string[]> = {
 
 /** The simulator's table of calls is made from PVE's schema. */
 describe("PVE's own description of its API", () => {
-  it.each(Object.entries(calls))('%s exists with its parameters', (_, { method, path, params }) => {
+  it.each(Object.entries(pveCalls))('%s exists with its parameters', (_, { method, path, params }) => {
     const row = callTable[`${method} ${path}`]
     expect(row, `${method} ${path}`).toBeDefined()
     const properties = Object.entries(row?.params ?? {}).map(([name, at]) => [name, described[at]] as const)

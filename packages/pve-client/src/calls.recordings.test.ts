@@ -1,13 +1,13 @@
-import { readStory, stories } from '@steward/pve-recordings'
+import { readStoryRecordings, recordedStoryNames } from '@steward/pve-recordings'
 import { describe, expect, it } from 'vitest'
 import type * as z from 'zod'
-import { calls } from './calls.ts'
-import { readEnvelope } from './reply.ts'
+import { pveCalls } from './calls.ts'
 import { PveError } from './errors.ts'
+import { parseReplyEnvelope } from './reply.ts'
 import type { TransportRequest } from './transport-request.ts'
 import { describeMismatch } from './wire.ts'
 
-const templates = Object.entries(calls).map(([name, { method, path, reply }]) => ({
+const templates = Object.entries(pveCalls).map(([name, { method, path, reply }]) => ({
   name,
   method: method as string,
   reply: reply as z.ZodType,
@@ -27,7 +27,7 @@ const request: TransportRequest = {
 }
 
 describe('recordings of a real PVE', () => {
-  const recordings = stories.flatMap(readStory)
+  const recordings = recordedStoryNames.flatMap(readStoryRecordings)
 
   it('every successful reply of a call in the table matches its schema', () => {
     const used = new Set<string>()
@@ -55,7 +55,7 @@ describe('recordings of a real PVE', () => {
       const reply = { status, reason, contentType: '', body: text, via: 'pve1', ms: 1, at: 0 }
       let thrown: unknown
       try {
-        readEnvelope(reply, { request, secrets: [] })
+        parseReplyEnvelope(reply, { request, secrets: [] })
       } catch (error) {
         thrown = error
       }

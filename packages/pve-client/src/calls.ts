@@ -7,11 +7,12 @@ import { guestCalls } from './calls/guest.ts'
 import { nodeCalls } from './calls/node.ts'
 
 /** Every call that the client can make by name. A test compares the table with PVE's own API description. */
-export const calls = { ...accessCalls, ...cephCalls, ...clusterCalls, ...nodeCalls, ...guestCalls }
+export const pveCalls = { ...accessCalls, ...cephCalls, ...clusterCalls, ...nodeCalls, ...guestCalls }
 
-export type CallName = keyof typeof calls
-export type CallArgs<N extends CallName> = ArgsOf<(typeof calls)[N]>
-export type CallReply<N extends CallName> = z.output<(typeof calls)[N]['reply']>
+export type CallName = keyof typeof pveCalls
+export type CallArgs<N extends CallName> = ArgsOf<(typeof pveCalls)[N]>
+export type CallReply<N extends CallName> = z.output<(typeof pveCalls)[N]['reply']>
 
 /** The call table, typed so that a generic call name still determines the reply type. */
-export const definitions: { readonly [N in CallName]: CallDefinition & { reply: z.ZodType<CallReply<N>> } } = calls
+export const callDefinitions: { readonly [N in CallName]: CallDefinition & { reply: z.ZodType<CallReply<N>> } } =
+  pveCalls

@@ -1,9 +1,9 @@
 import { isIP } from 'node:net'
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from 'node:tls'
-import { type AllowTarget, ConnectFailure, guardedLookup, toConnectFailure } from './connector.ts'
+import { type AddressFilter, ConnectFailure, guardedLookup, toConnectFailure } from './connector.ts'
 import { checkEndpoint } from './endpoint.ts'
 import { PveError } from './errors.ts'
-import { cleanText } from './text.ts'
+import { sanitizeText } from './text.ts'
 
 export type ProbedCertificate = {
   subject: string
@@ -28,7 +28,7 @@ export async function probeCertificate(options: {
   host: string
   port: number
   timeoutMs?: number
-  isAllowedAddress?: AllowTarget
+  isAllowedAddress?: AddressFilter
 }): Promise<ProbedCertificate> {
   const fail = (failure: ConnectFailure): PveError =>
     new PveError({
@@ -58,7 +58,7 @@ function probe(options: {
   host: string
   port: number
   timeoutMs?: number
-  isAllowedAddress?: AllowTarget
+  isAllowedAddress?: AddressFilter
 }): Promise<ProbedCertificate> {
   const { isAllowedAddress, timeoutMs = 5_000 } = options
   const { host, port } = checkEndpoint({ name: '', host: options.host, port: options.port, fingerprint: null })
@@ -97,8 +97,8 @@ function readCertificate(socket: TLSSocket): ProbedCertificate | null {
   if (!certificate) return null
   return {
     // The names in a certificate are untrusted.
-    subject: cleanText(certificate.subject ?? '', 500),
-    issuer: cleanText(certificate.issuer ?? '', 500),
+    subject: sanitizeText(certificate.subject ?? '', 500),
+    issuer: sanitizeText(certificate.issuer ?? '', 500),
     validFrom: certificate.validFromDate.toISOString(),
     validTo: certificate.validToDate.toISOString(),
     fingerprint: certificate.fingerprint256,
@@ -110,4 +110,4 @@ function readCertificate(socket: TLSSocket): ProbedCertificate | null {
 
 /** 'DNS:pve1, IP Address:10.0.0.1' → ['pve1', '10.0.0.1'] */
 const altNames = (names: string): string[] =>
-  names === '' ? [] : names.split(', ').map((name) => cleanText(name.replace(/^[A-Za-z ]+:/, ''), 255))
+  names === '' ? [] : names.split(', ').map((name) => sanitizeText(name.replace(/^[A-Za-z ]+:/, ''), 255))

@@ -16,17 +16,17 @@ export class ConnectFailure extends Error {
   }
 }
 
-export type AllowTarget = (address: string) => boolean
+export type AddressFilter = (address: string) => boolean
 
 type ConnectorOptions = {
   connectMs: number
   headersMs: number
   bodyMs: number
-  isAllowedAddress: AllowTarget | undefined
+  isAllowedAddress: AddressFilter | undefined
 }
 
 /** Creates the connection pool of one endpoint. The certificate is verified before undici can send anything. */
-export function createAgent(endpoint: PveEndpoint, options: ConnectorOptions): Agent {
+export function createHttpAgent(endpoint: PveEndpoint, options: ConnectorOptions): Agent {
   return new Agent({
     connect: createConnector(endpoint, options),
     // No more than pveproxy's workers can handle, but enough that a few calls that hang for 30 s do not block the rest.
@@ -105,7 +105,7 @@ function createConnector(
 }
 
 /** Creates a DNS resolver that filters out disallowed addresses. */
-export function guardedLookup(isAllowedAddress: AllowTarget): LookupFunction {
+export function guardedLookup(isAllowedAddress: AddressFilter): LookupFunction {
   return (hostname, options, callback) => {
     systemLookup(hostname, { ...options, all: true }, (failure, addresses) => {
       if (failure) return callback(failure, '', 0)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { authority, isPrivateAddress, normalizeFingerprint, parseAddress } from './endpoint.ts'
+import { urlAuthority, isPrivateAddress, normalizeFingerprint, parseHostAndPort } from './endpoint.ts'
 
 describe('parseAddress', () => {
   it.each([
@@ -11,19 +11,19 @@ describe('parseAddress', () => {
     ['https://[fd00::1]:8006', 'fd00::1', 8006],
     ['fd00::1', 'fd00::1', 8006],
   ])('%s', (text, host, port) => {
-    expect(parseAddress(text)).toEqual({ host, port })
+    expect(parseHostAndPort(text)).toEqual({ host, port })
   })
 
   it.each(['http://pve1:8006', 'ftp://pve1', '', 'a@b', 'user:pw@pve1', 'pve1:99999', 'pve 1', 'pve1:x'])(
     'refuses %j',
     (text) => {
-      expect(() => parseAddress(text)).toThrow(TypeError)
+      expect(() => parseHostAndPort(text)).toThrow(TypeError)
     },
   )
 })
 
 it('writes IPv6 addresses in brackets', () => {
-  expect(authority('fd00::1', 8006)).toBe('[fd00::1]:8006')
+  expect(urlAuthority('fd00::1', 8006)).toBe('[fd00::1]:8006')
 })
 
 it('normalizes a fingerprint', () => {

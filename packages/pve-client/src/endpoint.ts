@@ -46,7 +46,7 @@ export function normalizeFingerprint(text: string): string {
  *
  * @throws TypeError for http:// and anything that is not an address.
  */
-export function parseAddress(text: string): { host: string; port: number } {
+export function parseHostAndPort(text: string): { host: string; port: number } {
   const trimmed = text.trim()
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(trimmed) && !/^https:\/\//i.test(trimmed))
     throw new TypeError('only https addresses are accepted')
@@ -64,7 +64,7 @@ export function parseAddress(text: string): { host: string; port: number } {
 }
 
 /** The authority part of a URL: IPv6 addresses in brackets. */
-export const authority = (host: string, port: number): string => `${isIP(host) === 6 ? `[${host}]` : host}:${port}`
+export const urlAuthority = (host: string, port: number): string => `${isIP(host) === 6 ? `[${host}]` : host}:${port}`
 
 const privateRanges = new BlockList()
 for (const [address, prefix] of [

@@ -106,5 +106,5 @@ const describeCause = (cause: unknown): string => (cause instanceof Error ? caus
  * of nodes that it has seen, so without DNS a call that involves an offline node fails with 500 instead of 595
  * (docs/pve-behaviour.md §6.13).
  */
-export const unresolvedNode = ({ reason }: Pick<PveError, 'reason'>): string | null =>
+export const unresolvedNodeName = ({ reason }: Pick<PveError, 'reason'>): string | null =>
   /^hostname lookup '([^']+)' failed/.exec(reason)?.[1] ?? null

@@ -58,7 +58,7 @@ export type WireRequest = {
 export type WireReply = { status: number; reason: string; contentType: string; body: string }
 
 /** An HTTP request that got no complete response. `sent` is false if none of it can have reached the server. */
-export class ExchangeFailure extends Error {
+export class HttpRequestFailure extends Error {
   readonly kind: PveErrorKind
   readonly sent: boolean
   readonly seenFingerprint: string | null
@@ -96,11 +96,15 @@ type ExchangeOptions = {
 }
 
 /**
- * Sends one HTTP request. Returns a reply of any status or throws ExchangeFailure, after `remainingMs` at the latest. A
+ * Sends one HTTP request. Returns a reply of any status or throws HttpRequestFailure, after `remainingMs` at the latest. A
  * request that was already sent is not aborted: the node is still working on it, and its response shows that the node
  * is free again.
  */
-export async function exchange(agent: Dispatcher, request: WireRequest, options: ExchangeOptions): Promise<WireReply> {
+export async function sendHttpRequest(
+  agent: Dispatcher,
+  request: WireRequest,
+  options: ExchangeOptions,
+): Promise<WireReply> {
   const { signal, remainingMs, answerMs } = options
   const stream = request.body instanceof Readable ? request.body : null
   const left = Promise.withResolvers<'late' | 'aborted'>()
@@ -127,7 +131,7 @@ export async function exchange(agent: Dispatcher, request: WireRequest, options:
     const later = reply.catch(() => null)
     const kind = first === 'late' ? 'timeout' : 'aborted'
     const words = first === 'late' ? 'no complete answer within the time limit' : 'the call was aborted'
-    throw new ExchangeFailure(kind, words, { sent, ...(goesOn ? { later } : {}) })
+    throw new HttpRequestFailure(kind, words, { sent, ...(goesOn ? { later } : {}) })
   } catch (failure) {
     throw toExchangeFailure(failure)
   } finally {
@@ -199,7 +203,7 @@ async function readBody(
 }
 
 const tooLarge = (maxBytes: number) =>
-  new ExchangeFailure('too-large', `the reply is longer than ${maxBytes} bytes`, { sent: true })
+  new HttpRequestFailure('too-large', `the reply is longer than ${maxBytes} bytes`, { sent: true })
 
 /** PVE compresses the journal even if the request does not allow it. */
 function unpack(packed: Buffer, maxBytes: number): Buffer {
@@ -207,24 +211,27 @@ function unpack(packed: Buffer, maxBytes: number): Buffer {
     return gunzipSync(packed, { maxOutputLength: maxBytes })
   } catch (cause) {
     if (cause instanceof RangeError) throw tooLarge(maxBytes)
-    throw new ExchangeFailure('bad-reply', 'the compressed response is corrupt', { sent: true, cause })
+    throw new HttpRequestFailure('bad-reply', 'the compressed response is corrupt', { sent: true, cause })
   }
 }
 
-function toExchangeFailure(failure: unknown): ExchangeFailure {
-  if (failure instanceof ExchangeFailure) return failure
+function toExchangeFailure(failure: unknown): HttpRequestFailure {
+  if (failure instanceof HttpRequestFailure) return failure
   if (failure instanceof ConnectFailure) {
-    return new ExchangeFailure(failure.kind, failure.message, { sent: false, seenFingerprint: failure.seenFingerprint })
+    return new HttpRequestFailure(failure.kind, failure.message, {
+      sent: false,
+      seenFingerprint: failure.seenFingerprint,
+    })
   }
   const code = failure instanceof Error && 'code' in failure && typeof failure.code === 'string' ? failure.code : ''
   const message = failure instanceof Error ? failure.message : String(failure)
   if (code === 'UND_ERR_HEADERS_TIMEOUT' || code === 'UND_ERR_BODY_TIMEOUT') {
-    return new ExchangeFailure('timeout', 'no answer within the time limit', { sent: true, cause: failure })
+    return new HttpRequestFailure('timeout', 'no answer within the time limit', { sent: true, cause: failure })
   }
   if (failure instanceof errors.HTTPParserError || code === 'UND_ERR_HEADERS_OVERFLOW') {
-    return new ExchangeFailure('bad-reply', 'the response is not HTTP', { sent: true, cause: failure })
+    return new HttpRequestFailure('bad-reply', 'the response is not HTTP', { sent: true, cause: failure })
   }
-  return new ExchangeFailure('reset', `the connection ended without an answer (${code || message})`, {
+  return new HttpRequestFailure('reset', `the connection ended without an answer (${code || message})`, {
     sent: true,
     cause: failure,
   })

@@ -1,8 +1,8 @@
 export { createApi, type CallOptions, type PveApi, type PveReply, type RawCall } from './api.ts'
 export type { PveAuth, TicketAuth } from './auth.ts'
-export { calls, type CallArgs, type CallName, type CallReply } from './calls.ts'
-export { isPrivateAddress, normalizeFingerprint, parseAddress, type PveEndpoint } from './endpoint.ts'
-export { PveError, unresolvedNode, type PveErrorKind } from './errors.ts'
+export { pveCalls, type CallArgs, type CallName, type CallReply } from './calls.ts'
+export { isPrivateAddress, normalizeFingerprint, parseHostAndPort, type PveEndpoint } from './endpoint.ts'
+export { PveError, unresolvedNodeName, type PveErrorKind } from './errors.ts'
 export { defaultTimeouts, type Timeouts } from './exchange.ts'
 export {
   createTransport,
@@ -15,8 +15,8 @@ export type { TransportReply, TransportRequest } from './transport-request.ts'
 export { probeCertificate, type ProbedCertificate } from './certificate.ts'
 export {
   answerTfa,
-  finishOpenId,
-  openIdAddress,
+  finishOpenIdSignIn,
+  startOpenIdSignIn,
   renewTicket,
   signIn,
   type SignInOptions,
@@ -24,9 +24,9 @@ export {
   type TfaRequired,
   type TicketResult,
 } from './sign-in.ts'
-export { toTaskEnd, waitForTask, type TaskEnd, type WaitOptions } from './tasks.ts'
+export { parseTaskResult, waitForTask, type TaskResult, type WaitOptions } from './tasks.ts'
 export { uploadFile, type Upload } from './upload.ts'
-export { innerChecks } from './inner-checks.ts'
+export { pveValidationMethods } from './inner-checks.ts'
 export { versionDifferences, type VersionDifference } from './versions.ts'
-export { cleanText } from './text.ts'
+export { sanitizeText } from './text.ts'
 export { ConnectFailure, guardedLookup } from './connector.ts'

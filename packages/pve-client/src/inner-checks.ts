@@ -3,7 +3,7 @@
  * storages, bridges and devices, formats, locks, stored values and omissions. The simulator mirrors these methods, and
  * a test checks that the list is complete.
  */
-export const innerChecks: Readonly<Record<string, string>> = {
+export const pveValidationMethods: Readonly<Record<string, string>> = {
   'DELETE /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, delete_job',
   'DELETE /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, delete',
   'DELETE /cluster/config/nodes/{node}': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, delnode',

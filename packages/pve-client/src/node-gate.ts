@@ -7,13 +7,13 @@ export type NodeGate = {
   /**
    * Waits until these nodes may be called. The first is the node that Steward connects to.
    *
-   * @throws NodeSilent when calls to one of them are suspended
+   * @throws NodeUnresponsiveError when calls to one of them are suspended
    */
-  enter(nodes: Way, call: Asking): Promise<Visit>
+  enter(nodes: CallRoute, call: GateRequest): Promise<GatePermit>
   /**
    * When the hung call to this node started, in milliseconds of the transport's clock; null if the node may be called.
    */
-  silentSince(node: string, by: Door): number | null
+  silentSince(node: string, by: CallRouteKind): number | null
   /** Whether a call to this node is taking longer than usual. */
   isLate(node: string): boolean
   /** Whether the node has responded before but not recently, so that its current state is unknown. */
@@ -27,11 +27,11 @@ export type NodeGate = {
 }
 
 /** How a call reaches a node: directly, or proxied by another node. */
-export type Door = 'direct' | 'handed-on'
+export type CallRouteKind = 'direct' | 'handed-on'
 /** The node that Steward connects to, and the node to which that one forwards the call. */
-export type Way = readonly [entry: string, target: string | null]
+export type CallRoute = readonly [entry: string, target: string | null]
 
-export type Asking = {
+export type GateRequest = {
   /** Whether PVE answers the call from memory, so that any delay means the node has a problem. */
   isQuick: boolean
   /** Whether another node can be called if this one is already slow. */
@@ -41,7 +41,7 @@ export type Asking = {
   ended: AbortSignal
 }
 
-export type Visit = {
+export type GatePermit = {
   /** Records that the caller has given up while the call is still running or hung. */
   leave(hasWaited: boolean): void
   /**
@@ -51,7 +51,7 @@ export type Visit = {
   end(how: 'answered' | 'silent' | 'away' | 'unknown'): void
 }
 
-export class NodeSilent extends Error {
+export class NodeUnresponsiveError extends Error {
   readonly node: string
   readonly since: number
   constructor(node: string, since: number) {
@@ -71,7 +71,7 @@ const lateMs = 1_000
 const patienceMs = 8_000
 const lookAgainMs = 100
 
-type ActiveCall = { way: Way; isQuick: boolean; atMs: number; at: number; silentFromMs: number }
+type ActiveCall = { way: CallRoute; isQuick: boolean; atMs: number; at: number; silentFromMs: number }
 type Place = { flights: Set<ActiveCall>; answeredMs: number | null; heldSince: number | null }
 
 /** @param now the transport's clock, for reporting; waiting times are measured with the process's own clock */
@@ -104,17 +104,17 @@ export function createNodeGate(now: () => number): NodeGate {
     [...placeOf(node).flights].filter(
       ({ way: [entry, target] }) => target === node && entry !== node && !ownOf(entry).some(isSilent),
     )
-  const against = (node: string, by: Door) => [...ownOf(node), ...(by === 'handed-on' ? handedOnTo(node) : [])]
+  const against = (node: string, by: CallRouteKind) => [...ownOf(node), ...(by === 'handed-on' ? handedOnTo(node) : [])]
 
-  function silentSince(node: string, by: Door): number | null {
+  function silentSince(node: string, by: CallRouteKind): number | null {
     const held = by === 'handed-on' ? placeOf(node).heldSince : null
     return held ?? against(node, by).find(isSilent)?.at ?? null
   }
-  const isLateAt = (node: string, by: Door) =>
+  const isLateAt = (node: string, by: CallRouteKind) =>
     against(node, by).some(({ isQuick, atMs }) => isQuick && performance.now() - atMs >= lateMs)
   /** One call at a time: if the node hangs, several would block a worker each. */
-  const isBusy = (node: string, by: Door) => against(node, by).some(({ isQuick }) => isQuick)
-  const hasJustAnswered = (node: string, by: Door) =>
+  const isBusy = (node: string, by: CallRouteKind) => against(node, by).some(({ isQuick }) => isQuick)
+  const hasJustAnswered = (node: string, by: CallRouteKind) =>
     performance.now() - (placeOf(node).answeredMs ?? -Infinity) < freshMs && !isLateAt(node, by)
 
   return {
@@ -132,15 +132,15 @@ export function createNodeGate(now: () => number): NodeGate {
     },
     async enter(way, { isQuick, hasChoice, together, ended }) {
       const [entry, target] = way
-      const doors: (readonly [string, Door])[] = [[entry, 'direct']]
+      const doors: (readonly [string, CallRouteKind])[] = [[entry, 'direct']]
       if (target !== null && target !== entry) doors.push([target, 'handed-on'])
       for (;;) {
         ended.throwIfAborted()
         for (const [node, by] of doors) {
           const since = silentSince(node, by)
-          if (since !== null) throw new NodeSilent(node, since)
+          if (since !== null) throw new NodeUnresponsiveError(node, since)
         }
-        if (hasChoice && isLateAt(entry, 'direct')) throw new NodeSilent(entry, now())
+        if (hasChoice && isLateAt(entry, 'direct')) throw new NodeUnresponsiveError(entry, now())
         if (!doors.some((door) => isBusy(...door) && !(together && hasJustAnswered(...door)))) break
         await Promise.race([changed.promise, new Promise((done) => setTimeout(done, lookAgainMs))])
       }

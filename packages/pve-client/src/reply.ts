@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { PveError, type PveErrorKind } from './errors.ts'
 import { parseRows } from './rows.ts'
-import { cleanText, maskSecrets } from './text.ts'
+import { sanitizeText, maskSecrets } from './text.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 import { describeMismatch } from './wire.ts'
 
-const Envelope = z.object({
+const ReplyEnvelope = z.object({
   data: z.unknown().optional(),
   total: z.number().optional(),
   changes: z.string().optional(),
@@ -15,19 +15,23 @@ const ErrorBody = z.object({
   errors: z.record(z.string(), z.unknown()).optional().catch(undefined),
 })
 
-export type Envelope = { data: unknown; total?: number; changes?: string }
+export type ReplyEnvelope = { data: unknown; total?: number; changes?: string }
 
 type Context = { request: TransportRequest; secrets: readonly string[] }
 
 /** Parses the body of a 200 reply. @throws PveError for any other status, and for a body that is not PVE's JSON. */
-export function readEnvelope(reply: TransportReply, context: Context, keepRow?: (row: unknown) => unknown): Envelope {
+export function parseReplyEnvelope(
+  reply: TransportReply,
+  context: Context,
+  keepRow?: (row: unknown) => unknown,
+): ReplyEnvelope {
   if (reply.status !== 200) throw toPveError(reply, context)
-  const parsed = Envelope.safeParse((keepRow && parseRows(reply.body, keepRow)) ?? parseJson(reply.body))
+  const parsed = ReplyEnvelope.safeParse((keepRow && parseRows(reply.body, keepRow)) ?? parseJson(reply.body))
   if (!parsed.success)
     throw badReply(
       reply,
       context,
-      `the reply is not what PVE sends: ${JSON.stringify(cleanText(reply.body.slice(0, 1000), 200))}`,
+      `the reply is not what PVE sends: ${JSON.stringify(sanitizeText(reply.body.slice(0, 1000), 200))}`,
     )
   const { data, total, changes } = parsed.data
   return { data, ...(total !== undefined && { total }), ...(changes !== undefined && { changes }) }
@@ -36,7 +40,7 @@ export function readEnvelope(reply: TransportReply, context: Context, keepRow?: 
 /**
  * Parses `data` with the schema of its call. @throws PveError of kind bad-reply, with the path and value that failed.
  */
-export function readData<T>(schema: z.ZodType<T>, data: unknown, reply: TransportReply, context: Context): T {
+export function parseReplyData<T>(schema: z.ZodType<T>, data: unknown, reply: TransportReply, context: Context): T {
   const parsed = schema.safeParse(data)
   if (!parsed.success) throw badReply(reply, context, describeMismatch(parsed.error, data))
   return parsed.data
@@ -47,7 +51,7 @@ function badReply({ status, via }: TransportReply, { request, secrets }: Context
   return new PveError({
     kind: 'bad-reply',
     status,
-    reason: maskSecrets(cleanText(problem, 400), secrets),
+    reason: maskSecrets(sanitizeText(problem, 400), secrets),
     call,
     path,
     via,
@@ -57,13 +61,13 @@ function badReply({ status, via }: TransportReply, { request, secrets }: Context
 function toPveError(reply: TransportReply, { request, secrets }: Context): PveError {
   const { status, via } = reply
   const body = ErrorBody.safeParse(parseJson(reply.body)).data
-  const clean = (words: string): string => maskSecrets(cleanText(words), secrets)
+  const clean = (words: string): string => maskSecrets(sanitizeText(words), secrets)
   // The full text is in `message` since pve-http-server 5.2.0; before, there is only its first line, in the status
   // line.
   const reason = clean(body?.message ?? '') || clean(reply.reason) || `HTTP status ${status}`
   const fields = body?.errors
     ? Object.fromEntries(
-        Object.entries(body.errors).map(([name, words]) => [cleanText(name, 100), clean(String(words))]),
+        Object.entries(body.errors).map(([name, words]) => [sanitizeText(name, 100), clean(String(words))]),
       )
     : null
   const kind = kindOf(status, reason)

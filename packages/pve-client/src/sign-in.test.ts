@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { answerTfa, challengeMethods, renewTicket, signIn } from './sign-in.ts'
-import { ok, refuse, startServer, type Answer } from './testing/server.ts'
+import { respondOk, respondWithError, startServer, type RequestHandler } from './testing/server.ts'
 import { createTransport } from './transport.ts'
 
 const ticketReply = {
@@ -12,7 +12,7 @@ const ticketReply = {
 }
 const half = (challenge: object): string => `PVE:!tfa!${encodeURIComponent(JSON.stringify(challenge))}:6B02FE00::c2ln`
 
-async function setUp(answer: Answer) {
+async function setUp(answer: RequestHandler) {
   const server = await startServer('pve1', answer)
   const transport = createTransport({ endpoints: [server.endpoint], now: () => 1_700_000_000_000 })
   onTestFinished(() => transport.close())
@@ -20,7 +20,7 @@ async function setUp(answer: Answer) {
 }
 
 it('gets a ticket for a password', async () => {
-  const { server, transport } = await setUp(ok(ticketReply))
+  const { server, transport } = await setUp(respondOk(ticketReply))
   const result = await signIn(transport, { username: 'root', realm: 'pam', password: 'a b&c;d=e' })
   expect(result).toEqual({
     kind: 'ticket',
@@ -37,11 +37,11 @@ it('gets a ticket for a password', async () => {
 it('requests the second factor and sends it as `password`', async () => {
   const challenge = half({ totp: true, recovery: [1, 2], webauthn: { challenge: 'x' } })
   const { server, transport } = await setUp(
-    ok({ username: 'root@pam', ticket: challenge, NeedTFA: 1, CSRFPreventionToken: 'x' }),
+    respondOk({ username: 'root@pam', ticket: challenge, NeedTFA: 1, CSRFPreventionToken: 'x' }),
   )
   const first = await signIn(transport, { username: 'root', realm: 'pam', password: 'x' })
   expect(first).toEqual({ kind: 'tfa', challenge, methods: ['totp', 'recovery', 'webauthn'], username: 'root@pam' })
-  server.answer = ok(ticketReply)
+  server.answer = respondOk(ticketReply)
   const second = await answerTfa(transport, { username: 'root@pam', challenge, method: 'totp', response: '123456' })
   expect(second.kind).toBe('ticket')
   const sent = new URLSearchParams(server.seen[1]?.body)
@@ -54,7 +54,7 @@ it('requests the second factor and sends it as `password`', async () => {
 })
 
 it('renews with the ticket as password', async () => {
-  const { server, transport } = await setUp(ok({ ...ticketReply, clustername: undefined }))
+  const { server, transport } = await setUp(respondOk({ ...ticketReply, clustername: undefined }))
   const auth = { kind: 'ticket', ticket: 'PVE:root@pam:old', csrf: 'x' } as const
   expect((await renewTicket(transport, auth, 'root@pam')).clusterName).toBeNull()
   expect(server.seen[0]?.body).toBe('username=root%40pam&password=PVE%3Aroot%40pam%3Aold&new-format=1')
@@ -62,7 +62,7 @@ it('renews with the ticket as password', async () => {
 
 it('does not try another node after a refusal', async () => {
   const { server, transport } = await setUp(
-    refuse(401, 'authentication failure', { data: null, message: 'authentication failure\n' }),
+    respondWithError(401, 'authentication failure', { data: null, message: 'authentication failure\n' }),
   )
   await expect(signIn(transport, { username: 'root', realm: 'pam', password: 'wrong-password' })).rejects.toMatchObject(
     {

@@ -76,7 +76,7 @@ export async function renewTicket(transport: PveTransport, auth: TicketAuth, use
  * Starts an OpenID sign-in. Returns the provider's sign-in URL, and the only node that can finish the sign-in. @throws
  * PveError
  */
-export async function openIdAddress(
+export async function startOpenIdSignIn(
   transport: PveTransport,
   { realm, redirectUrl }: { realm: string; redirectUrl: string },
 ): Promise<{ url: string; via: string }> {
@@ -90,7 +90,7 @@ export async function openIdAddress(
  * Sends the provider's answer to the node that has started the sign-in. PVE requires no second factor here. @throws
  * PveError
  */
-export async function finishOpenId(
+export async function finishOpenIdSignIn(
   transport: PveTransport,
   { via, code, state, redirectUrl }: { via: string; code: string; state: string; redirectUrl: string },
 ): Promise<TicketResult> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PveApi } from './api.ts'
 import { PveError, type PveErrorKind } from './errors.ts'
-import { toTaskEnd, waitForTask } from './tasks.ts'
+import { parseTaskResult, waitForTask } from './tasks.ts'
 
 const upid = 'UPID:pve1:0000054E:0001BCC3:6B02FA35:qmshutdown:104:root@pam:'
 const passing = (kind: PveErrorKind, retryable: boolean) =>
@@ -30,7 +30,7 @@ function fakeApi(
   return api as unknown as PveApi & { asked: number }
 }
 
-describe('toTaskEnd', () => {
+describe('parseTaskResult', () => {
   it.each([
     ['OK', 'ok', 0],
     ['WARNINGS: 3', 'warnings', 3],
@@ -39,7 +39,7 @@ describe('toTaskEnd', () => {
     ['unable to get last line from task log - x', 'lost', 0],
     ['WARNINGS: many', 'failed', 0],
   ])('%s', (exitStatus, outcome, warnings) => {
-    expect(toTaskEnd(exitStatus)).toEqual({ outcome, exitStatus, warnings })
+    expect(parseTaskResult(exitStatus)).toEqual({ outcome, exitStatus, warnings })
   })
 })
 

@@ -3,7 +3,7 @@ import type { PveApi } from './api.ts'
 import { PveError } from './errors.ts'
 import { parseUpid } from '@steward/pve-format'
 
-export type TaskEnd = {
+export type TaskResult = {
   /** `lost`: PVE does not know the result, because the worker was killed or its node failed. */
   outcome: 'ok' | 'warnings' | 'failed' | 'lost'
   /** PVE's exit status: OK, WARNINGS: n, or the error message. */
@@ -13,7 +13,7 @@ export type TaskEnd = {
 }
 
 /** Classifies the exit status of a finished task (PVE::API2::Tasks; docs/pve-behaviour.md §4). */
-export function toTaskEnd(exitStatus: string): TaskEnd {
+export function parseTaskResult(exitStatus: string): TaskResult {
   const warnings = Number(/^WARNINGS: (\d+)$/.exec(exitStatus)?.[1] ?? 0)
   if (exitStatus === 'OK') return { outcome: 'ok', exitStatus, warnings: 0 }
   if (/^WARNINGS: \d+$/.test(exitStatus)) return { outcome: 'warnings', exitStatus, warnings }
@@ -41,7 +41,7 @@ const defaultSleep = (ms: number, signal?: AbortSignal): Promise<unknown> => del
  *
  * @throws PveError: of kind aborted, of any permanent kind, or the last temporary one after `patienceMs`.
  */
-export async function waitForTask(api: PveApi, upid: string, options: WaitOptions = {}): Promise<TaskEnd> {
+export async function waitForTask(api: PveApi, upid: string, options: WaitOptions = {}): Promise<TaskResult> {
   const { signal, intervalMs = 1_000, patienceMs = 60_000, sleep = defaultSleep, onLog } = options
   const now = options.now ?? (() => performance.now())
   const node = parseUpid(upid)?.node
@@ -70,7 +70,7 @@ export async function waitForTask(api: PveApi, upid: string, options: WaitOption
       lastSeen = now()
       // Read the log after the status, because the last lines are written before the task counts as stopped.
       if (onLog) await readLog()
-      if (data.status === 'stopped') return toTaskEnd(data.exitstatus ?? 'unexpected status')
+      if (data.status === 'stopped') return parseTaskResult(data.exitstatus ?? 'unexpected status')
     } catch (failure) {
       const passing = failure instanceof PveError && failure.retryable
       if (!passing || now() - lastSeen >= patienceMs) throw failure

@@ -5,7 +5,7 @@ const unprintable = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-
 /**
  * Makes text from a server safe to display: removes control characters, trims it, and cuts it to `limit` characters.
  */
-export function cleanText(text: string, limit = 2000): string {
+export function sanitizeText(text: string, limit = 2000): string {
   const clean = text.replaceAll(unprintable, '').trim()
   return clean.length > limit ? `${clean.slice(0, limit)}…` : clean
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createApi } from './api.ts'
 import { PveError } from './errors.ts'
-import { ok, refuse, startServer, type TestServer } from './testing/server.ts'
+import { respondOk, respondWithError, startServer, type TestServer } from './testing/server.ts'
 import { createTransport, type RequestRecord, type TransportOptions } from './transport.ts'
 
 const token = { kind: 'token', token: 'steward@pve!main=00000000-0000-0000-0000-000000000000' } as const
@@ -40,8 +40,8 @@ async function listen(handle: (socket: Socket) => void): Promise<number> {
 }
 
 it('calls a node that was set aside only when it is requested by name', async () => {
-  const removed = await startServer('removed', ok(version))
-  const member = await startServer('member', ok(version))
+  const removed = await startServer('removed', respondOk(version))
+  const member = await startServer('member', respondOk(version))
   const { api, transport } = connect([], { endpoints: [{ ...removed.endpoint, aside: true }, member.endpoint] })
   expect((await api.call('version')).via).toBe('member')
   expect((await api.call('version', {}, { via: 'removed' })).via).toBe('removed')
@@ -52,7 +52,7 @@ it('calls a node that was set aside only when it is requested by name', async ()
 })
 
 it('opens a console that an endpoint offered under its former name', async () => {
-  const server = await startServer('pve1', ok(version))
+  const server = await startServer('pve1', respondOk(version))
   const { api, transport } = connect([], { endpoints: [{ ...server.endpoint, name: '192.0.2.1' }] })
   const { via } = await api.call('version')
   transport.update([server.endpoint])
@@ -64,7 +64,7 @@ it('opens a console that an endpoint offered under its former name', async () =>
 
 describe('certificates', () => {
   it('sends no data to a server with another certificate, and reports that certificate', async () => {
-    const server = await startServer('pve1', ok(version))
+    const server = await startServer('pve1', respondOk(version))
     const pinned = { ...server.endpoint, fingerprint: 'AA:'.repeat(31) + 'AA' }
     const { api, transport } = connect([], { endpoints: [pinned] })
     const error = await failure(api.call('version'))
@@ -83,7 +83,7 @@ describe('certificates', () => {
   })
 
   it('accepts the pin of each endpoint, and keeps connections', async () => {
-    const [one, two] = [await startServer('pve1', ok(version)), await startServer('pve2', ok(version))]
+    const [one, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
     const { api } = connect([one, two])
     expect((await api.call('version', {}, { via: 'pve1' })).via).toBe('pve1')
     expect((await api.call('version', {}, { via: 'pve2' })).via).toBe('pve2')
@@ -91,7 +91,7 @@ describe('certificates', () => {
   })
 
   it('trusts only the system’s authorities without a pin', async () => {
-    const server = await startServer('pve1', ok(version))
+    const server = await startServer('pve1', respondOk(version))
     const { api, transport } = connect([], { endpoints: [{ ...server.endpoint, fingerprint: null }] })
     expect(await failure(api.call('version'))).toMatchObject({ kind: 'certificate-untrusted' })
     await transport.close()
@@ -111,7 +111,7 @@ describe('certificates', () => {
   })
 
   it('connects only to allowed addresses, literal or resolved', async () => {
-    const server = await startServer('pve1', ok(version))
+    const server = await startServer('pve1', respondOk(version))
     for (const host of ['127.0.0.1', 'localhost']) {
       const { api } = connect([], { endpoints: [{ ...server.endpoint, host }], isAllowedAddress: () => false })
       expect(await failure(api.call('version'))).toMatchObject({ kind: 'target-refused', retryable: false })
@@ -123,7 +123,7 @@ describe('certificates', () => {
 describe('fail-over', () => {
   it('switches to the next node, stays with the one that works, and pauses a dead one', async () => {
     let clock = 1_000_000
-    const [one, two] = [await startServer('pve1', ok(version)), await startServer('pve2', ok(version))]
+    const [one, two] = [await startServer('pve1', respondOk(version)), await startServer('pve2', respondOk(version))]
     const { api, transport, records } = connect([one, two], { now: () => clock })
     expect((await api.call('version')).via).toBe('pve1')
     await one.stop()
@@ -157,7 +157,7 @@ describe('fail-over', () => {
   })
 
   it('may move a write if nothing was sent', async () => {
-    const [one, two] = [await startServer('pve1'), await startServer('pve2', ok(null))]
+    const [one, two] = [await startServer('pve1'), await startServer('pve2', respondOk(null))]
     await one.stop()
     const { api } = connect([one, two])
     expect((await api.call('userDelete', { userid: 'a@pve' })).via).toBe('pve2')
@@ -165,8 +165,8 @@ describe('fail-over', () => {
 
   it('never repeats a 401 or an error of PVE', async () => {
     const [one, two] = [
-      await startServer('pve1', refuse(401, 'Authentication failed!')),
-      await startServer('pve2', ok(version)),
+      await startServer('pve1', respondWithError(401, 'Authentication failed!')),
+      await startServer('pve2', respondOk(version)),
     ]
     const { api, transport } = connect([one, two])
     expect(await failure(api.call('version'))).toMatchObject({
@@ -174,7 +174,7 @@ describe('fail-over', () => {
       status: 401,
       reason: 'Authentication failed!',
     })
-    one.answer = refuse(595, 'No route to host')
+    one.answer = respondWithError(595, 'No route to host')
     expect(await failure(api.call('nodeStatus', { node: 'pve3' }))).toMatchObject({
       kind: 'node-unreachable',
       via: 'pve1',
@@ -185,13 +185,16 @@ describe('fail-over', () => {
   })
 
   it('tries another node if the first one is unable to work', async () => {
-    const [one, two] = [await startServer('pve1', refuse(595, 'Connection refused')), await startServer('pve2', ok([]))]
+    const [one, two] = [
+      await startServer('pve1', respondWithError(595, 'Connection refused')),
+      await startServer('pve2', respondOk([])),
+    ]
     const { api } = connect([one, two])
     expect((await api.call('clusterStatus')).via).toBe('pve2')
   })
 
   it('leaves an endpoint that hangs, and does not return to it', async () => {
-    const [one, two] = [await startServer('pve1', () => undefined), await startServer('pve2', ok([]))]
+    const [one, two] = [await startServer('pve1', () => undefined), await startServer('pve2', respondOk([]))]
     const { api, transport } = connect([one, two], { timeouts: { silenceMs: 40 } })
     const both = [api.call('clusterStatus', {}, { answerMs: 60 }), api.call('clusterTasks', {}, { answerMs: 60 })]
     expect((await Promise.all(both)).map(({ via }) => via)).toEqual(['pve2', 'pve2'])
@@ -202,7 +205,7 @@ describe('fail-over', () => {
   })
 
   it('calls a node directly once it has answered, and never repeats a call that hangs on another one', async () => {
-    const [one, two] = [await startServer('pve1', ok([])), await startServer('pve2', ok([]))]
+    const [one, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
     const { api, transport } = connect([one, two], { timeouts: { silenceMs: 40 } })
     expect((await api.call('nodeZfs', { node: 'pve2' })).via).toBe('pve1')
     await api.call('clusterStatus', {}, { via: 'pve2' })
@@ -216,7 +219,7 @@ describe('fail-over', () => {
   })
 
   it('can ask one node for its own view without moving other calls there', async () => {
-    const [one, two] = [await startServer('pve1', ok([])), await startServer('pve2', ok([]))]
+    const [one, two] = [await startServer('pve1', respondOk([])), await startServer('pve2', respondOk([]))]
     const { api } = connect([one, two])
     await api.call('clusterStatus')
     expect((await api.call('clusterStatus', {}, { via: 'pve2' })).via).toBe('pve2')
@@ -235,12 +238,12 @@ describe('fail-over', () => {
     expect(server.seen).toHaveLength(3)
     let count = 0
     server.answer = (seen, response, request) =>
-      count++ === 0 ? request.socket.destroy() : ok(version)(seen, response, request)
+      count++ === 0 ? request.socket.destroy() : respondOk(version)(seen, response, request)
     expect((await api.call('version')).data.release).toBe('9.2')
   })
 
   it('keeps the state of renamed endpoints, and resets it for another pin', async () => {
-    const server = await startServer('127.0.0.1', ok(version))
+    const server = await startServer('127.0.0.1', respondOk(version))
     const { api, transport } = connect([server])
     await api.call('version')
     transport.update([{ ...server.endpoint, name: 'pve1' }])
@@ -257,7 +260,7 @@ describe('a node that does not answer', () => {
   it('gets only one call, from any caller, until that one was answered', async () => {
     let answer = () => {}
     const server = await startServer('pve1', (seen, response, request) => {
-      answer = () => ok(version)(seen, response, request)
+      answer = () => respondOk(version)(seen, response, request)
     })
     const { api, transport } = connect([server])
     const first = failure(api.call('version', {}, { answerMs: 1_100 }))
@@ -285,7 +288,11 @@ describe('a node that does not answer', () => {
 
   it('is not called through another node either, which still answers for itself', async () => {
     const server = await startServer('pve1', (seen, response, request) =>
-      (seen.url.includes('/nodes/pve2/') ? refuse(596, 'Connection timed out') : ok(version))(seen, response, request),
+      (seen.url.includes('/nodes/pve2/') ? respondWithError(596, 'Connection timed out') : respondOk(version))(
+        seen,
+        response,
+        request,
+      ),
     )
     const { api, transport } = connect([server])
     expect((await failure(api.call('nodeStatus', { node: 'pve2' }))).kind).toBe('node-unreachable')
@@ -306,7 +313,7 @@ describe('a node that does not answer', () => {
       seen.push((open += 1))
       setTimeout(() => {
         open -= 1
-        ok(version)(...request)
+        respondOk(version)(...request)
       }, 20)
     })
     const { transport } = connect([server])
@@ -319,7 +326,7 @@ describe('a node that does not answer', () => {
   })
 
   it('gets a harmless call before one that may take long, if it has not answered recently', async () => {
-    const server = await startServer('pve1', ok(null))
+    const server = await startServer('pve1', respondOk(null))
     const { api } = connect([server])
     await api.call('userDelete', { userid: 'a@pve' })
     await later(2_100)
@@ -336,7 +343,7 @@ describe('limits', () => {
   it('count the time for an answer from the moment the call is sent', async () => {
     // A node gets one call at a time, so the last one waits longer than its limit, which does not count as late.
     const server = await startServer('pve1', (seen, response, request) => {
-      setTimeout(() => ok([])(seen, response, request), 120)
+      setTimeout(() => respondOk([])(seen, response, request), 120)
     })
     const { api } = connect([server])
     const calls = Array.from({ length: 40 }, () => api.call('clusterStatus', {}, { answerMs: 3_000 }))
@@ -377,7 +384,7 @@ describe('limits', () => {
   })
 
   it('abort a reply that is too long', async () => {
-    const server = await startServer('pve1', ok('x'.repeat(100_000)))
+    const server = await startServer('pve1', respondOk('x'.repeat(100_000)))
     const { api } = connect([server], { maxReplyBytes: 50_000 })
     expect(await failure(api.call('version'))).toMatchObject({ kind: 'too-large' })
     expect(server.seen).toHaveLength(1)

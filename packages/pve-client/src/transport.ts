@@ -1,18 +1,18 @@
 import { type Agent, WebSocket } from 'undici'
-import { type Breaker, type BreakerState, createBreaker } from './breaker.ts'
-import { type AllowTarget, createAgent } from './connector.ts'
-import { authority, checkEndpoint, type PveEndpoint } from './endpoint.ts'
+import { type CircuitBreaker, type BreakerState, createCircuitBreaker } from './breaker.ts'
+import { type AddressFilter, createHttpAgent } from './connector.ts'
+import { urlAuthority, checkEndpoint, type PveEndpoint } from './endpoint.ts'
 import { PveError, type PveErrorKind } from './errors.ts'
 import {
   defaultTimeouts,
-  exchange,
-  ExchangeFailure,
+  sendHttpRequest,
+  HttpRequestFailure,
   maxReplyBytes,
   type Timeouts,
   type WireRequest,
 } from './exchange.ts'
-import { endingOf, isEntrySick, mayFailOver, quickCall } from './failover.ts'
-import { createNodeGate, NodeSilent, type Visit } from './node-gate.ts'
+import { classifyNodeResponse, isEndpointUnhealthy, mayFailOver, buildProbeRequest } from './failover.ts'
+import { createNodeGate, NodeUnresponsiveError, type GatePermit } from './node-gate.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
 /** A record of one HTTP request, for statistics. Contains no parameters or secrets. */
@@ -76,7 +76,7 @@ export type TransportOptions = {
   onRequest?: (record: RequestRecord) => void
   timeouts?: Partial<Timeouts>
   /** Checks each address after name resolution, before a connection is made. Default: all are allowed. */
-  isAllowedAddress?: AllowTarget
+  isAllowedAddress?: AddressFilter
   /** The size limit for calls that do not set their own; 2 MiB by default. */
   maxReplyBytes?: number
 }
@@ -90,7 +90,7 @@ type Member = {
    */
   formerName: string | null
   agent: Agent
-  breaker: Breaker
+  breaker: CircuitBreaker
   lastError: EndpointHealth['lastError']
   lastAnswerAt: number | null
   roundTripMs: number | null
@@ -103,7 +103,7 @@ type Limits = {
 }
 
 const keyOf = (endpoint: PveEndpoint): string =>
-  `${authority(endpoint.host, endpoint.port)} ${endpoint.fingerprint ?? ''}`
+  `${urlAuthority(endpoint.host, endpoint.port)} ${endpoint.fingerprint ?? ''}`
 
 /**
  * Connects to one cluster through any of its nodes. Requests go to the endpoint that answered last, and to the others
@@ -126,8 +126,8 @@ export function createTransport(options: TransportOptions): PveTransport {
     key: keyOf(endpoint),
     endpoint,
     formerName: null,
-    agent: createAgent(endpoint, { ...timeouts, isAllowedAddress: options.isAllowedAddress }),
-    breaker: createBreaker(),
+    agent: createHttpAgent(endpoint, { ...timeouts, isAllowedAddress: options.isAllowedAddress }),
+    breaker: createCircuitBreaker(),
     lastError: null,
     lastAnswerAt: null,
     roundTripMs: null,
@@ -161,8 +161,8 @@ export function createTransport(options: TransportOptions): PveTransport {
       return ms
     }
     try {
-      const origin = `https://${authority(endpoint.host, endpoint.port)}`
-      const reply = await exchange(member.agent, request, {
+      const origin = `https://${urlAuthority(endpoint.host, endpoint.port)}`
+      const reply = await sendHttpRequest(member.agent, request, {
         origin,
         signal: request.signal,
         remainingMs: limits.deadline - started,
@@ -170,7 +170,7 @@ export function createTransport(options: TransportOptions): PveTransport {
         maxBytes: request.maxBytes ?? options.maxReplyBytes ?? maxReplyBytes,
       })
       const ms = record(reply.status, null)
-      visit.end(endingOf(reply))
+      visit.end(classifyNodeResponse(reply))
       breaker.succeeded()
       // Asking one node for its own view does not change where other requests go.
       if (request.via === undefined && request.node === null) preferred = member.key
@@ -178,7 +178,7 @@ export function createTransport(options: TransportOptions): PveTransport {
       member.roundTripMs = ms
       return { ...reply, via: endpoint.name, ms, at: now() }
     } catch (failure) {
-      if (!(failure instanceof ExchangeFailure)) throw failure
+      if (!(failure instanceof HttpRequestFailure)) throw failure
       const ms = record(null, failure.kind)
       follow(member, visit, failure)
       // A slow call, or one that another node has to answer, says nothing about this endpoint.
@@ -199,7 +199,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     { endpoint, breaker }: Member,
     request: TransportRequest,
     { deadline, hasChoice }: Limits,
-  ): Promise<Visit> => {
+  ): Promise<GatePermit> => {
     const ended = AbortSignal.any([
       AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now()))),
       ...(request.signal ? [request.signal] : []),
@@ -214,18 +214,19 @@ export function createTransport(options: TransportOptions): PveTransport {
       })
     } catch (reason) {
       breaker.undecided()
-      if (reason instanceof NodeSilent) throw new ExchangeFailure('resting', reason.message, { sent: false })
-      if (request.signal?.aborted) throw new ExchangeFailure('aborted', 'the call was aborted', { sent: false })
-      throw new ExchangeFailure('timeout', 'an earlier call was not answered in time', { sent: false })
+      if (reason instanceof NodeUnresponsiveError)
+        throw new HttpRequestFailure('resting', reason.message, { sent: false })
+      if (request.signal?.aborted) throw new HttpRequestFailure('aborted', 'the call was aborted', { sent: false })
+      throw new HttpRequestFailure('timeout', 'an earlier call was not answered in time', { sent: false })
     }
   }
 
   /** An abandoned call still blocks its worker, and its late response shows that the node has recovered. */
-  const follow = (member: Member, visit: Visit, { kind, later }: ExchangeFailure) => {
+  const follow = (member: Member, visit: GatePermit, { kind, later }: HttpRequestFailure) => {
     if (!later) return visit.end('unknown')
     visit.leave(kind === 'timeout')
     void later.then((reply) => {
-      visit.end(reply ? endingOf(reply) : 'unknown')
+      visit.end(reply ? classifyNodeResponse(reply) : 'unknown')
       if (!reply) return
       member.breaker.succeeded()
       member.lastAnswerAt = now()
@@ -244,7 +245,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     const nodes = [name, ...(isLong && isProxied ? [request.node] : [])]
     for (const node of nodes)
       if (node !== null && gate.isStale(node))
-        await attempt(member, quickCall(request, node === name ? null : node), limits)
+        await attempt(member, buildProbeRequest(request, node === name ? null : node), limits)
   }
 
   /** Makes all attempts on one endpoint. A read is retried after a lost connection. */
@@ -252,15 +253,15 @@ export function createTransport(options: TransportOptions): PveTransport {
     try {
       await prove(member, request, limits)
     } catch (failure) {
-      if (!(failure instanceof ExchangeFailure) || !failure.sent) throw failure
-      throw new ExchangeFailure('resting', `${member.endpoint.name} does not answer: ${failure.message}`, {
+      if (!(failure instanceof HttpRequestFailure) || !failure.sent) throw failure
+      throw new HttpRequestFailure('resting', `${member.endpoint.name} does not answer: ${failure.message}`, {
         sent: false,
       })
     }
     try {
       return await attempt(member, request, limits)
     } catch (failure) {
-      if (!(failure instanceof ExchangeFailure) || failure.kind !== 'reset' || !request.reading) throw failure
+      if (!(failure instanceof HttpRequestFailure) || failure.kind !== 'reset' || !request.reading) throw failure
       return attempt(member, request, limits)
     }
   }
@@ -279,7 +280,7 @@ export function createTransport(options: TransportOptions): PveTransport {
       : inOrder
   }
 
-  const toError = (request: TransportRequest, via: string | null, failure: ExchangeFailure): PveError => {
+  const toError = (request: TransportRequest, via: string | null, failure: HttpRequestFailure): PveError => {
     const { kind, message: reason, seenFingerprint, cause } = failure
     const passing = kind === 'unreachable' || kind === 'timeout' || kind === 'reset'
     const retryable = passing && (request.reading || !failure.sent)
@@ -298,7 +299,7 @@ export function createTransport(options: TransportOptions): PveTransport {
 
   const send = async (request: TransportRequest): Promise<TransportReply> => {
     if (request.signal?.aborted)
-      throw toError(request, null, new ExchangeFailure('aborted', 'the call was aborted', { sent: false }))
+      throw toError(request, null, new HttpRequestFailure('aborted', 'the call was aborted', { sent: false }))
     const deadline = performance.now() + (request.timeoutMs ?? timeouts.totalMs)
     let outcome: TransportReply | PveError | undefined
     const asked = candidates(request)
@@ -313,15 +314,19 @@ export function createTransport(options: TransportOptions): PveTransport {
           deadline,
           hasChoice: request.node === null && member !== asked.at(-1),
         })
-        if (!isEntrySick(request, reply)) return reply
+        if (!isEndpointUnhealthy(request, reply)) return reply
         outcome = reply
       } catch (failure) {
-        if (!(failure instanceof ExchangeFailure)) throw failure
+        if (!(failure instanceof HttpRequestFailure)) throw failure
         outcome = toError(request, member.endpoint.name, failure)
         if (!mayFailOver(request, failure)) break
       }
     }
-    outcome ??= toError(request, null, new ExchangeFailure('unreachable', 'no endpoint is available', { sent: false }))
+    outcome ??= toError(
+      request,
+      null,
+      new HttpRequestFailure('unreachable', 'no endpoint is available', { sent: false }),
+    )
     if (outcome instanceof PveError) throw outcome
     return outcome
   }
@@ -335,7 +340,7 @@ export function createTransport(options: TransportOptions): PveTransport {
         members.find(({ endpoint }) => endpoint.name === via) ?? members.find(({ formerName }) => formerName === via)
       if (!member) throw new TypeError(`there is no endpoint ${via}`)
       const { host, port } = member.endpoint
-      const address = `wss://${authority(host, port)}${target}`
+      const address = `wss://${urlAuthority(host, port)}${target}`
       return new WebSocket(address, { protocols: 'binary', dispatcher: member.agent, headers: { ...headers } })
     },
     now,

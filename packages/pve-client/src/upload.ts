@@ -4,9 +4,9 @@ import type { UploadContent } from '@steward/pve-format'
 import * as z from 'zod'
 import { authHeaders, authSecrets, type PveAuth } from './auth.ts'
 import { fillPath } from './form.ts'
-import { readData, readEnvelope } from './reply.ts'
-import type { TransportRequest } from './transport-request.ts'
+import { parseReplyData, parseReplyEnvelope } from './reply.ts'
 import type { PveTransport } from './transport.ts'
+import type { TransportRequest } from './transport-request.ts'
 
 export type Upload = {
   node: string
@@ -60,7 +60,7 @@ export async function uploadFile(transport: PveTransport, auth: PveAuth, upload:
   }
   const reply = await transport.send(request)
   const context = { request, secrets: authSecrets(auth) }
-  return readData(z.string(), readEnvelope(reply, context).data, reply, context)
+  return parseReplyData(z.string(), parseReplyEnvelope(reply, context).data, reply, context)
 }
 
 /** How much is buffered for PVE before reading from the source pauses. */

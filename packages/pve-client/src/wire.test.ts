@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import * as z from 'zod'
 import { AgentFsinfo, GuestConfig } from './schemas/guest.ts'
-import { describeMismatch, flag, list, maybe, numeric, text } from './wire.ts'
+import { describeMismatch, flag, tolerantList, optionalKey, numeric, text } from './wire.ts'
 
 it.each([
   [1, 1],
@@ -22,7 +22,7 @@ it('reads flags in every format of PVE and its proxies, and no others', () => {
 })
 
 it('treats null as absent', () => {
-  const schema = z.object({ a: maybe(text) })
+  const schema = z.object({ a: optionalKey(text) })
   expect(schema.parse({ a: null }).a).toBeUndefined()
   expect(schema.parse({})).toEqual({})
 })
@@ -45,7 +45,7 @@ it('distinguishes the agent’s error from its answer, and names the wrong place
   expect(error && describeMismatch(error, wrong)).toMatch(/^data\.result\[0\]\.total-bytes: .*, got "lots"$/)
 })
 
-const Rows = list(z.object({ iface: text, mtu: maybe(numeric) }))
+const Rows = tolerantList(z.object({ iface: text, mtu: optionalKey(numeric) }))
 
 it('reads the rest of a list with an odd value or an odd row', () => {
   const rows = [{ iface: 'vmbr0', mtu: 'jumbo' }, null, { mtu: 1500 }, { iface: 'vmbr1', mtu: '9000' }]

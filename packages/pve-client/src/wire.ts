@@ -28,21 +28,21 @@ export const flag = z.union([
 const absent = z.null().transform(() => undefined)
 
 /** A key that may be absent; null counts as absent. */
-export const maybe = <S extends z.ZodType>(schema: S) => z.union([schema, absent]).optional()
+export const optionalKey = <S extends z.ZodType>(schema: S) => z.union([schema, absent]).optional()
 
 /**
  * A list in which one odd row does not make the others unreadable. An optional key with an unexpected value counts as
  * absent, and a row without its required keys is left out. If no row can be read, or very many cannot, the reply is not
  * this list at all. Use `z.array` where a missing row would be worse than an error, as for votes.
  */
-export const list = <R extends z.ZodType>(row: R) => rowsOf(row, () => false)
+export const tolerantList = <R extends z.ZodType>(row: R) => rowsOf(row, () => false)
 
 /**
  * A long list whose rows nearly always have the plain types. Each row is first checked against `plain`; only a
  * different one goes through the tolerant `row`, which normalizes it or reports the error. For thousands of rows with
  * unions, this saves most of the time.
  */
-export function longList<R extends z.ZodType>(plain: Readonly<Record<string, 'string' | 'number'>>, row: R) {
+export function fastTolerantList<R extends z.ZodType>(plain: Readonly<Record<string, 'string' | 'number'>>, row: R) {
   const kinds = new Map(Object.entries(plain))
   return rowsOf(row, (value) => isPlain(value, kinds))
 }
@@ -95,7 +95,7 @@ function isPlain(value: unknown, kinds: ReadonlyMap<string, string>): boolean {
 }
 
 /** The schema for calls that return `{"data":null}`, or whose result does not matter. */
-export const nothing = z.unknown().transform(() => null)
+export const ignoredReply = z.unknown().transform(() => null)
 
 /** The id of the started task. */
 export const upidText = z.string().regex(/^UPID:/)

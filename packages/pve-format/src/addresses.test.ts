@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest'
-import { addressAfter, isInNetwork, parseCidr, parseIpv4, plainAddress, isHostAddress, isNear } from './addresses.ts'
+import {
+  offsetAddress,
+  isInNetwork,
+  parseCidr,
+  parseIpv4,
+  normalizeAddress,
+  isHostAddress,
+  isOnLink,
+} from './addresses.ts'
 
 test('addresses and networks', () => {
   expect(parseIpv4('0.0.1.2')?.octets).toEqual([0, 0, 1, 2])
@@ -23,7 +31,7 @@ test('finds addresses in a network, including its first and last', () => {
 })
 
 test('treats different notations of an address as equal', () => {
-  const spelled = (texts: readonly string[]) => [...new Set(texts.map(plainAddress))]
+  const spelled = (texts: readonly string[]) => [...new Set(texts.map(normalizeAddress))]
   expect(spelled(['192.0.2.7', ' 192.0.2.7/24', '::ffff:192.0.2.7', '[::FFFF:C000:207]'])).toEqual(['192.0.2.7'])
   expect(spelled(['fd00::a', 'FD00:0:0::000A/64', '[fd00::a]', 'fd00::a%vmbr0', 'fd00::0.0.0.10'])).toEqual([
     'fd00:0:0:0:0:0:0:a',
@@ -34,12 +42,12 @@ test('treats different notations of an address as equal', () => {
 })
 
 test('returns the following addresses, for both families', () => {
-  expect(addressAfter('192.0.2.7/24', 3)).toBe('192.0.2.10/24')
-  expect(addressAfter('192.0.2.254/24', 1)).toBeNull()
-  expect(addressAfter('2001:db8::20/64', 2)).toBe('2001:db8::22/64')
-  expect(addressAfter('2001:db8:0:1::ffff/64', 1)).toBe('2001:db8:0:1::1:0/64')
-  expect(addressAfter('fd00::ffff/112', 1)).toBeNull()
-  expect(addressAfter('::1/127', 0)).toBe('::1/127')
+  expect(offsetAddress('192.0.2.7/24', 3)).toBe('192.0.2.10/24')
+  expect(offsetAddress('192.0.2.254/24', 1)).toBeNull()
+  expect(offsetAddress('2001:db8::20/64', 2)).toBe('2001:db8::22/64')
+  expect(offsetAddress('2001:db8:0:1::ffff/64', 1)).toBe('2001:db8:0:1::1:0/64')
+  expect(offsetAddress('fd00::ffff/112', 1)).toBeNull()
+  expect(offsetAddress('::1/127', 0)).toBe('::1/127')
 })
 
 test.each([
@@ -67,5 +75,5 @@ test.each([
   ['10.0.0.1', 'fd00::30/64', false],
   ['10.0.0.1', 'dhcp', null],
 ])('%s is near %s: %s', (gateway, address, near) => {
-  expect(isNear(gateway, address)).toBe(near)
+  expect(isOnLink(gateway, address)).toBe(near)
 })

@@ -24,7 +24,7 @@ function prefixOf(cidr: string | null | undefined): number | null {
  * Normalizes an address for comparisons: "FD00::0A/64", "[fd00::a]" and "fd00::a%eth0" are equal, and so are
  * "::ffff:192.0.2.7" and "192.0.2.7". Returns null if the text is not an address.
  */
-export const plainAddress = (text: string | null | undefined): string | null =>
+export const normalizeAddress = (text: string | null | undefined): string | null =>
   parseAddress(text)?.toNormalizedString() ?? null
 
 /** Parses an IPv4 address with a prefix length, such as "192.0.2.7/24". Returns null for anything else. */
@@ -57,7 +57,7 @@ export function isHostAddress(text: string): boolean {
  * Whether the host with `cidr` can reach `address` without a gateway, which is always true of link-local IPv6
  * addresses. Returns null if either cannot be parsed.
  */
-export function isNear(address: string | null | undefined, cidr: string | null | undefined): boolean | null {
+export function isOnLink(address: string | null | undefined, cidr: string | null | undefined): boolean | null {
   const [own, other, prefix] = [parseAddress(cidr), parseAddress(address), prefixOf(cidr)]
   if (own === null || other === null || prefix === null) return null
   if (own.kind() !== other.kind()) return false
@@ -68,7 +68,7 @@ export function isNear(address: string | null | undefined, cidr: string | null |
  * Adds `steps` to an address: "192.0.2.7/24" plus 3 is "192.0.2.10/24", and "fd00::7/64" plus 3 is "fd00::a/64".
  * Returns null if the result is outside the network, or is its broadcast address.
  */
-export function addressAfter(text: string, steps: number): string | null {
+export function offsetAddress(text: string, steps: number): string | null {
   const cidr = parseCidr(text)
   if (cidr !== null) {
     const next = add(cidr.address, steps)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readFetches } from './apt-log.ts'
+import { parseAptUpdateLog } from './apt-log.ts'
 
 // The log of a node without a connection, whose task ended with OK (measured on 9.2).
 const cutOff = [
@@ -14,12 +14,12 @@ const cutOff = [
 ]
 
 test('the first list that was not fetched is named with the reason', () => {
-  expect(readFetches(cutOff)).toEqual({
+  expect(parseAptUpdateLog(cutOff)).toEqual({
     missed: "http://deb.debian.org/debian/dists/trixie/InRelease Temporary failure resolving 'deb.debian.org'",
     some: false,
   })
-  expect(readFetches(['Hit:1 http://deb.debian.org/debian trixie InRelease', ...cutOff]).some).toBe(true)
-  expect(readFetches(['Get:1 http://deb.debian.org/debian trixie InRelease [140 kB]'])).toEqual({
+  expect(parseAptUpdateLog(['Hit:1 http://deb.debian.org/debian trixie InRelease', ...cutOff]).some).toBe(true)
+  expect(parseAptUpdateLog(['Get:1 http://deb.debian.org/debian trixie InRelease [140 kB]'])).toEqual({
     missed: null,
     some: true,
   })

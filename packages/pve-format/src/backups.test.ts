@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { backupLimit, backupsDeletedBy, readBackupName, readKeep } from './backups.ts'
+import { backupLimit, backupsToPrune, parseBackupName, parseRetentionRules } from './backups.ts'
 
 test('a backup’s name contains its guest, on every type of storage', () => {
   const madeAt = Date.UTC(2026, 11, 20, 14, 5, 9) / 1000
-  expect(readBackupName('nas:backup/vzdump-qemu-101-2026_12_20-14_05_09.vma.zst')).toEqual({
+  expect(parseBackupName('nas:backup/vzdump-qemu-101-2026_12_20-14_05_09.vma.zst')).toEqual({
     vmid: 101,
     kind: 'qemu',
     madeAt,
   })
-  expect(readBackupName('local:backup/vzdump-lxc-205-2026_12_20-14_05_09.tar.zst')).toMatchObject({ kind: 'lxc' })
-  expect(readBackupName('pbs:backup/ct/205/2026-12-20T14:05:09Z')).toEqual({ vmid: 205, kind: 'lxc', madeAt })
-  expect(readBackupName('nas:backup/vzdump-qemu-101-before-update.vma.zst')).toMatchObject({ vmid: 101, madeAt: 0 })
-  expect(readBackupName('local:iso/debian.iso')).toBeNull()
+  expect(parseBackupName('local:backup/vzdump-lxc-205-2026_12_20-14_05_09.tar.zst')).toMatchObject({ kind: 'lxc' })
+  expect(parseBackupName('pbs:backup/ct/205/2026-12-20T14:05:09Z')).toEqual({ vmid: 205, kind: 'lxc', madeAt })
+  expect(parseBackupName('nas:backup/vzdump-qemu-101-before-update.vma.zst')).toMatchObject({ vmid: 101, madeAt: 0 })
+  expect(parseBackupName('local:iso/debian.iso')).toBeNull()
 })
 
 test.each([
@@ -21,7 +21,7 @@ test.each([
   [{ 'keep-last': '2' }, 2],
   [undefined, 0],
 ])('reads rules in PVE’s format: %j', (rules, limit) => {
-  expect(backupLimit(readKeep(rules))).toBe(limit)
+  expect(backupLimit(parseRetentionRules(rules))).toBe(limit)
 })
 
 const madeOn = (day: number, hour = 2) => ({
@@ -34,26 +34,28 @@ const daysOf = (volids: readonly string[]) => volids.map((volid) => Number(/2026
 
 test('the newest backups are kept, including the one that is about to be made', () => {
   const three = [madeOn(22), madeOn(21), madeOn(20)]
-  expect(daysOf(backupsDeletedBy(readKeep('keep-last=3'), three, noon))).toEqual([20])
-  expect(backupsDeletedBy(readKeep('keep-last=4'), three, noon)).toEqual([])
-  expect(backupsDeletedBy(readKeep('keep-all=1'), three, noon)).toEqual([])
+  expect(daysOf(backupsToPrune(parseRetentionRules('keep-last=3'), three, noon))).toEqual([20])
+  expect(backupsToPrune(parseRetentionRules('keep-last=4'), three, noon)).toEqual([])
+  expect(backupsToPrune(parseRetentionRules('keep-all=1'), three, noon)).toEqual([])
 })
 
 test('protected and renamed backups are neither deleted nor counted', () => {
   const renamed = { ...madeOn(1), volid: 'nas:backup/vzdump-qemu-101-golden.vma.zst' }
   const backups = [madeOn(22), { ...madeOn(21), protected: true }, renamed, madeOn(20)]
-  expect(daysOf(backupsDeletedBy(readKeep('keep-last=2'), backups, noon))).toEqual([20])
+  expect(daysOf(backupsToPrune(parseRetentionRules('keep-last=2'), backups, noon))).toEqual([20])
 })
 
 test('a rule for days keeps the last backup of each day, and one for weeks those of weeks without a kept day', () => {
   const twice = [madeOn(23, 10), madeOn(23, 2), madeOn(22), madeOn(21)]
   // There will be a newer backup today, so both of this morning's are deleted.
-  expect(backupsDeletedBy(readKeep('keep-daily=2'), twice, noon)).toEqual([
+  expect(backupsToPrune(parseRetentionRules('keep-daily=2'), twice, noon)).toEqual([
     madeOn(23, 10).volid,
     madeOn(23, 2).volid,
     madeOn(21).volid,
   ])
   // 20 December is a Sunday, so it belongs to the week before.
   const weeks = [madeOn(22), madeOn(21), madeOn(20), madeOn(14), madeOn(13)]
-  expect(daysOf(backupsDeletedBy(readKeep('keep-daily=1,keep-weekly=1'), weeks, noon))).toEqual([22, 21, 14, 13])
+  expect(daysOf(backupsToPrune(parseRetentionRules('keep-daily=1,keep-weekly=1'), weeks, noon))).toEqual([
+    22, 21, 14, 13,
+  ])
 })

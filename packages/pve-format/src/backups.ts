@@ -9,7 +9,7 @@ const snapshot = /(?:^|[:/])backup\/(vm|ct)\/(\d{3,9})\/(\S*)/
  * Parses a backup's name; returns null if it names no guest. `madeAt` treats the node's local time as UTC, and is 0 if
  * the name has no time.
  */
-export function readBackupName(volid: string): BackupName | null {
+export function parseBackupName(volid: string): BackupName | null {
   const [, type, vmid, ...time] = file.exec(volid) ?? []
   if (vmid !== undefined) {
     const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0] = time.filter(Boolean).map(Number)
@@ -22,9 +22,9 @@ export function readBackupName(volid: string): BackupName | null {
 }
 
 /** A storage's retention rules per guest: `keep-last`, `keep-daily` and so on. Without rules, all backups are kept. */
-export type Keep = Readonly<Record<string, number>>
+export type RetentionRules = Readonly<Record<string, number>>
 
-export function readKeep(rules: string | Readonly<Record<string, unknown>> | undefined): Keep {
+export function parseRetentionRules(rules: string | Readonly<Record<string, unknown>> | undefined): RetentionRules {
   const pairs =
     typeof rules === 'string' ? rules.split(',').map((rule) => rule.split('=')) : Object.entries(rules ?? {})
   const counts = pairs.flatMap(([name = '', count]): [string, number][] => {
@@ -38,7 +38,7 @@ export function readKeep(rules: string | Readonly<Record<string, unknown>> | und
  * The number of backups per guest at which PVE only makes another if it may delete an older one (pve-manager:
  * PVE/VZDump.pm). 0 means no limit.
  */
-export const backupLimit = (keep: Keep): number => Object.values(keep).reduce((sum, count) => sum + count, 0)
+export const backupLimit = (keep: RetentionRules): number => Object.values(keep).reduce((sum, count) => sum + count, 0)
 
 type Kept = { volid: string; takenAt: number | null; protected: boolean }
 
@@ -68,10 +68,10 @@ function isoWeek(at: Date): string {
  * Backups of one guest that PVE deletes after another one is made at `now` (pve-storage: src/PVE/Storage.pm,
  * prune_mark_backup_group). Days and weeks are those of the node's clock, which is also used in the names.
  */
-export function backupsDeletedBy(keep: Keep, backups: readonly Kept[], now: number): string[] {
+export function backupsToPrune(keep: RetentionRules, backups: readonly Kept[], now: number): string[] {
   if (backupLimit(keep) === 0) return []
   const dated = backups.flatMap(({ volid, takenAt, protected: isProtected }) => {
-    const madeAt = readBackupName(volid)?.madeAt ?? 0
+    const madeAt = parseBackupName(volid)?.madeAt ?? 0
     // PVE does not delete renamed or protected backups.
     return madeAt === 0 || isProtected ? [] : [{ volid, madeAt, ahead: takenAt === null ? 0 : madeAt - takenAt }]
   })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { newsIn } from './changelog.ts'
+import { changelogSince } from './changelog.ts'
 
 const text = `openssl (3.5.4-2) trixie; urgency=medium
 
@@ -20,14 +20,14 @@ openssl (3.5.1-1) trixie; urgency=medium
 `
 
 test('only what is newer than the installed version counts', () => {
-  expect(newsIn(text, '3.5.1-1')).toEqual({
+  expect(changelogSince(text, '3.5.1-1')).toEqual({
     lines: ['* CVE-2026-31007 (out-of-bounds read)', 'and PSA-2026-00012-1', '* new build'],
     fixes: ['CVE-2026-31007', 'PSA-2026-00012-1'],
   })
-  expect(newsIn(text, '3.5.4-1')?.lines).toHaveLength(2)
+  expect(changelogSince(text, '3.5.4-1')?.lines).toHaveLength(2)
 })
 
 test('only the newest entry counts for a package that is not installed yet', () => {
-  expect(newsIn(text, undefined)?.lines).toHaveLength(2)
-  expect(newsIn('E: Unable to locate package openssl\nRC: 100', undefined)).toBeNull()
+  expect(changelogSince(text, undefined)?.lines).toHaveLength(2)
+  expect(changelogSince('E: Unable to locate package openssl\nRC: 100', undefined)).toBeNull()
 })

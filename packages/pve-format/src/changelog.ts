@@ -1,5 +1,5 @@
 /** The changelog lines of an update, and the vulnerabilities that it fixes. */
-export type News = { lines: readonly string[]; fixes: readonly string[] }
+export type ChangelogExcerpt = { lines: readonly string[]; fixes: readonly string[] }
 
 const head = /^\S+ \(([^)]+)\) /
 const hole = /\b(?:CVE-\d{4}-\d{4,7}|PSA-\d{4}-\d{5}(?:-\d+)?|DSA-\d{4}(?:-\d+)?)\b/g
@@ -10,7 +10,7 @@ const linesAtMost = 40
  * none. Returns null if the text is no changelog: PVE returns whatever apt-get printed, even an error (pve-manager:
  * PVE/API2/APT.pm, changelog).
  */
-export function newsIn(text: string, from: string | undefined): News | null {
+export function changelogSince(text: string, from: string | undefined): ChangelogExcerpt | null {
   const lines: string[] = []
   const fixes = new Set<string>()
   let entries = 0

@@ -1,77 +1,98 @@
-export { addressAfter, isInNetwork, isHostAddress, isNear, parseCidr, parseIpv4, plainAddress } from './addresses.ts'
 export {
-  readAppliance,
-  withoutStorage,
+  offsetAddress,
+  isInNetwork,
+  isHostAddress,
+  isOnLink,
+  parseCidr,
+  parseIpv4,
+  normalizeAddress,
+} from './addresses.ts'
+export {
+  parseAppliance,
+  stripStoragePrefix,
   type Appliance,
   type ApplianceDisk,
   type ImportMetadata,
 } from './guest/appliance.ts'
-export { readFetches } from './apt-log.ts'
-export { backupLimit, backupsDeletedBy, readBackupName, readKeep, type BackupName, type Keep } from './backups.ts'
+export { parseAptUpdateLog } from './apt-log.ts'
+export {
+  backupLimit,
+  backupsToPrune,
+  parseBackupName,
+  parseRetentionRules,
+  type BackupName,
+  type RetentionRules,
+} from './backups.ts'
 export { bootDevices, parseBootOrder, printBootOrder, systemDisk } from './guest/boot-order.ts'
-export { type News, newsIn } from './changelog.ts'
+export { type ChangelogExcerpt, changelogSince } from './changelog.ts'
 export type { ConfigValues } from './guest/config.ts'
-export { numbered } from './guest/config.ts'
-export { readConfigText } from './guest/config-text.ts'
-export { devicesIn, type Device, type MappingRow, type PciRow, type UsbRow } from './guest/devices.ts'
+export { sortedNumberedKeys } from './guest/config.ts'
+export { parseGuestConfigFile } from './guest/config-text.ts'
+export {
+  listPassthroughDevices,
+  type PassthroughDevice,
+  type MappingRow,
+  type PciRow,
+  type UsbRow,
+} from './guest/devices.ts'
 export { isDataDisk, isDiskKey, isHostPath, parseDisk, parseDisks, type Disk, type DiskRole } from './guest/disks.ts'
-export { agentAddresses, fixedAddress, fixedAddresses } from './guest/guest-address.ts'
-export { usualWebPage } from './guest/known-apps.ts'
-export { likelyWebPage, toWebPage, webPageIn, withWebPage } from './guest/web-page.ts'
-export { ownValue } from './own-value.ts'
-export { maySleep } from './node-disks.ts'
-export { identityIn, isSameGuest, nameIn } from './guest/identity.ts'
+export { reachableAgentAddresses, staticIpv4Of, staticIpsOf } from './guest/guest-address.ts'
+export { defaultAppUrl } from './guest/known-apps.ts'
+export { guessWebPageFromNotes, normalizeWebPageUrl, findWebPageInNotes, setWebPageInNotes } from './guest/web-page.ts'
+export { getOwnProperty } from './own-value.ts'
+export { diskMaySpinDown } from './node-disks.ts'
+export { guestIdentitySettings, isSameGuest, configuredGuestName } from './guest/identity.ts'
 export {
   hasAddress,
-  interfaceSettings,
+  interfaceSettingKeys,
   isWireless,
-  portsOf,
-  readInterface,
-  readNetworkChanges,
-  usersOf,
-  withUnder,
-  type Interface,
+  parsePortList,
+  parseNodeInterface,
+  parseNetworkDiff,
+  dependentInterfaces,
+  interfaceWithDependencies,
+  type NodeInterface,
   type InterfaceChange,
 } from './interfaces.ts'
 export {
   aclByPath,
   inOneSpelling,
-  hiddenLine,
-  isRawKey,
-  keptLine,
-  rawSettings,
-  withoutSecretLines,
-  rolesIn,
+  maskedValue,
+  isRawLxcKey,
+  redactSetting,
+  groupRawLxcSettings,
+  withoutSecretSettings,
+  parseAclRoles,
   settingsById,
-  settingsIn,
-  type KeptSettings,
+  storableSettingsOf,
+  type StoredSettings,
 } from './kept-settings.ts'
-export { judgeKernel, type KernelState } from './kernel.ts'
-export { isNetworkKey, parseNetwork, parseNetworks, type Network } from './guest/networks.ts'
-export { isOff, isOn, parseProperty, printProperty, withOption, type Property } from './property.ts'
+export { compareKernels, type KernelState } from './kernel.ts'
+export { isNetworkKey, parseNetwork, parseNetworks, type GuestNetworkCard } from './guest/networks.ts'
+export { isPveFalse, isPveTrue, parseProperty, printProperty, withOption, type PropertyString } from './property.ts'
 export type * from './pass-through-replies.ts'
-export { isAtLeast } from './releases.ts'
+export { isVersionAtLeast } from './releases.ts'
 export type * from './replies.ts'
 export { isSnapshotName, suggestSnapshotName } from './guest/snapshot-name.ts'
-export { inGib, parseSize, printSize, sizeText } from './size.ts'
-export { bytesIn, parseTypedSize, typedInGib, type SizeUnit } from './typed-size.ts'
-export { keepsFiles } from './storage-kinds.ts'
-export { capacityOf, usageRatio, freeOf } from './storage-room.ts'
-export { isUploadName, uploadName, type UploadContent } from './upload-name.ts'
+export { bytesToGib, parseSize, formatPveSize, formatDisplaySize } from './size.ts'
+export { bytesPerUnit, parseSizeInput, formatSizeInput, type SizeUnit } from './typed-size.ts'
+export { isFileBasedStorage } from './storage-kinds.ts'
+export { usableCapacityOf, usageRatio, availableSpaceOf } from './storage-room.ts'
+export { isValidUploadName, normalizeUploadName, type UploadContent } from './upload-name.ts'
 export { isPublicKeyLine } from './public-key.ts'
 export { parseUpid, printUpid, type Upid } from './upid.ts'
-export { bootDifference, type BootDifference } from './guest/boot-difference.ts'
-export { baseOf, isCloudInitVolume, ownerOfVolume, parseVolume, printVolume, type Volume } from './volume.ts'
-export { keysOf } from './ssh-keys.ts'
+export { findBootDifference, type BootDifference } from './guest/boot-difference.ts'
+export { baseTemplateVmid, isCloudInitVolume, ownerOfVolume, parseVolume, printVolume, type Volume } from './volume.ts'
+export { decodeSshKeys } from './ssh-keys.ts'
 export {
-  agentIsOn,
-  isEnabled,
+  isAgentEnabled,
+  isSettingEnabled,
   isOffByDefault,
-  memoryIn,
+  configuredMemoryMib,
   parseAgent,
   parseCpuType,
   parseStartup,
-  settingOf,
-  withDefaultKey,
+  settingOrDefault,
+  parseWithDefaultKey,
 } from './guest/guest-settings.ts'
-export { canRevert, checkGuestRevert, pathsIn, revertibleKeys, type Obstacle } from './revert.ts'
+export { canRevert, checkGuestRevert, parseExcludedPaths, revertibleKeys, type RevertObstacle } from './revert.ts'

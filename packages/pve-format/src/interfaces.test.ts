@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readInterface, readNetworkChanges, withUnder } from './interfaces.ts'
+import { parseNodeInterface, parseNetworkDiff, interfaceWithDependencies } from './interfaces.ts'
 
 const head = '--- /etc/network/interfaces\t2026-11-22\n+++ /etc/network/interfaces.new\t2026-11-22\n'
 const notice =
@@ -19,7 +19,7 @@ test('pending changes are grouped by interface', () => {
 +iface vmbr1 inet manual
 +\tbridge-ports none
 `
-  expect(readNetworkChanges(diff)).toEqual([
+  expect(parseNetworkDiff(diff)).toEqual([
     { name: 'vmbr0', kind: 'changed', before: ['bridge-ports enp2s0'], after: ['bridge-ports enp2s0 enp3s0'] },
     { name: 'vmbr1', kind: 'new', before: [], after: ['auto', 'inet manual', 'bridge-ports none'] },
   ])
@@ -32,12 +32,12 @@ test('lines that PVE only moves, or adds for a card, are not changes', () => {
 +
 +iface enp3s0 inet manual
 `
-  expect(readNetworkChanges(diff)).toEqual([])
+  expect(parseNetworkDiff(diff)).toEqual([])
 })
 
 test('lines whose interface is not in the diff have none', () => {
   const diff = `${head}@@ -20,3 +20,3 @@\n \tbridge-fd 0\n-\tmtu 1500\n+\tmtu 9000\n`
-  expect(readNetworkChanges(diff)).toEqual([{ name: null, kind: 'changed', before: ['mtu 1500'], after: ['mtu 9000'] }])
+  expect(parseNetworkDiff(diff)).toEqual([{ name: null, kind: 'changed', before: ['mtu 1500'], after: ['mtu 9000'] }])
 })
 
 test('a VLAN on a bridge over a bond depends on all of them', () => {
@@ -45,6 +45,6 @@ test('a VLAN on a bridge over a bond depends on all of them', () => {
     { iface: 'vmbr0.20', type: 'vlan' },
     { iface: 'vmbr0', type: 'bridge', bridge_ports: 'bond0' },
     { iface: 'bond0', type: 'bond', slaves: 'enp2s0 enp3s0' },
-  ].map(readInterface)
-  expect(withUnder('vmbr0.20', all)).toEqual(['vmbr0.20', 'vmbr0', 'bond0', 'enp2s0', 'enp3s0'])
+  ].map(parseNodeInterface)
+  expect(interfaceWithDependencies('vmbr0.20', all)).toEqual(['vmbr0.20', 'vmbr0', 'bond0', 'enp2s0', 'enp3s0'])
 })

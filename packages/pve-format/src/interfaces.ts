@@ -1,11 +1,11 @@
 import type { NetworkInterface } from './replies.ts'
 
 /** Splits PVE's list of port names; `none` is the empty list. */
-export const portsOf = (text: string | undefined): string[] =>
+export const parsePortList = (text: string | undefined): string[] =>
   (text ?? '').split(/[\s,;]+/).filter((port) => port !== '' && port !== 'none')
 
 /** An interface of a node, with all settings that can be sent back to PVE. */
-export type Interface = {
+export type NodeInterface = {
   name: string
   /** PVE's type: bridge, bond, vlan, eth, OVSBridge … */
   type: string
@@ -27,7 +27,7 @@ export type Interface = {
 }
 
 /** The settings that PVE's calls accept for an interface. */
-export const interfaceSettings: readonly string[] = [
+export const interfaceSettingKeys: readonly string[] = [
   'autostart',
   'cidr',
   'gateway',
@@ -46,9 +46,9 @@ export const interfaceSettings: readonly string[] = [
   'comments',
 ]
 
-export function readInterface(row: NetworkInterface): Interface {
+export function parseNodeInterface(row: NetworkInterface): NodeInterface {
   const values = new Map<string, unknown>(Object.entries(row))
-  const settings = interfaceSettings.flatMap((name) => {
+  const settings = interfaceSettingKeys.flatMap((name) => {
     const value = values.get(name)
     const text = typeof value === 'string' || typeof value === 'number' ? String(value).trim() : ''
     return text === '' || text === 'none' ? [] : [[name, text] as const]
@@ -58,7 +58,7 @@ export function readInterface(row: NetworkInterface): Interface {
     type: row.type,
     active: row.active === 1,
     missing: row.exists === 0 && row.active !== 1,
-    ports: portsOf(row.bridge_ports ?? row.slaves),
+    ports: parsePortList(row.bridge_ports ?? row.slaves),
     device: row['vlan-raw-device'] ?? deviceIn(row.iface),
     automatic: row.method === 'dhcp',
     automatic6: row.method6 === 'dhcp' || row.method6 === 'auto',
@@ -70,16 +70,20 @@ export function readInterface(row: NetworkInterface): Interface {
 const deviceIn = (name: string): string | null => /^(.+)\.\d+$/.exec(name)?.[1] ?? null
 
 /** Lists an interface and everything that it depends on: a bridge's ports, a bond's members, a VLAN's parent. */
-export function withUnder(name: string, all: readonly Interface[], above: readonly string[] = []): string[] {
+export function interfaceWithDependencies(
+  name: string,
+  all: readonly NodeInterface[],
+  above: readonly string[] = [],
+): string[] {
   if (above.includes(name)) return []
   const found = all.find((one) => one.name === name)
   const device = found ? found.device : deviceIn(name)
   const under = [...(found?.ports ?? []), ...(device === null ? [] : [device])]
-  return [...new Set([name, ...under.flatMap((one) => withUnder(one, all, [...above, name]))])]
+  return [...new Set([name, ...under.flatMap((one) => interfaceWithDependencies(one, all, [...above, name]))])]
 }
 
 /** Interfaces that directly depend on this one: a bridge or bond with it as a port, or a VLAN on it. */
-export const usersOf = (name: string, all: readonly Interface[]): Interface[] =>
+export const dependentInterfaces = (name: string, all: readonly NodeInterface[]): NodeInterface[] =>
   all.filter((one) => one.name !== name && (one.ports.includes(name) || one.device === name))
 
 /**
@@ -89,7 +93,7 @@ export const usersOf = (name: string, all: readonly Interface[]): Interface[] =>
 export const isWireless = (name: string): boolean => name.startsWith('wl')
 
 /** Whether the interface has the node's own address, ignoring the prefix length. */
-export const hasAddress = ({ settings }: Interface, address: string): boolean =>
+export const hasAddress = ({ settings }: NodeInterface, address: string): boolean =>
   [settings['cidr'], settings['cidr6']].some((text) => text?.split('/')[0] === address)
 
 /** The pending changes of one interface, as options of /etc/network/interfaces. */
@@ -105,7 +109,7 @@ export type InterfaceChange = {
 type Side = { header: boolean; lines: string[] }
 
 /** Parses PVE's unified diff of pending changes. */
-export function readNetworkChanges(diff: string): InterfaceChange[] {
+export function parseNetworkDiff(diff: string): InterfaceChange[] {
   const found = new Map<string | null, { before: Side; after: Side }>()
   const of = (name: string | null) => {
     const known = found.get(name) ?? { before: { header: false, lines: [] }, after: { header: false, lines: [] } }

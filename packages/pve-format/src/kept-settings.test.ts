@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import {
   aclByPath,
-  hiddenLine,
+  maskedValue,
   inOneSpelling,
-  keptLine,
-  rawSettings,
-  rolesIn,
+  redactSetting,
+  groupRawLxcSettings,
+  parseAclRoles,
   settingsById,
-  settingsIn,
+  storableSettingsOf,
 } from './kept-settings.ts'
 
 test('the order in which PVE prints a list does not count as a difference', () => {
@@ -31,8 +31,8 @@ test('a structured value is written as PVE accepts it, however it was read or st
 
 test('passwords are left out, also among free options', () => {
   const kept = (row: Record<string, unknown>) =>
-    Object.entries(settingsIn(row, /^$/)).flatMap(([key, line]) => (line === hiddenLine ? [] : key))
-  expect(settingsIn({ password: 'a', options: 'password=a' }, /^$/)).toEqual({ options: hiddenLine })
+    Object.entries(storableSettingsOf(row, /^$/)).flatMap(([key, line]) => (line === maskedValue ? [] : key))
+  expect(storableSettingsOf({ password: 'a', options: 'password=a' }, /^$/)).toEqual({ options: maskedValue })
   expect(kept({ password: 'a', 'encryption-key': 'b', options: 'vers=3,password=c', username: 'd' })).toEqual([
     'username',
   ])
@@ -55,7 +55,7 @@ test('the access list names the roles of each holder on each path', () => {
     '/vms': { 'mia@pve': 'PVEAuditor, PVEVMUser (propagate=0)' },
     '/': { '@admins': 'Administrator' },
   })
-  expect(Object.fromEntries(rolesIn(acl.get('/vms')?.['mia@pve'] ?? null))).toEqual({
+  expect(Object.fromEntries(parseAclRoles(acl.get('/vms')?.['mia@pve'] ?? null))).toEqual({
     PVEAuditor: true,
     PVEVMUser: false,
   })
@@ -68,21 +68,21 @@ test.each([
   'env MYSQL_PWD=horse app',
   'app --db postgres://lena:horse@db/app',
 ])('the command of a container is hidden if it has a password: %s', (line) => {
-  expect(keptLine('entrypoint', line)).toBe(hiddenLine)
+  expect(redactSetting('entrypoint', line)).toBe(maskedValue)
 })
 
 test('of raw lines with the same key, only those with a secret are hidden', () => {
   const tun = '/dev/net/tun dev/net/tun none bind,create=file'
-  const settings = rawSettings([
+  const settings = groupRawLxcSettings([
     ['lxc.mount.entry', tun],
     ['lxc.environment', 'A=horse'],
     ['lxc.mount.entry', '//nas/a a cifs password=horse 0 0'],
     ['lxc.keyring.session', '0'],
     ['lxc.cap.drop', ''],
   ])
-  expect(Object.entries(settings).map(([key, line]) => [key, keptLine(key, line)])).toEqual([
-    ['lxc.mount.entry', `${tun}\n${hiddenLine}`],
-    ['lxc.environment', hiddenLine],
+  expect(Object.entries(settings).map(([key, line]) => [key, redactSetting(key, line)])).toEqual([
+    ['lxc.mount.entry', `${tun}\n${maskedValue}`],
+    ['lxc.environment', maskedValue],
     ['lxc.keyring.session', '0'],
     ['lxc.cap.drop', ''],
   ])

@@ -1,5 +1,5 @@
 /** An object's stored settings, with PVE's names and in the format that its API accepts. An absent key is not set. */
-export type KeptSettings = Readonly<Record<string, string>>
+export type StoredSettings = Readonly<Record<string, string>>
 type Row = Readonly<Record<string, unknown>>
 
 /** Passwords, keys and tokens are never stored. SSH keys are public, but identify their owners. */
@@ -13,20 +13,20 @@ const secretOption =
   /(pass(word|wd|phrase)?|pwd|secret|token|psk|auth|(\b|_|api)key\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
 
 /** Replaces a free-form setting that contains a password, to record that it is set without storing it. */
-export const hiddenLine = '********'
+export const maskedValue = '********'
 
 /** Removes secrets from a setting before it is stored. Returns null if it must not be stored at all. */
-export function keptLine(key: string, line: string): string | null {
-  if (isRawKey(key)) return keptRawLines(key, line)
+export function redactSetting(key: string, line: string): string | null {
+  if (isRawLxcKey(key)) return keptRawLines(key, line)
   if (secretKey.test(key) || privateKey.test(line)) return null
-  return freeOptions.test(key) && secretOption.test(line) ? hiddenLine : line
+  return freeOptions.test(key) && secretOption.test(line) ? maskedValue : line
 }
 
 /** Whether this is a container's raw `lxc.*` setting. PVE's API shows those, but cannot set them. */
-export const isRawKey = (key: string): boolean => key.startsWith('lxc.')
+export const isRawLxcKey = (key: string): boolean => key.startsWith('lxc.')
 
 /** Groups raw `lxc.*` pairs by key. A key may occur several times, so its values are joined with newlines. */
-export const rawSettings = (pairs: readonly (readonly string[])[]): KeptSettings =>
+export const groupRawLxcSettings = (pairs: readonly (readonly string[])[]): StoredSettings =>
   Object.fromEntries(
     [...Map.groupBy(pairs, ([key = '']) => key)].map(([key, own]) => [
       key,
@@ -38,13 +38,13 @@ export const rawSettings = (pairs: readonly (readonly string[])[]): KeptSettings
 const keptRawLines = (key: string, lines: string): string =>
   lines
     .split('\n')
-    .map((line) => (key.startsWith('lxc.environment') || secretOption.test(line) ? hiddenLine : line))
+    .map((line) => (key.startsWith('lxc.environment') || secretOption.test(line) ? maskedValue : line))
     .join('\n')
 
-export const withoutSecretLines = (settings: KeptSettings): KeptSettings =>
+export const withoutSecretSettings = (settings: StoredSettings): StoredSettings =>
   Object.fromEntries(
     Object.entries(settings).flatMap(([key, line]) => {
-      const kept = keptLine(key, line)
+      const kept = redactSetting(key, line)
       return kept === null ? [] : [[key, kept]]
     }),
   )
@@ -73,26 +73,26 @@ function partsInJson(line: string): unknown {
 }
 
 /** The row's settings without secrets, and without the keys that `left` matches. */
-export const settingsIn = (row: Row, left: RegExp): KeptSettings =>
+export const storableSettingsOf = (row: Row, left: RegExp): StoredSettings =>
   Object.fromEntries(
     Object.entries(row).flatMap(([key, value]) => {
       if (value === undefined || value === null || left.test(key)) return []
-      const line = keptLine(key, inOneSpelling(key, value))
+      const line = redactSetting(key, inOneSpelling(key, value))
       return line ? [[key, line]] : []
     }),
   )
 
 /** Indexes the settings of the objects in a PVE list by their ids. */
-export const settingsById = (rows: readonly Row[], id: string): Map<string, KeptSettings> => {
+export const settingsById = (rows: readonly Row[], id: string): Map<string, StoredSettings> => {
   const left = new RegExp(`^(${id}|digest|next-run)$`)
-  return new Map(rows.map((row) => [String(row[id]), settingsIn(row, left)]))
+  return new Map(rows.map((row) => [String(row[id]), storableSettingsOf(row, left)]))
 }
 
 type AclRow = { path: string; type: string; ugid: string; roleid: string; propagate?: number | undefined }
 const onlyHere = ' (propagate=0)'
 
 /** The access list by path: each user, token and `@group` with its roles, such as `PVEAuditor, PVEVMUser`. */
-export function aclByPath(rows: readonly AclRow[]): Map<string, KeptSettings> {
+export function aclByPath(rows: readonly AclRow[]): Map<string, StoredSettings> {
   const holderOf = ({ type, ugid }: AclRow) => (type === 'group' ? `@${ugid}` : ugid)
   const printRoles = (own: readonly AclRow[]) =>
     own
@@ -108,5 +108,5 @@ export function aclByPath(rows: readonly AclRow[]): Map<string, KeptSettings> {
 }
 
 /** The roles in a line of `aclByPath`, each with whether it is inherited. */
-export const rolesIn = (line: string | null): Map<string, boolean> =>
+export const parseAclRoles = (line: string | null): Map<string, boolean> =>
   new Map((line?.split(', ') ?? []).map((role) => [role.replace(onlyHere, ''), !role.endsWith(onlyHere)]))

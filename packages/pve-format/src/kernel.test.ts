@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeKernel } from './kernel.ts'
+import { compareKernels } from './kernel.ts'
 
 const kernel = (version: string, CurrentState = 'Installed') => ({ Package: `proxmox-kernel-${version}`, CurrentState })
 
@@ -10,16 +10,16 @@ test('an installed kernel that is newer than the running one requires a restart'
     kernel('7.0'),
     kernel('7.2.0-1-pve', 'NotInstalled'),
   ]
-  expect(judgeKernel(packages, '7.0.9-1-pve')).toEqual({
+  expect(compareKernels(packages, '7.0.9-1-pve')).toEqual({
     running: '7.0.9-1-pve',
     newest: '7.0.14-1-pve',
     rebootNeeded: true,
   })
-  expect(judgeKernel(packages, '7.0.14-1-pve').rebootNeeded).toBe(false)
+  expect(compareKernels(packages, '7.0.14-1-pve').rebootNeeded).toBe(false)
 })
 
 test('without an installed kernel in the list, the result is unknown', () => {
-  expect(judgeKernel([{ Package: 'proxmox-ve', RunningKernel: '7.0.14-1-pve' }], undefined)).toEqual({
+  expect(compareKernels([{ Package: 'proxmox-ve', RunningKernel: '7.0.14-1-pve' }], undefined)).toEqual({
     running: '7.0.14-1-pve',
     newest: null,
     rebootNeeded: null,

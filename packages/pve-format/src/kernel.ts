@@ -7,7 +7,7 @@ export type KernelState = { running: string | null; newest: string | null; reboo
 const image = /^(?:proxmox|pve)-kernel-(\d+(?:\.\d+)+-\d+-pve)(?:-signed)?$/
 
 /** Compares the running kernel with the newest installed one. null if PVE's data is not sufficient. */
-export function judgeKernel(packages: readonly Installed[], release?: string): KernelState {
+export function compareKernels(packages: readonly Installed[], release?: string): KernelState {
   const told = packages.find((one) => one.RunningKernel !== undefined)?.RunningKernel
   const running = release ?? told ?? null
   const installed = packages.flatMap((one) => {

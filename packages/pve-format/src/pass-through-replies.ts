@@ -41,7 +41,7 @@ export type PassThroughReplies = {
   nodeConfig: { description?: string | undefined }
   nodeServices: readonly Service[]
   nodeDisks: readonly NodeDisk[]
-  nodeTemplates: readonly ListedTemplate[]
+  nodeTemplates: readonly DownloadableTemplate[]
   nodeNetwork: readonly NetworkInterface[]
   nodeCertificates: readonly Certificate[]
   nodePackages: readonly Package[]
@@ -112,7 +112,7 @@ export type AgentInterfaces = {
 }
 
 /** An appliance template that PVE can download. `template` is the name of its file. */
-export type ListedTemplate = { template: string; headline?: string | undefined; section?: string | undefined }
+export type DownloadableTemplate = { template: string; headline?: string | undefined; section?: string | undefined }
 
 export type PackageUpdate = {
   Package: string

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseBootOrder, printBootOrder } from './guest/boot-order.ts'
-import { isOn, parseProperty, printProperty, withOption } from './property.ts'
+import { isPveTrue, parseProperty, printProperty, withOption } from './property.ts'
 
 test.each([
   ['local-lvm:vm-100-disk-0,discard=on,size=32G', 'local-lvm:vm-100-disk-0', { discard: 'on', size: '32G' }],
@@ -52,6 +52,6 @@ test('reads an order of devices', () => {
 })
 
 test('recognizes PVE’s values for yes', () => {
-  expect(['1', 'on', 'yes', 'True'].every(isOn)).toBe(true)
-  expect(['0', 'off', '', '10', undefined].some(isOn)).toBe(false)
+  expect(['1', 'on', 'yes', 'True'].every(isPveTrue)).toBe(true)
+  expect(['0', 'off', '', '10', undefined].some(isPveTrue)).toBe(false)
 })

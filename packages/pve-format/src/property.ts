@@ -2,9 +2,9 @@
  * A property string such as `local-lvm:vm-100-disk-0,discard=on,size=32G`: an optional unnamed first value, then
  * options in order (pve-common: src/PVE/JSONSchema.pm, parse_property_string).
  */
-export type Property = { first: string | null; options: Readonly<Record<string, string>> }
+export type PropertyString = { first: string | null; options: Readonly<Record<string, string>> }
 
-export function parseProperty(text: string): Property {
+export function parseProperty(text: string): PropertyString {
   let first: string | null = null
   const options: Record<string, string> = {}
   for (const [index, part] of text.split(',').entries()) {
@@ -16,7 +16,7 @@ export function parseProperty(text: string): Property {
   return { first: first === '' ? null : first, options }
 }
 
-export const printProperty = ({ first, options }: Property): string =>
+export const printProperty = ({ first, options }: PropertyString): string =>
   [...(first === null ? [] : [first]), ...Object.entries(options).map(([name, value]) => `${name}=${value}`)].join(',')
 
 /** Sets one option of a property string, or removes it if `value` is null. The other options keep their order. */
@@ -30,6 +30,6 @@ export function withOption(text: string, name: string, value: string | null): st
  * Whether a PVE boolean is true. PVE writes 1, but also accepts on, yes and true (pve-common: src/PVE/JSONSchema.pm,
  * parse_boolean).
  */
-export const isOn = (text: string | undefined): boolean => /^(1|on|yes|true)$/i.test(text ?? '')
+export const isPveTrue = (text: string | undefined): boolean => /^(1|on|yes|true)$/i.test(text ?? '')
 /** Not the opposite of `isOn`: a setting that is absent has its default, and is neither. */
-export const isOff = (text: string | undefined): boolean => /^(0|off|no|false)$/i.test(text ?? '')
+export const isPveFalse = (text: string | undefined): boolean => /^(0|off|no|false)$/i.test(text ?? '')

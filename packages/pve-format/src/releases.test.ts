@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isAtLeast } from './releases.ts'
+import { isVersionAtLeast } from './releases.ts'
 
 test.each([
   ['8.4.1', true],
@@ -15,5 +15,5 @@ test.each([
   ['', false],
   ['unknown', false],
 ])('%s is 8.4 or newer: %s', (version, expected) => {
-  expect(isAtLeast(version, '8.4')).toBe(expected)
+  expect(isVersionAtLeast(version, '8.4')).toBe(expected)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hiddenLine } from './kept-settings.ts'
+import { maskedValue } from './kept-settings.ts'
 import { canRevert, checkGuestRevert } from './revert.ts'
 
 const vm = {
@@ -24,7 +24,7 @@ test.each([
 
 test.each([
   [vm, 'args', '-S', 'hidden'],
-  [container, 'entrypoint', hiddenLine, 'hidden'],
+  [container, 'entrypoint', maskedValue, 'hidden'],
   [container, 'lxc.cap.drop', '', 'raw'],
   [container, 'unprivileged', null, 'fixed'],
   [container, 'ostype', null, 'fixed'],

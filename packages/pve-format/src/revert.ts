@@ -1,14 +1,14 @@
 import { parseBootOrder } from './guest/boot-order.ts'
 import type { ConfigValues } from './guest/config.ts'
 import { isDiskKey, isHostPath, parseDisk, parseDisks } from './guest/disks.ts'
-import { hiddenLine, isRawKey, keptLine, type KeptSettings } from './kept-settings.ts'
+import { maskedValue, isRawLxcKey, redactSetting, type StoredSettings } from './kept-settings.ts'
 import { withOption } from './property.ts'
 
 /** Settings by their keys; null: not set. */
 type Lines = Readonly<Record<string, string | null>>
 
 /** Why a guest setting cannot be reverted. */
-export type Obstacle = 'hidden' | 'raw' | 'fixed' | 'volume' | 'size' | 'boot'
+export type RevertObstacle = 'hidden' | 'raw' | 'fixed' | 'volume' | 'size' | 'boot'
 
 const anyOf = (keys: string) => new RegExp(`^(${keys.trim().split(/\s+/).join('|').replaceAll('#', '\\d+')})$`)
 
@@ -34,8 +34,11 @@ const requiredInContainer = /^(memory|ostype|rootfs)$/
  * including pending changes. `unusedN` is in neither group: PVE writes these lines when disks are attached and
  * detached, and removing one would destroy its volume.
  */
-export function checkGuestRevert(lines: Lines, now: ConfigValues): { possible: Lines; left: Map<string, Obstacle> } {
-  const left = new Map<string, Obstacle>()
+export function checkGuestRevert(
+  lines: Lines,
+  now: ConfigValues,
+): { possible: Lines; left: Map<string, RevertObstacle> } {
+  const left = new Map<string, RevertObstacle>()
   const possible: Record<string, string | null> = {}
   for (const [key, line] of Object.entries(lines)) {
     if (key.startsWith('unused')) continue
@@ -52,14 +55,14 @@ export function checkGuestRevert(lines: Lines, now: ConfigValues): { possible: L
 }
 
 const isHidden = (key: string, line: string | null | undefined): boolean =>
-  typeof line === 'string' && (line === hiddenLine || keptLine(key, line) !== line)
+  typeof line === 'string' && (line === maskedValue || redactSetting(key, line) !== line)
 
 type Change = { lines: Lines; now: ConfigValues }
 
-function obstacleTo(key: string, line: string | null, change: Change): Obstacle | null {
+function obstacleTo(key: string, line: string | null, change: Change): RevertObstacle | null {
   const { now } = change
   const isContainer = 'rootfs' in now
-  if (isRawKey(key)) return 'raw'
+  if (isRawLxcKey(key)) return 'raw'
   // An undo could not restore a hidden value once it is overwritten.
   if (isHidden(key, line) || isHidden(key, now[key])) return 'hidden'
   if (!(isContainer ? ofContainer : ofVm).test(key)) return 'fixed'
@@ -67,7 +70,7 @@ function obstacleTo(key: string, line: string | null, change: Change): Obstacle 
   return isDiskKey(key) ? diskObstacle(key, line, change) : null
 }
 
-function diskObstacle(key: string, line: string, { lines, now }: Change): Obstacle | null {
+function diskObstacle(key: string, line: string, { lines, now }: Change): RevertObstacle | null {
   const former = parseDisk(key, line)
   const present = now[key]
   if (present !== undefined && parseDisk(key, present).volume === former.volume)
@@ -109,7 +112,7 @@ const fixedByType = new Map([
 ])
 
 /** Parses a backup job's excluded paths. They are stored as a JSON list; any other string is a single path. */
-export const pathsIn = (line: string): string[] =>
+export const parseExcludedPaths = (line: string): string[] =>
   !line.startsWith('[')
     ? [line]
     : [...line.matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, path = '']) => path.replaceAll(/\\(.)/g, '$1'))
@@ -120,8 +123,8 @@ type Setting = { key: string; line: string | null }
  * Whether this setting of a storage, HA resource or backup job can be reverted with one call, and that undone with
  * another.
  */
-export function canRevert(kind: keyof typeof revertibleKeys, { key, line }: Setting, now: KeptSettings): boolean {
+export function canRevert(kind: keyof typeof revertibleKeys, { key, line }: Setting, now: StoredSettings): boolean {
   const lines = [line, now[key]].filter((one) => typeof one === 'string')
-  if (!revertibleKeys[kind].has(key) || lines.includes(hiddenLine)) return false
+  if (!revertibleKeys[kind].has(key) || lines.includes(maskedValue)) return false
   return kind !== 'storage' || !fixedByType.get(now['type'] ?? '')?.has(key)
 }

@@ -10,7 +10,7 @@ export function parseSize(text: string | undefined): number | null {
  * Bytes in the largest unit without decimals, as PVE writes them, up to T (pve-common: src/PVE/JSONSchema.pm,
  * format_size).
  */
-export function printSize(bytes: number): string {
+export function formatPveSize(bytes: number): string {
   let figure = bytes
   let unit = 0
   while (unit < 4 && figure >= 1024 && figure % 1024 === 0) {
@@ -20,7 +20,7 @@ export function printSize(bytes: number): string {
   return `${figure}${units[unit]}`
 }
 /** Converts bytes to GiB for display: 32.5, or 0.047 for a 48 MiB disk, which must not become 0. */
-export function inGib(bytes: number): number {
+export function bytesToGib(bytes: number): number {
   const exact = bytes / 1024 ** 3
   return exact >= 1 ? Math.round(exact * 10) / 10 : Number(exact.toPrecision(2))
 }
@@ -28,7 +28,7 @@ export function inGib(bytes: number): number {
 const shown = ['B', 'KiB', 'MiB', 'GiB'] as const
 
 /** Formats a size for display: 41 B, 48 MiB, 1.5 GiB. GiB is the largest unit. */
-export function sizeText(bytes: number): string {
+export function formatDisplaySize(bytes: number): string {
   const step = bytes < 1 ? 0 : Math.min(Math.floor(Math.log2(bytes) / 10), shown.length - 1)
   return `${Number((bytes / 1024 ** step).toFixed(step === 3 ? 2 : 0))} ${shown[step] ?? 'B'}`
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { keysOf } from './ssh-keys.ts'
+import { decodeSshKeys } from './ssh-keys.ts'
 
 test('reads keys with a comment in either encoding', () => {
-  expect(keysOf('ssh-ed25519%20AAAA%20J%C3%B6rg%0A')).toBe('ssh-ed25519 AAAA Jörg')
-  expect(keysOf('ssh-ed25519%20AAAA%20J%F6rg')).toBe('ssh-ed25519 AAAA Jörg')
-  expect(keysOf(undefined)).toBe('')
+  expect(decodeSshKeys('ssh-ed25519%20AAAA%20J%C3%B6rg%0A')).toBe('ssh-ed25519 AAAA Jörg')
+  expect(decodeSshKeys('ssh-ed25519%20AAAA%20J%F6rg')).toBe('ssh-ed25519 AAAA Jörg')
+  expect(decodeSshKeys(undefined)).toBe('')
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { usageRatio, freeOf } from './storage-room.ts'
+import { usageRatio, availableSpaceOf } from './storage-room.ts'
 
 test('blocks that are reserved for root do not count as space', () => {
   expect(usageRatio({ used: 95, max: 100, free: 0 })).toBe(1)
@@ -13,7 +13,7 @@ test('until the free space is known, usage is calculated from the total size', (
 })
 
 test('the free space is PVE’s value, or the difference until that is known', () => {
-  expect(freeOf({ used: 28, max: 270, free: 80 })).toBe(80)
-  expect(freeOf({ used: 28, max: 270, free: null })).toBe(242)
-  expect(freeOf({ used: null, max: 270, free: null })).toBeNull()
+  expect(availableSpaceOf({ used: 28, max: 270, free: 80 })).toBe(80)
+  expect(availableSpaceOf({ used: 28, max: 270, free: null })).toBe(242)
+  expect(availableSpaceOf({ used: null, max: 270, free: null })).toBeNull()
 })

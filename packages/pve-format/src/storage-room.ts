@@ -1,15 +1,15 @@
 type Room = { used: number | null; max: number | null; free?: number | null }
 
 /** The usable size of a storage, without reserved space, as in `df`. */
-export const capacityOf = ({ used, max, free = null }: Room): number | null =>
+export const usableCapacityOf = ({ used, max, free = null }: Room): number | null =>
   used !== null && free !== null ? used + free : max
 
 /** The usage of a storage, 0 to 1. */
 export function usageRatio(storage: Room): number | null {
-  const capacity = capacityOf(storage)
+  const capacity = usableCapacityOf(storage)
   return storage.used === null || !capacity ? null : storage.used / capacity
 }
 
 /** The space that is still available; reserved space is subtracted once it is known. */
-export const freeOf = ({ used, max, free = null }: Room): number | null =>
+export const availableSpaceOf = ({ used, max, free = null }: Room): number | null =>
   free ?? (used === null || max === null ? null : Math.max(0, max - used))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseTypedSize, typedInGib } from './typed-size.ts'
+import { parseSizeInput, formatSizeInput } from './typed-size.ts'
 
 const mib = 1024 ** 2
 
@@ -12,13 +12,13 @@ test.each([
   ['0,125', 128],
   ['1.5t', 1536 * 1024],
 ])('“%s” in a field for GiB is %i MiB', (text, expected) => {
-  expect(parseTypedSize(text, 'GiB')).toBe(expected * mib)
+  expect(parseSizeInput(text, 'GiB')).toBe(expected * mib)
 })
 
 test.each(['', 'G', '-1', '8 apples', '1e3', '1,024', '1.5.2'])('“%s” is no size', (text) => {
-  expect(parseTypedSize(text, 'MiB')).toBeNull()
+  expect(parseSizeInput(text, 'MiB')).toBeNull()
 })
 
 test.each([0, 16, 512, 1000, 1536, 3000, 6144])('%i MiB is shown so that it reads back the same', (size) => {
-  expect(parseTypedSize(typedInGib(size), 'GiB')).toBe(size * mib)
+  expect(parseSizeInput(formatSizeInput(size), 'GiB')).toBe(size * mib)
 })

@@ -2,20 +2,20 @@ export type SizeUnit = 'MiB' | 'GiB'
 
 const prefixes = ['K', 'M', 'G', 'T']
 
-export const bytesIn = (unit: SizeUnit): number => 1024 ** (unit === 'MiB' ? 2 : 3)
+export const bytesPerUnit = (unit: SizeUnit): number => 1024 ** (unit === 'MiB' ? 2 : 3)
 
 /**
  * Parses a size that a user typed into bytes: "8", "8G", "512 MiB", "1,5 GiB". As in PVE, all units are powers of 1024.
  * `unit` applies to a bare number. Returns null if the text is no size, or if its comma could be a thousands separator
  * ("1,024").
  */
-export function parseTypedSize(text: string, unit: SizeUnit): number | null {
+export function parseSizeInput(text: string, unit: SizeUnit): number | null {
   const [, figure, prefix] = /^(\d{1,12}(?:[.,]\d{1,6})?)\s*(?:([KMGT])(?:i?B)?)?$/i.exec(text.trim()) ?? []
   if (figure === undefined || /^[1-9]\d{0,2},\d{3}$/.test(figure)) return null
-  const factor = prefix === undefined ? bytesIn(unit) : 1024 ** (prefixes.indexOf(prefix.toUpperCase()) + 1)
+  const factor = prefix === undefined ? bytesPerUnit(unit) : 1024 ** (prefixes.indexOf(prefix.toUpperCase()) + 1)
   return Number(figure.replace(',', '.')) * factor
 }
 
 /** Formats MiB for an input field whose default unit is GiB, without rounding: "6", "1.5", "512 MiB". */
-export const typedInGib = (mib: number): string =>
+export const formatSizeInput = (mib: number): string =>
   mib === 0 || (mib >= 1024 && mib % 256 === 0) ? String(mib / 1024) : `${mib} MiB`

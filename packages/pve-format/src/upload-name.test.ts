@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isUploadName, uploadName } from './upload-name.ts'
+import { isValidUploadName, normalizeUploadName } from './upload-name.ts'
 
 test.each([
   ['my file (1).iso', 'my_file__1_.iso'],
@@ -7,7 +7,7 @@ test.each([
   ['../../etc/passwd.img', 'passwd.img'],
   ['a"; filename="b.iso', 'a___filename__b.iso'],
 ])('%s is stored as %s', (given, kept) => {
-  expect(uploadName(given)).toBe(kept)
+  expect(normalizeUploadName(given)).toBe(kept)
 })
 
 test.each([
@@ -19,5 +19,5 @@ test.each([
   ['vztmpl', 'a.tar.zst', true],
   ['vztmpl', 'a.zip', false],
 ] as const)('as %s, %s is accepted: %s', (content, name, taken) => {
-  expect(isUploadName(content, name)).toBe(taken)
+  expect(isValidUploadName(content, name)).toBe(taken)
 })

@@ -9,8 +9,9 @@ const endings: Readonly<Record<UploadContent, RegExp>> = {
 }
 
 /** The name under which PVE stores an uploaded file (pve-storage: src/PVE/Storage.pm, normalize_content_filename). */
-export const uploadName = (name: string): string => name.replace(/^.*[/\\]/s, '').replaceAll(/[^A-Za-z0-9_.-]/g, '_')
+export const normalizeUploadName = (name: string): string =>
+  name.replace(/^.*[/\\]/s, '').replaceAll(/[^A-Za-z0-9_.-]/g, '_')
 
 /** Whether PVE accepts a file with this name. */
-export const isUploadName = (content: UploadContent, name: string): boolean =>
+export const isValidUploadName = (content: UploadContent, name: string): boolean =>
   name.length <= 255 && endings[content].test(name)

@@ -21,7 +21,7 @@ export const isCloudInitVolume = (text: string): boolean =>
  * VMID of the template that a volume depends on: `900/base-900-disk-0.qcow2/140/vm-140-disk-0.qcow2`,
  * `base-900-disk-0/vm-140-disk-0`. Also null on LVM-thin, where a linked clone no longer needs its template.
  */
-export function baseOf(volume: string): number | null {
+export function baseTemplateVmid(volume: string): number | null {
   const [, vmid] = /(?:^|[:/])base(?:vol)?-(\d{3,9})-disk-[^/]+\/[^/]/.exec(volume) ?? []
   return vmid === undefined ? null : Number(vmid)
 }

@@ -24,7 +24,7 @@ export interface Recording {
 
 const folder = new URL('../stories/', import.meta.url)
 
-export const stories: readonly string[] = readdirSync(folder).map((file) => file.replace('.jsonl', ''))
+export const recordedStoryNames: readonly string[] = readdirSync(folder).map((file) => file.replace('.jsonl', ''))
 
 /** Defaults that the recording files omit, because most responses have them. */
 const usual = {
@@ -38,7 +38,7 @@ const usual = {
 }
 
 /** The recordings of one story, in the order of the requests. */
-export function readStory(story: string): Recording[] {
+export function readStoryRecordings(story: string): Recording[] {
   const lines = readFileSync(new URL(`${story}.jsonl`, folder), 'utf8')
     .trimEnd()
     .split('\n')

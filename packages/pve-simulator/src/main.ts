@@ -1,17 +1,17 @@
-import { startControl } from './control/server.ts'
-import { help, readOptions } from './options.ts'
-import { UsageError } from './usage-error.ts'
+import { startControlServer } from './control/server.ts'
+import { helpText, parseSimulatorOptions } from './options.ts'
 import { scenarios } from './scenarios/index.ts'
 import { Simulator } from './simulator.ts'
+import { UsageError } from './usage-error.ts'
 
 async function main(): Promise<void> {
   const names = Object.keys(scenarios)
-  const options = await readOptions(process.argv.slice(2), names, async (path, pve) => {
+  const options = await parseSimulatorOptions(process.argv.slice(2), names, async (path, pve) => {
     const { readWorldFile } = await import('./world/world-file.ts')
     return readWorldFile(path, { pve, taken: names, warn: (text) => console.error(text) })
   })
   if (options === 'help') {
-    console.log(help + names.join(', '))
+    console.log(helpText + names.join(', '))
     return
   }
   const simulator = new Simulator(options)
@@ -21,7 +21,7 @@ async function main(): Promise<void> {
   }
   process.on('SIGTERM', leave)
   process.on('SIGINT', leave)
-  await startControl(simulator, options.controlPort)
+  await startControlServer(simulator, options.controlPort)
   console.log(JSON.stringify(await simulator.start()))
 }
 

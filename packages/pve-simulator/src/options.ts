@@ -2,9 +2,9 @@ import { parseArgs } from 'node:util'
 import { UsageError } from './usage-error.ts'
 import type { PveVersion } from './world/description.ts'
 import { pveVersions } from './world/pve-versions.ts'
-import type { GivenWorld } from './world/world-file.ts'
+import type { LoadedWorld } from './world/world-file.ts'
 
-export interface Options {
+export interface SimulatorOptions {
   readonly scenario: string
   readonly port: number
   readonly controlPort: number
@@ -15,14 +15,14 @@ export interface Options {
   /** The path of the dispatcher that each node's SSH port runs. Without it there are no SSH ports. */
   readonly dispatcher?: string | undefined
   /** A world from a file, which is loaded first. */
-  readonly given?: GivenWorld | undefined
+  readonly given?: LoadedWorld | undefined
   /** Disables background activity: no backups, restarts or downloads. */
   readonly quiet?: boolean
   /** Gives the home lab the task and backup history that the demo shows. */
   readonly withPast?: boolean
 }
 
-export const help = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1, for tests and demonstrations.
+export const helpText = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1, for tests and demonstrations.
 
   node packages/pve-simulator/src/main.ts [options]
 
@@ -39,14 +39,15 @@ export const help = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1,
 
 Scenarios: `
 
-export const isPve = (text: string): text is PveVersion => pveVersions.some((version) => version === text)
+export const isSimulatedPveVersion = (text: string): text is PveVersion =>
+  pveVersions.some((version) => version === text)
 
 /** Parses the command line. `openWorld` is passed in, so that the code for world files is only loaded when needed. */
-export async function readOptions(
+export async function parseSimulatorOptions(
   args: readonly string[],
   scenarios: readonly string[],
-  openWorld: (path: string, pve: PveVersion | undefined) => Promise<GivenWorld>,
-): Promise<Options | 'help'> {
+  openWorld: (path: string, pve: PveVersion | undefined) => Promise<LoadedWorld>,
+): Promise<SimulatorOptions | 'help'> {
   const { values } = parse(args)
   if (values.help) return 'help'
   if (values.world !== undefined && values.scenario !== undefined)
@@ -55,7 +56,8 @@ export async function readOptions(
   if (!scenarios.includes(scenario))
     throw new UsageError(`There is no scenario "${scenario}". There are: ${scenarios.join(', ')}.`)
   const { pve } = values
-  if (pve !== undefined && !isPve(pve)) throw new UsageError(`--pve takes ${pveVersions.join(' or ')}, not "${pve}".`)
+  if (pve !== undefined && !isSimulatedPveVersion(pve))
+    throw new UsageError(`--pve takes ${pveVersions.join(' or ')}, not "${pve}".`)
   const speed = number(values.speed ?? '1', '--speed')
   if (speed <= 0) throw new UsageError('--speed must be more than 0.')
   const given = values.world === undefined ? undefined : await openWorld(values.world, pve)

@@ -1,24 +1,24 @@
 import { certificateOfReinstalled, isReinstalled } from './cluster/reinstall.ts'
-import { Disturbances } from './control/disturbances.ts'
+import { FaultInjector } from './control/disturbances.ts'
 import { RequestLog } from './control/request-log.ts'
-import { type Options } from './options.ts'
+import { type SimulatorOptions } from './options.ts'
 import { UsageError } from './usage-error.ts'
 import { readFileSync } from 'node:fs'
-import { SshPort } from './shell/ssh-port.ts'
-import { Listener } from './protocol/listener.ts'
+import { startHa } from './cluster/ha-manager.ts'
+import { NodeHttpsListener } from './protocol/listener.ts'
 import { ReverseProxy } from './protocol/reverse-proxy.ts'
-import { ownVersions, scenarios } from './scenarios/index.ts'
-import { accountNotes, demoPassword, ottoCodes, ottoSecret, readingToken } from './world/accounts.ts'
+import { scenarioPveVersions, scenarios } from './scenarios/index.ts'
+import { SshPort } from './shell/ssh-port.ts'
+import { accountNotes, demoPassword, demoRecoveryCodes, demoTotpSecret, readingToken } from './world/accounts.ts'
 import { buildWorld } from './world/build.ts'
 import { certificateFor } from './world/certificates.ts'
 import type { PveVersion, WorldDescription } from './world/description.ts'
+import { startBackgroundActivity, defaultBackgroundActivity } from './world/life.ts'
 import type { Node } from './world/node.ts'
 import type { World } from './world/world.ts'
-import type { GivenWorld } from './world/world-file.ts'
-import { startHa } from './cluster/ha-manager.ts'
-import { startLife, usualLife } from './world/life.ts'
+import type { LoadedWorld } from './world/world-file.ts'
 
-export interface Ready {
+export interface SimulatorInfo {
   readonly ready: true
   readonly control: string
   readonly scenario: string
@@ -39,7 +39,7 @@ export interface Ready {
   readonly readingToken: string
 }
 
-export interface Change {
+export interface ScenarioChange {
   readonly speed?: number | undefined
   readonly pve?: PveVersion | undefined
   readonly description?: WorldDescription | undefined
@@ -49,10 +49,10 @@ export interface Change {
 /** The simulated world and its ports. */
 export class Simulator {
   readonly log = new RequestLog()
-  readonly disturbances = new Disturbances()
+  readonly disturbances = new FaultInjector()
   control = ''
   #world: World
-  #listeners: Listener[] = []
+  #listeners: NodeHttpsListener[] = []
   #proxy: ReverseProxy | null = null
   readonly #sshPorts = new Map<string, SshPort>()
   readonly #dispatcher: string | undefined
@@ -61,9 +61,9 @@ export class Simulator {
   readonly #firstPort: number
   readonly #guests: number | undefined
   readonly withPast: boolean
-  readonly #given: GivenWorld | undefined
+  readonly #given: LoadedWorld | undefined
 
-  constructor(options: Options) {
+  constructor(options: SimulatorOptions) {
     this.#speed = options.speed
     this.#pve = options.pve
     this.#firstPort = options.port
@@ -85,13 +85,13 @@ export class Simulator {
     return [...(this.#given ? [this.#given.name] : []), ...Object.keys(scenarios)]
   }
 
-  async start(): Promise<Ready> {
+  async start(): Promise<SimulatorInfo> {
     await this.#listen([])
     return this.ready()
   }
 
   /** Replaces the world. Ports are reused, and connections to a node that exists in both worlds stay open. */
-  async change(name: string, more: Change = {}): Promise<Ready> {
+  async change(name: string, more: ScenarioChange = {}): Promise<SimulatorInfo> {
     this.#speed = more.speed ?? this.#speed
     this.#pve = more.pve ?? this.#pve
     const before = this.#world
@@ -106,7 +106,7 @@ export class Simulator {
     return this.ready()
   }
 
-  ready(): Ready {
+  ready(): SimulatorInfo {
     return {
       ready: true,
       control: this.control,
@@ -128,8 +128,8 @@ export class Simulator {
         note,
         ...(username === 'otto@pve'
           ? {
-              totpSecret: ottoSecret,
-              recoveryCodes: ottoCodes,
+              totpSecret: demoTotpSecret,
+              recoveryCodes: demoRecoveryCodes,
             }
           : {}),
       })),
@@ -151,22 +151,22 @@ export class Simulator {
     await port.renewKey()
   }
 
-  #build(name: string, { description: sent, quiet = false, pve: wanted }: Change = {}): World {
+  #build(name: string, { description: sent, quiet = false, pve: wanted }: ScenarioChange = {}): World {
     const file = sent === undefined && this.#given?.name === name ? this.#given : undefined
-    const pve = wanted ?? file?.pve ?? ownVersions.get(name) ?? this.#pve
+    const pve = wanted ?? file?.pve ?? scenarioPveVersions.get(name) ?? this.#pve
     const description =
       sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests, withPast: this.withPast })
     if (!description) throw new UsageError(`There is no scenario "${name}".`)
     const world = buildWorld(description, { scenario: name, pve, speed: this.#speed })
     world.proxyName = description.proxy
     startHa(world)
-    if (!quiet) startLife(world, description.life ?? (file ? usualLife(description) : []))
+    if (!quiet) startBackgroundActivity(world, description.life ?? (file ? defaultBackgroundActivity(description) : []))
     return world
   }
 
-  async #listen(known: readonly Listener[]): Promise<void> {
+  async #listen(known: readonly NodeHttpsListener[]): Promise<void> {
     const world = this.#world
-    const listeners: Listener[] = []
+    const listeners: NodeHttpsListener[] = []
     for (const [index, node] of [...world.nodes.values()].entries()) {
       listeners.push(await this.#openNode(world, node, { known: known[index], index }))
     }
@@ -196,8 +196,8 @@ export class Simulator {
   async #openNode(
     world: World,
     node: Node,
-    { known, index }: { known: Listener | undefined; index: number },
-  ): Promise<Listener> {
+    { known, index }: { known: NodeHttpsListener | undefined; index: number },
+  ): Promise<NodeHttpsListener> {
     const certificate = await certificateFor(
       world.scenario,
       node.name,
@@ -210,7 +210,7 @@ export class Simulator {
     known?.close()
     const port = known?.port ?? (this.#firstPort === 0 ? 0 : this.#firstPort + index)
     const around = { log: this.log, disturbances: this.disturbances }
-    const listener = new Listener({ world, name: node.name, port, certificate, around })
+    const listener = new NodeHttpsListener({ world, name: node.name, port, certificate, around })
     try {
       await listener.open()
       return listener

@@ -1,7 +1,16 @@
-import type { PlannedAct, PlannedTarget, Said, ShellWay } from '@steward/contracts'
-import { riskOf, commandText, type ShellCommand } from './channel/commands.ts'
+import type { PlannedAction, PlannedTarget, TranslatableMessage, ShellCommandRunner } from '@steward/contracts'
+import { commandRisk, commandText, type ShellCommand } from './channel/commands.ts'
 import type { Secret } from './form/fields.ts'
-import { fill, isSecret, refsIn, shellText, toPlannedText, type Output, type Ref, type Text } from './text.ts'
+import {
+  resolveTextRefs,
+  isSecret,
+  refsIn,
+  shellText,
+  toPlannedText,
+  type Output,
+  type ActRef,
+  type ActText,
+} from './text.ts'
 
 /**
  * A node that has not joined yet. The sign-in is used for one run only, and only while the node presents this
@@ -13,9 +22,9 @@ export type UnconnectedPve = { address: string; port: number; fingerprint: strin
  * The destination of a call: another connected cluster (with the user's own sign-in there), one particular node, or a
  * node that has not joined yet.
  */
-export type Target = { cluster: string } | { node: string } | { stranger: UnconnectedPve }
+export type CallTarget = { cluster: string } | { node: string } | { stranger: UnconnectedPve }
 
-export type ActValue = Text | number | boolean
+export type ActValue = ActText | number | boolean
 
 /**
  * One write to PVE, as data: the plan shows it, exports translate it, the engine saves it as intent before it is sent,
@@ -25,23 +34,23 @@ export type PveAct = {
   kind: 'pve'
   method: 'POST' | 'PUT' | 'DELETE'
   /** The API path relative to /api2/json, with each segment encoded. */
-  path: Text
+  path: ActText
   parameters: Readonly<Record<string, ActValue>>
   /** The names of the parameters that PVE takes as arrays. Their values have one item per line. */
   lists?: readonly string[]
   /** The node in the path; null for calls to the whole cluster. */
   node: string | null
   /** The same command for a shell of the node; null if there is none. */
-  shell: readonly Text[] | null
+  shell: readonly ActText[] | null
   /** Whether only a ticket of root@pam may send the call (docs/pve-behaviour.md §3.5). */
   asRoot: boolean
   /**
    * The task that PVE starts: one of these types, with this id. `logs` is a text from the task's log that tells it
    * apart from others of the same type and id. null: PVE answers at once.
    */
-  task: { types: readonly string[]; id: Text; logs?: string } | null
+  task: { types: readonly string[]; id: ActText; logs?: string } | null
   /** Where to send the call; by default, to any node of the run's own cluster. */
-  at?: Target
+  at?: CallTarget
 }
 
 /** A command from the allowlist, run over SSH or by the user in a shell of that node. */
@@ -50,7 +59,7 @@ export type ShellAct = { kind: 'shell'; node: string; command: ShellCommand }
 /** An action that only a user can take, mostly inside the guest's own system; Steward waits for its effect. */
 export type ManualAct = {
   kind: 'person'
-  says: Said
+  says: TranslatableMessage
   /** Exact commands, grouped by the system that they are for. */
   commands: readonly { on: string; lines: readonly string[] }[]
 }
@@ -59,7 +68,7 @@ export type Act = PveAct | ShellAct | ManualAct
 
 type PveActOptions = Partial<Pick<PveAct, 'parameters' | 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
-export const pveAct = (method: PveAct['method'], to: Text, options: PveActOptions = {}): PveAct => ({
+export const pveAct = (method: PveAct['method'], to: ActText, options: PveActOptions = {}): PveAct => ({
   kind: 'pve',
   method,
   path: to,
@@ -73,17 +82,17 @@ export const pveAct = (method: PveAct['method'], to: Text, options: PveActOption
 })
 
 /** PVE takes booleans as 0 and 1 (docs/pve-behaviour.md §2.2). */
-const wireText = (value: ActValue): Text =>
+const wireText = (value: ActValue): ActText =>
   typeof value === 'boolean' ? (value ? '1' : '0') : typeof value === 'number' ? String(value) : value
 
 /** All strings of a call that may contain references to secrets or to outputs of earlier steps. */
-const textsOf = ({ path, parameters, shell, task }: PveAct): Text[] => [
+const textsOf = ({ path, parameters, shell, task }: PveAct): ActText[] => [
   path,
   ...Object.values(parameters).map(wireText),
   ...(shell ?? []),
   ...(task ? [task.id] : []),
 ]
-export function refsOf(act: Act | null): Ref[] {
+export function refsInAct(act: Act | null): ActRef[] {
   if (act?.kind === 'shell') return laterIn(act.command)
   return act?.kind === 'pve' ? textsOf(act).flatMap(refsIn) : []
 }
@@ -93,17 +102,17 @@ const laterIn = (command: ShellCommand): Output[] =>
   command.name === 'packages-upgrade' && typeof command.digest !== 'string' ? [command.digest] : []
 
 /** Replaces references by their values. */
-export function fillAct<Some extends Act>(act: Some, valueOf: (ref: Ref) => string | null): Some {
+export function resolveActRefs<Some extends Act>(act: Some, valueOf: (ref: ActRef) => string | null): Some {
   if (act.kind === 'shell') {
     const [ref] = laterIn(act.command)
     const value = ref ? valueOf(ref) : null
     return value === null ? act : { ...act, command: { name: 'packages-upgrade', digest: value } }
   }
   if (act.kind !== 'pve') return act
-  const filled = (text: Text) => fill(text, valueOf)
+  const filled = (text: ActText) => resolveTextRefs(text, valueOf)
   return {
     ...act,
-    path: fill(act.path, (ref) => {
+    path: resolveTextRefs(act.path, (ref) => {
       const value = valueOf(ref)
       return value === null ? null : encodeURIComponent(value)
     }),
@@ -116,41 +125,44 @@ export function fillAct<Some extends Act>(act: Some, valueOf: (ref: Ref) => stri
 }
 
 /** Converts a call to the request that is sent. Only the sender decrypts the secrets, and it does not keep them. */
-export function toWire(
+export function toWireRequest(
   act: PveAct,
   open: (secret: Secret) => string,
 ): { path: string; parameters: Record<string, string> } {
-  const { path, parameters } = fillAct(act, (ref) => (isSecret(ref) ? open(ref) : null))
+  const { path, parameters } = resolveActRefs(act, (ref) => (isSecret(ref) ? open(ref) : null))
   return {
-    path: complete(path),
+    path: requireResolvedText(path),
     parameters: Object.fromEntries(
-      Object.entries(parameters).map(([name, value]) => [name, complete(wireText(value))]),
+      Object.entries(parameters).map(([name, value]) => [name, requireResolvedText(wireText(value))]),
     ),
   }
 }
 
-export function complete(text: Text): string {
+export function requireResolvedText(text: ActText): string {
   if (typeof text !== 'string') throw new TypeError('a call still has an unresolved reference')
   return text
 }
 
 /** Decides for each node whether Steward runs shell commands over SSH, or the user runs them by hand. */
-export type WayOf = (node: string) => ShellWay
-export const byHand: WayOf = () => 'hand'
+export type ShellModeOf = (node: string) => ShellCommandRunner
+export const alwaysManual: ShellModeOf = () => 'hand'
 
-export type Shown = {
-  wayOf?: WayOf
+export type PlannedActOptions = {
+  wayOf?: ShellModeOf
   /** Position of a step in its plan, from 1. */
   numberOf?: (step: string) => number
 }
 
-export function toPlanned(act: Act | null, { wayOf = byHand, numberOf = () => 0 }: Shown = {}): PlannedAct {
+export function toPlannedAct(
+  act: Act | null,
+  { wayOf = alwaysManual, numberOf = () => 0 }: PlannedActOptions = {},
+): PlannedAction {
   if (act === null) return { kind: 'look' }
   if (act.kind === 'shell')
     return { kind: 'shell', node: act.node, command: commandText(act.command), by: wayOf(act.node) }
   if (act.kind === 'person')
     return { ...act, commands: act.commands.map(({ on, lines }) => ({ on, lines: [...lines] })) }
-  const shown = (text: Text) => toPlannedText(text, numberOf)
+  const shown = (text: ActText) => toPlannedText(text, numberOf)
   return {
     kind: 'pve',
     method: act.method,
@@ -166,10 +178,10 @@ export function toPlanned(act: Act | null, { wayOf = byHand, numberOf = () => 0 
 }
 
 /** The target of a call as the plan shows it, without the credentials. */
-const placeOf = (target: Target): PlannedTarget =>
+const placeOf = (target: CallTarget): PlannedTarget =>
   'stranger' in target ? { address: `${target.stranger.address}:${target.stranger.port}` } : target
 
-export const targetOf = (act: Act | null): Target | null => (act?.kind === 'pve' ? (act.at ?? null) : null)
+export const callTargetOf = (act: Act | null): CallTarget | null => (act?.kind === 'pve' ? (act.at ?? null) : null)
 
 /** Whether an act is a shell command that can destroy data or break the cluster. */
-export const isRisky = (act: Act | null) => act?.kind === 'shell' && riskOf(act.command) === 'risky'
+export const isRiskyAct = (act: Act | null) => act?.kind === 'shell' && commandRisk(act.command) === 'risky'

@@ -1,11 +1,19 @@
-import type { InputOf, RunbookId, RunCheck, RunLock, RunImpact, RunSubject, Said } from '@steward/contracts'
+import type {
+  InputOf,
+  RunbookId,
+  RunCheck,
+  RunLock,
+  RunImpact,
+  RunSubject,
+  TranslatableMessage,
+} from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effects/effect.ts'
-import type { SourceGuest, Typed } from './form/fields.ts'
+import type { SourceGuest, FieldValue } from './form/fields.ts'
 import type { PveReader } from './pve-reader.ts'
-import type { RunKey } from './say.ts'
+import type { RunMessageKey } from './say.ts'
 import type { Step } from './step.ts'
-import type { Json, Known, Output } from './text.ts'
+import type { Json, OutputLookup, Output } from './text.ts'
 
 /** A privilege on a path that a run needs. If it is missing, the plan shows the command that grants it. */
 export type Permission = {
@@ -54,11 +62,11 @@ type Definition<Input, Id> = {
   /** The form for `input`, made of the fields that are described with `form/fields.ts`. */
   form?: {
     /** May name the guest with {{name}}. */
-    title: RunKey
+    title: RunMessageKey
     /** The pages of a wizard. Without them, all fields are on one page. */
-    steps?: readonly { title: RunKey; fields: readonly (keyof Input & string)[] }[]
+    steps?: readonly { title: RunMessageKey; fields: readonly (keyof Input & string)[] }[]
     /** Initial values for a guest that is modelled on an existing one. */
-    like?: (source: SourceGuest) => Readonly<Record<string, Typed>>
+    like?: (source: SourceGuest) => Readonly<Record<string, FieldValue>>
   }
   /** A field of `input` that Steward fills in with the key that authenticates this cluster's PVE notifications. */
   ownKey?: keyof Input & string
@@ -71,9 +79,9 @@ type Planning<Input, Readings> = {
   /** `overrides` are the keys of the checks that the user overrides, for a runbook that skips blocked guests. */
   read(input: Input, pve: PveReader, overrides?: readonly string[]): Promise<Readings>
   /** Required once the type of the readings has changed, because runs store them. */
-  stored?: StoredReadings<Input, Readings>
+  stored?: ReadingsUpgrade<Input, Readings>
   /** May only rely on `readings.guest`: a plan needs a title even if the user may read nothing else. */
-  title(input: Input, readings: Readings): Said
+  title(input: Input, readings: Readings): TranslatableMessage
   /**
    * The input, completed with the choices that `read` made, such as a free VMID. The client sends it back to start the
    * run, and `read` keeps these choices while they are possible.
@@ -88,7 +96,7 @@ type Planning<Input, Readings> = {
   /** The text that the user must type to start the run. */
   confirm?(input: Input, readings: Readings): string | null
   /** A statement that Steward cannot verify, such as that a node is off. The user asserts it by typing `confirm`. */
-  declaration?(input: Input, readings: Readings): Said | null
+  declaration?(input: Input, readings: Readings): TranslatableMessage | null
   /** Guests for which a save point is offered before the start. */
   savePointGuests?(input: Input, readings: Readings): readonly number[]
 }
@@ -97,7 +105,7 @@ type Execution<Input, Readings> = {
   /** Objects besides the subject that other runs must not change meanwhile, such as a template or new VMIDs. */
   locks?(input: Input, readings: Readings): readonly RunLock[]
   /** Acts refer to results of earlier steps with `output(step, name)`; a step's functions get them from `known`. */
-  steps(input: Input, readings: Readings, known: Known): Step[]
+  steps(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Child runs, for a runbook that has no steps of its own. */
   batch?(input: Input, readings: Readings): Batch
   /** Undoes the run without asking when certain steps fail. The plan announces it. */
@@ -112,13 +120,13 @@ type FollowUps<Input, Readings> = {
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
-  cleanUp?(input: Input, readings: Readings): (LaterRequest & { at: number }) | null
+  cleanUp?(input: Input, readings: Readings): (DeferredRunRequest & { at: number }) | null
   /** For a clean-up runbook: true if nothing is left to remove. */
   isNeedless?(input: Input, readings: Readings): boolean
 }
 
 /** Converts the readings that an earlier release stored with a run. Called once, when the run is loaded. */
-export type StoredReadings<Input, Readings> = {
+export type ReadingsUpgrade<Input, Readings> = {
   /** The version that `read` returns now. A runbook without `stored` is at version 1. */
   version: number
   /** Annotate `old` with the earlier type. The result must produce the same steps as when the run was started. */
@@ -127,7 +135,7 @@ export type StoredReadings<Input, Readings> = {
 
 export type AutomaticRollback = {
   /** Shown in the plan: when the rollback happens, what it loses, and what it does not undo. */
-  says: Said
+  says: TranslatableMessage
   /** The ids of the steps whose failure triggers it. A step whose result is unknown never does. */
   onFailureOf: readonly string[]
   /** Counted from the run's first write. Later a rollback would lose too much, so the user decides. */
@@ -138,10 +146,10 @@ export type AutomaticRollback = {
 type WithOutputs<Value> = Output | (Value extends object ? { [Key in keyof Value]: WithOutputs<Value[Key]> } : Value)
 
 /** A runbook with its input, to be planned once the outputs in it are known. */
-export type LaterRequest = { [Id in RunbookId]: { runbook: Id; input: WithOutputs<InputOf<Id>> } }[RunbookId]
+export type DeferredRunRequest = { [Id in RunbookId]: { runbook: Id; input: WithOutputs<InputOf<Id>> } }[RunbookId]
 
 /** One run of a batch. */
-export type ChildRun = LaterRequest & {
+export type ChildRun = DeferredRunRequest & {
   /** The name by which other child runs refer to it; its index by default. */
   id?: string
   /** Child runs that must succeed first. */
@@ -163,8 +171,8 @@ export type Batch = {
 }
 
 /** A suggested run, which is planned and shown like any other. With `ask`, its form opens first. */
-export type NextRun = { title: Said } & (
-  | (LaterRequest & { ask?: false })
+export type NextRun = { title: TranslatableMessage } & (
+  | (DeferredRunRequest & { ask?: false })
   | { [Id in RunbookId]: { runbook: Id; input: WithOutputs<Partial<InputOf<Id>>>; ask: true } }[RunbookId]
 )
 
@@ -175,6 +183,6 @@ export function defineRunbook<Input, Readings extends Json>(book: Runbook<Input,
   return book as unknown as Runbook
 }
 
-export const ok = (id: string, says: Said): RunCheck => ({ id, level: 'ok', says })
-export const warn = (id: string, says: Said): RunCheck => ({ id, level: 'warning', says })
-export const block = (id: string, says: Said): RunCheck => ({ id, level: 'block', says })
+export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
+export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
+export const block = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'block', says })

@@ -1,27 +1,27 @@
 import './no-eval.ts'
-import { typedInGib } from '@steward/pve-format'
+import { formatSizeInput } from '@steward/pve-format'
 import { fieldsOf, formOf, type FormField, type RunForm } from './form/form.ts'
 import { findRunbook } from './registry.ts'
 
 /** The package's entry point for browsers: forms, validated by the same schemas as on the server. */
-export type { About, Choice, Inside, Typed, UploadPlace } from './form/fields.ts'
+export type { FormContext, Choice, DiskImageDetails, FieldValue, UploadPlace } from './form/fields.ts'
 export { isPublicKey } from './form/fields.ts'
-export { portTrouble } from './network/readings.ts'
+export { whyNotAPort } from './network/readings.ts'
 export {
   fieldsOf,
-  fillIn,
-  firstTyped,
+  parseForm,
+  initialFieldValues,
   isShown,
   needsConfig,
-  suggestIn,
+  updateSuggestions,
   withoutSecrets,
   type FormField,
   type RunForm,
-  type Suggested,
+  type Suggestion,
 } from './form/form.ts'
 
-export { mostGuests, problemsOf, WantedGuests, type DesiredGuest } from './desired-state/schema.ts'
-export { stateOf } from './desired-state/state.ts'
+export { maxDocumentGuests, documentErrors, DesiredGuestsInput, type DesiredGuest } from './desired-state/schema.ts'
+export { guestDocumentOf } from './desired-state/state.ts'
 
 export function findForm(runbook: string): RunForm | null {
   const book = findRunbook(runbook)
@@ -40,7 +40,7 @@ export function findRowForm(runbook: string, names?: readonly string[]): RunForm
 function inGib(field: FormField): FormField {
   if (field.kind !== 'number' || field.unit !== 'MiB' || field.max < 1024 || !field.now) return field
   const { now } = field
-  return { ...field, typedIn: 'GiB', now: (config) => (now(config) === '' ? '' : typedInGib(Number(now(config)))) }
+  return { ...field, typedIn: 'GiB', now: (config) => (now(config) === '' ? '' : formatSizeInput(Number(now(config)))) }
 }
 
 export { shellWord } from './shell-words.ts'

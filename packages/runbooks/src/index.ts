@@ -1,26 +1,26 @@
 export {
-  byHand,
+  alwaysManual,
   pveAct,
-  targetOf,
-  toWire,
+  callTargetOf,
+  toWireRequest,
   type Act,
   type ManualAct,
   type PveAct,
   type ShellAct,
   type UnconnectedPve,
-  type Target,
-  type WayOf,
+  type CallTarget,
+  type ShellModeOf,
 } from './acts.ts'
-export { joinedBy } from './cluster/join.ts'
+export { nodesJoinedByRun } from './cluster/join.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
-export { formOf, problemsIn, withoutSecrets } from './form/form.ts'
+export { formOf, validationMessages, withoutSecrets } from './form/form.ts'
 export { containsPrivateKey } from './form/private-key.ts'
-export { fixes } from './guest/config/fixes.ts'
+export { configFixesByRule } from './guest/config/fixes.ts'
 export {
-  heldNetworkIn,
-  packagesIn,
-  temperaturesIn,
-  upgradeIn,
+  parseNetworkRollbackState,
+  parsePackagePreview,
+  parseTemperatures,
+  parseUpgradeState,
   type PackageChange,
   type Temperature,
   type UpgradeState,
@@ -28,12 +28,12 @@ export {
 export {
   commandInput,
   commandText,
-  commandWords,
-  failsWhole,
+  dispatcherArguments,
+  isAtomicCommand,
   type PveService,
-  riskOf,
+  commandRisk,
   shellCommandNames,
-  timeoutSecOf,
+  commandTimeoutSec,
   type ShellCommand,
 } from './channel/commands.ts'
 export { pveServices } from './channel/services.ts'
@@ -47,56 +47,64 @@ export {
 } from './define-runbook.ts'
 export type { Json } from './text.ts'
 export type { Step } from './step.ts'
-export { advance, effectOfCancelling } from './engine/advance.ts'
-export { ReadRefused, Overtaken, PveAway, TicketGone, type LogLine, type Ports, type Sent } from './engine/ports.ts'
+export { advanceRun, effectOfCancelling } from './engine/advance.ts'
+export {
+  ReadRefused,
+  RunReplaced,
+  PveUnreachable,
+  TicketExpired,
+  type LogLine,
+  type EnginePorts,
+  type WriteResult,
+} from './engine/ports.ts'
 export { isRunbookOffered, permissionsForPlan } from './permissions.ts'
 export type * from './pve-reader.ts'
 export { batchRunbookId } from './many.ts'
-export { notRestoredOf, type NotRestored } from './not-restored.ts'
-export { OutsideError, sayOutside, type UrlProbe as FoundOutside, type Outside } from './outside.ts'
+export { unrestoredGuestsOf, type UnrestoredGuest } from './not-restored.ts'
+export { ExternalError, externalErrorMessage, type UrlProbe as FoundOutside, type ExternalClient } from './outside.ts'
 export { offerTitle } from './offer-titles.ts'
-export { offersByGuide, offersFor, type Offer, type OfferFor } from './offers.ts'
+export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
 export { savePointOf, type SavePoint } from './save-point/mark.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'
-export { makePlan, planOf, planWithout, toPlannedSteps, type BuiltPlan } from './engine/plan.ts'
-export { writtenBy } from './export/config-guard.ts'
-export { nextLines } from './guest/config/config-change.ts'
-export { copiedBy } from './export/desired-state.ts'
-export { askedUntil } from './engine/confirmation.ts'
+export { makePlan, planFromReadings, planMissingPermission, toPlannedSteps, type BuiltPlan } from './engine/plan.ts'
+export { guestsWrittenBy } from './export/config-guard.ts'
+export { linesAtNextStart } from './guest/config/config-change.ts'
+export { vmsClonedBy } from './export/desired-state.ts'
+export { confirmationDeadline } from './engine/confirmation.ts'
 export {
-  askedStep,
+  stepAwaitingConfirmation,
   initialStatus,
   type RunActor,
   type StopState,
-  fillKnown,
+  resolveKnownOutputs,
   isScheduled,
   isActive,
-  isOver,
-  knownTo,
+  hasRunEnded,
+  outputLookupFor,
   hasChangesToUndo,
   mayHaveChanged,
-  newStep,
+  newStepRecord,
   wasSent,
-  type Intent,
+  type WriteIntent,
   type ScheduledStart,
   type RunRecord,
   type StepRecord,
 } from './engine/record.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
 export {
-  fillInput,
-  later,
+  resolveInputRefs,
+  outputOrValue,
   output,
   path,
   text,
   type StepOutputs,
-  type Known,
+  type OutputLookup,
   type Output,
   type Outputs,
 } from './text.ts'
-export { agentIsOn } from './guest/config/agent.ts'
+export { isAgentEnabled } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
 export { worstImpact } from './effects/impact.ts'
 export { effectsOfCall } from './effects/required.ts'

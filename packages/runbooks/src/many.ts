@@ -1,4 +1,4 @@
-import { uncheckedRequest, type Said } from '@steward/contracts'
+import { uncheckedRequest, type TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { defineRunbook } from './define-runbook.ts'
 import { say } from './say.ts'
@@ -47,7 +47,7 @@ const actionTitles = {
 } as const
 
 /** Names the action if all child runs have the same one. */
-function batchTitle({ runs }: BatchInput): Said {
+function batchTitle({ runs }: BatchInput): TranslatableMessage {
   const actions = new Set(runs.map(({ runbook, input }) => (runbook === 'guest-power' ? actionOf(input) : runbook)))
   const [only] = actions
   const title = actions.size === 1 && only !== undefined && isTitled(only) ? actionTitles[only] : null

@@ -1,10 +1,10 @@
-import type { RunbookId, Said } from '@steward/contracts'
-import { fixes } from './guest/config/fixes.ts'
+import type { RunbookId, TranslatableMessage } from '@steward/contracts'
+import { configFixesByRule } from './guest/config/fixes.ts'
 import { powerActions, type PowerAction } from './guest/power/power.ts'
 import { say } from './say.ts'
 
 /** Builds the title of an offer. `textOf` returns a value of the offer's input as a string. */
-type Title = (guest: { name: string }, textOf: (key: string) => string) => Said
+type Title = (guest: { name: string }, textOf: (key: string) => string) => TranslatableMessage
 
 /** A runbook can only be offered if it has a title here. */
 const titles = {
@@ -21,7 +21,7 @@ const titles = {
   'guest-cloudinit': (guest) => say('cloudinit.title', guest),
   'guest-boot-order': (guest) => say('boot.title', guest),
   'guest-like-template': (guest) => say('like.title', guest),
-  'guest-fix': (guest, textOf) => say(fixes[textOf('rule')]?.title ?? 'offer.any', guest),
+  'guest-fix': (guest, textOf) => say(configFixesByRule[textOf('rule')]?.title ?? 'offer.any', guest),
   'guest-snapshot-delete': (guest, textOf) => say('snapshot.title-delete', { ...guest, snapshot: textOf('name') }),
   'ha-clear-error': (guest, textOf) =>
     textOf('wanted') === 'started' ? say('offer.ha-started', guest) : say('offer.ha-stopped', guest),
@@ -33,7 +33,10 @@ const titles = {
 export type OfferedRunbook = keyof typeof titles
 
 /** The label of an offer before it is planned: the title of its future plan, with the guest's name. */
-export function offerTitle({ runbook, input }: { runbook: OfferedRunbook; input: object }, name: string): Said {
+export function offerTitle(
+  { runbook, input }: { runbook: OfferedRunbook; input: object },
+  name: string,
+): TranslatableMessage {
   const title: Title = titles[runbook]
   const values = new Map<string, unknown>(Object.entries(input))
   return title({ name }, (key) => {

@@ -1,22 +1,22 @@
-import type { Said } from '@steward/contracts'
-import type { About } from './form/fields.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import type { FormContext } from './form/fields.ts'
 import { say } from './say.ts'
 
 /** Why a server outside PVE could not be read. */
-export type OutsideTrouble = 'address' | 'private' | 'unreachable' | 'certificate' | 'refused' | 'slow' | 'too-large'
+export type ExternalErrorKind = 'address' | 'private' | 'unreachable' | 'certificate' | 'refused' | 'slow' | 'too-large'
 
 /** An address from a user or a vendor could not be read. */
-export class OutsideError extends Error {
-  readonly trouble: OutsideTrouble
+export class ExternalError extends Error {
+  readonly trouble: ExternalErrorKind
   readonly host: string
-  constructor(trouble: OutsideTrouble, host: string, words: string) {
+  constructor(trouble: ExternalErrorKind, host: string, words: string) {
     super(words)
     this.trouble = trouble
     this.host = host
   }
 }
 
-export const sayOutside = ({ trouble, host, message }: OutsideError): Said =>
+export const externalErrorMessage = ({ trouble, host, message }: ExternalError): TranslatableMessage =>
   say(`outside.${trouble}`, { host, words: message })
 
 const inOwnNetwork =
@@ -26,7 +26,10 @@ const inOwnNetwork =
  * Reports a private address at its form field. Otherwise only the plan, several pages later, would tell whether it is
  * allowed.
  */
-export function privateHost(url: string, { privateHosts = [] }: Pick<About, 'privateHosts'>): Said | null {
+export function privateHostRemark(
+  url: string,
+  { privateHosts = [] }: Pick<FormContext, 'privateHosts'>,
+): TranslatableMessage | null {
   const host = inOwnNetwork.exec(url)?.[1]
   return host === undefined || privateHosts.includes(host) ? null : say('outside.typed-private', { host })
 }
@@ -43,9 +46,9 @@ export type UrlProbe = {
 
 /**
  * Requests that Steward itself sends to servers other than PVE: lists of distributions, and greetings of SSH servers.
- * Throws OutsideError.
+ * Throws ExternalError.
  */
-export type Outside = {
+export type ExternalClient = {
   /** Reads a small text. */
   text(url: string): Promise<string>
   /** Checks a file without downloading it. */

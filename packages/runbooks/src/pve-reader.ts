@@ -1,6 +1,6 @@
-import type { Said } from '@steward/contracts'
-import type { UnconnectedPve, Target } from './acts.ts'
-import type { Outside } from './outside.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import type { UnconnectedPve, CallTarget } from './acts.ts'
+import type { ExternalClient } from './outside.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { NodeReader } from './reader/node.ts'
@@ -28,14 +28,14 @@ export type PveReader = {
   task: TaskReader
   safety: SafetyReader
   /** Reads another PVE, with the permissions that the user has there. */
-  at(target: Target): Promise<PveReader>
+  at(target: CallTarget): Promise<PveReader>
   may(path: string, privilege: string): boolean
   /** `user@realm` of the user whose run it is. */
   user: string
   /** Where Steward itself reaches this PVE, and the certificate that it expects there; null when unknown. */
   entry: Pick<UnconnectedPve, 'address' | 'port' | 'fingerprint'> | null
   /** Servers that are not PVE. */
-  outside: Outside
+  outside: ExternalClient
   /** The command that makes a node trust this address of Steward; null when Steward knows none. */
   trustFor(url: string): string | null
   /** The guest and the node that Steward itself runs on, as far as known. */
@@ -45,4 +45,4 @@ export type PveReader = {
 }
 
 /** Why a read or a write failed: Steward's message and PVE's. */
-export type Trouble = { says: Said; words: string | null }
+export type FailureReason = { says: TranslatableMessage; words: string | null }

@@ -46,7 +46,7 @@ import { networkEdit, networkRemove } from './network/change.ts'
 import { networkBond, networkBridge, networkVlan } from './network/create.ts'
 import { containerCreate } from './new-guest/container.ts'
 import { vmCreate } from './new-guest/vm.ts'
-import { nodeEmpty, nodeRefill } from './node/empty.ts'
+import { nodeDrain, nodeRefill } from './node/empty.ts'
 import { nodeEndTask } from './node/end-task.ts'
 import { nodeMaintenance } from './node/maintenance.ts'
 import { nodeNotes } from './node/notes.ts'
@@ -58,7 +58,7 @@ import { pveNotifications } from './notifications/connect.ts'
 import { corosyncRepair } from './repair/corosync.ts'
 import { guestDiscard } from './repair/discard.ts'
 import { clusterExpected } from './repair/expected.ts'
-import { nodeFolderRemove } from './repair/remove-folder.ts'
+import { nodeDirectoryRemove } from './repair/remove-folder.ts'
 import { nodeRemove } from './repair/remove-node.ts'
 import { guestRestoreElsewhere } from './repair/restore-elsewhere.ts'
 import { nodeStartElsewhere } from './repair/start-all-elsewhere.ts'
@@ -67,13 +67,13 @@ import { nodeWake } from './repair/wake.ts'
 import { accessRevert } from './revert/access.ts'
 import { networkRevert } from './revert/network.ts'
 import { settingsRevert } from './revert/settings.ts'
-import { savePointReturn } from './save-point/back.ts'
+import { savePointRollback } from './save-point/back.ts'
 import { savePointRemove } from './save-point/remove.ts'
 import { savePoint } from './save-point/take.ts'
 import { guestContainerDevice } from './settings/container-device.ts'
 import { guestDiskOptions } from './settings/disk-options.ts'
 import { guestFeatures } from './settings/features.ts'
-import { guestFolder } from './settings/folder.ts'
+import { guestBindMount } from './settings/folder.ts'
 import { guestHa } from './settings/ha.ts'
 import { guestPool } from './settings/pool.ts'
 import { guestSystemDrive } from './settings/system-drive.ts'
@@ -98,7 +98,7 @@ export const runbooks: readonly Runbook[] = [
   guestRollback,
   guestSnapshotDelete,
   savePoint,
-  savePointReturn,
+  savePointRollback,
   savePointRemove,
   guestBackup,
   backupJobCreate,
@@ -106,7 +106,7 @@ export const runbooks: readonly Runbook[] = [
   guestMigrate,
   withReboot(guestConfig),
   withReboot(guestFeatures),
-  withReboot(guestFolder),
+  withReboot(guestBindMount),
   withReboot(guestContainerDevice),
   withReboot(guestDiskOptions),
   withReboot(guestSystemDrive),
@@ -147,7 +147,7 @@ export const runbooks: readonly Runbook[] = [
   haClearError,
   nodePower,
   nodeMaintenance,
-  nodeEmpty,
+  nodeDrain,
   nodeRefill,
   nodeRetire,
   nodeEndTask,
@@ -173,7 +173,7 @@ export const runbooks: readonly Runbook[] = [
   corosyncRepair,
   nodeRemove,
   nodeWake,
-  nodeFolderRemove,
+  nodeDirectoryRemove,
   guestDiscard,
   storageContent,
   storageDownload,

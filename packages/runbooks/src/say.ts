@@ -1,14 +1,18 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { en } from './messages/en.ts'
 
 type Texts = keyof (typeof en)['runs']
 /** The key of a message. One with plural forms is named without their suffix; `count` selects the form. */
-export type RunKey = Texts extends infer Key ? (Key extends `${infer Base}_${'one' | 'other'}` ? Base : Key) : never
+export type RunMessageKey = Texts extends infer Key
+  ? Key extends `${infer Base}_${'one' | 'other'}`
+    ? Base
+    : Key
+  : never
 
 /** A translatable message of a run. A key without a message does not compile. */
-export const say = (key: RunKey, params?: Record<string, string | number>): Said =>
+export const say = (key: RunMessageKey, params?: Record<string, string | number>): TranslatableMessage =>
   params === undefined ? { key } : { key, params }
 
 /** Formats a time as a message parameter, the same in every language and time zone. */
-export const momentOf = (unixSeconds: number | null): string =>
+export const timeParameter = (unixSeconds: number | null): string =>
   unixSeconds === null ? '?' : `${new Date(unixSeconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`

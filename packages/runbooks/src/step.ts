@@ -1,8 +1,8 @@
-import type { Said, ScreenCommands } from '@steward/contracts'
+import type { TranslatableMessage, ConsoleRecoveryCommands } from '@steward/contracts'
 import type { Act } from './acts.ts'
 import type { Effect } from './effects/effect.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
-import type { Json, Output, OutputName, Outputs, StepOutputs, Text } from './text.ts'
+import type { Json, Output, OutputName, Outputs, StepOutputs, ActText } from './text.ts'
 
 /**
  * One write to PVE or to a node's shell, with the reads that make it safe. The groups are in the order in which the
@@ -14,7 +14,7 @@ export type Step = InPlan & Flow & BeforeWrite & DuringTask & Verification & OnS
 type InPlan = {
   /** Unique within its run. */
   id: string
-  title: Said
+  title: TranslatableMessage
   /** The write, or null for a step that only waits until `verify` succeeds. */
   act: Act | null
   /** The write's effects on the cluster. The plan gets the safety checks of each. */
@@ -50,7 +50,7 @@ type BeforeWrite = {
   /** For a step that destroys data: it is only repeated while its target is as this run left it. */
   targetState?: TargetState
   /** The last check before the write. A message stops the run. */
-  guard?(pve: PveReader): Promise<Said | null>
+  guard?(pve: PveReader): Promise<TranslatableMessage | null>
   /** Reads the state that `undo` needs. It is saved before the write, so that a crash loses nothing. */
   capture?(pve: PveReader): Promise<Json>
 }
@@ -61,14 +61,14 @@ type DuringTask = {
    * Why the write must never be sent twice. If its response is lost, the run waits for a decision; other steps are sent
    * once more when neither a task nor their result can be found.
    */
-  neverRepeat?: Said
+  neverRepeat?: TranslatableMessage
   /** The call that ends the task when the run is cancelled. Without it, cancelling waits for the task. */
   stopTask?(upid: string): Act
   /**
    * The write may make its own node unreachable. After `waitSec` without a response the step fails with this message,
    * and the user reverts the change on the node's console with the commands in `back`.
    */
-  mayDisconnect?: { says: Said; back: ScreenCommands }
+  mayDisconnect?: { says: TranslatableMessage; back: ConsoleRecoveryCommands }
   /** PVE reports some failed tasks as successful. Returns the log line that shows the failure, or null. */
   failedInLog?(log: readonly string[]): string | null
 }
@@ -76,11 +76,11 @@ type DuringTask = {
 /** Decides whether the step succeeded. */
 type Verification = {
   /** Reads the result through a different call than the write. Returns null if it is as requested, or what is wrong. */
-  verify(pve: PveReader, before: Json): Promise<Said | null>
+  verify(pve: PveReader, before: Json): Promise<TranslatableMessage | null>
   /** How long `verify` is polled after the task has ended, in seconds; 20 by default. */
   waitSec?: number
   /** Checked between polls. Returns why `verify` can no longer succeed, or null. */
-  abortReason?(pve: PveReader): Promise<Said | null>
+  abortReason?(pve: PveReader): Promise<TranslatableMessage | null>
   /** `verify` sees only part of the result (that a file exists, not its content), so the task must succeed too. */
   provenByTask?: true
 }
@@ -90,7 +90,7 @@ type OnSuccess = {
   /** Values for later steps. They are read from PVE, because the response to the write may be lost. */
   outputs?: { readonly [Name in OutputName]?: (pve: PveReader, upid: string | null) => Promise<Outputs[Name]> }
   /** A note on the result for the run's page, or null. */
-  remark?(pve: PveReader, upid: string | null): Promise<Said | null>
+  remark?(pve: PveReader, upid: string | null): Promise<TranslatableMessage | null>
 }
 
 /** Runs after PVE refused the write or its task failed. */
@@ -105,13 +105,13 @@ type OnFailure = {
     end: TaskEndNow,
     pve: PveReader,
     before: Json,
-  ): Promise<{ says: Said; afterSec: number; times?: number; found?: StepOutputs } | null>
+  ): Promise<{ says: TranslatableMessage; afterSec: number; times?: number; found?: StepOutputs } | null>
   /** A failure of this write never changes anything. */
   atomic?: boolean
   /** True if the failure changed nothing. By default the undo's `verify` decides. */
   isUnchanged?(pve: PveReader): Promise<boolean>
   /** A clearer message than PVE's own error, or null. */
-  explainFailure?(end: TaskEndNow): Said | null
+  explainFailure?(end: TaskEndNow): TranslatableMessage | null
   /** Volumes that a failed creation left on storages; PVE does not clean up after every failure. */
   leftoverVolumes?(pve: PveReader, sinceSec: number): Promise<readonly string[]>
 }
@@ -124,26 +124,26 @@ type OnUndo = {
   /** The guest that the step creates. An aborted task leaves it incomplete and locked, so a retry must remove it. */
   createsGuest?: { vmid: number | Output<'vmid'>; name: string } | null
   /** The guest that the step restores from a backup, after the step `removedBy` of this run removed it. */
-  restoresGuest?: { guest: Pick<GuestNow, 'vmid' | 'name' | 'node' | 'kind'>; archive: Text; removedBy: string }
+  restoresGuest?: { guest: Pick<GuestNow, 'vmid' | 'name' | 'node' | 'kind'>; archive: ActText; removedBy: string }
 }
 
 /** How a step is undone, or why it cannot be. */
 export type Undo =
-  | { notPossible: Said }
+  | { notPossible: TranslatableMessage }
   | {
-      says: Said
+      says: TranslatableMessage
       /** The write that undoes the step, or null if there is nothing to undo. `digest` comes from `overwrites`. */
       act(before: Json, digest?: string | null): Act | null
       /** Returns null once the former state is back, or what still differs. */
-      verify(pve: PveReader, before: Json): Promise<Said | null>
+      verify(pve: PveReader, before: Json): Promise<TranslatableMessage | null>
       /** The settings that the step overwrites. Without this, only the step's `verify` can detect a later edit. */
       overwrites?: OverwrittenSettings
       /** The last check before the undo. A message stops it, whatever the user has confirmed. */
-      guard?(pve: PveReader): Promise<Said | null>
+      guard?(pve: PveReader): Promise<TranslatableMessage | null>
       /** Effects whose safety checks run before the undo. A function, because a new VMID is only known by then. */
       effects?(): readonly Effect[]
       /** The message for a failed undo; by default PVE's error, or the result of `verify`. */
-      failure?: Said
+      failure?: TranslatableMessage
       /** The undo cannot do harm, so it runs without asking. */
       harmless?: boolean
       /** The undo removes what the step created. That may be in use after a successful run, so the undo ends there. */
@@ -154,18 +154,18 @@ export type Undo =
   | 'nothing-to-undo'
 
 /** Settings by their displayed names; null or absent means not set. */
-export type Settings = { readonly [what: string]: string | null }
+export type DisplayedSettings = { readonly [what: string]: string | null }
 
 /** Lets an undo detect that someone else has edited the same settings since the step. */
 export type OverwrittenSettings = {
   /** The current settings. Read after the step and again before its undo. */
-  now(pve: PveReader): Promise<Settings>
+  now(pve: PveReader): Promise<DisplayedSettings>
   /** The settings that the step should have written. Used for runs that did not save the result. */
-  wrote: Settings
+  wrote: DisplayedSettings
   /** The settings after the undo. */
-  back(before: Json): Settings
+  back(before: Json): DisplayedSettings
   /** One sentence instead of the list of settings, for an undo that removes the whole object. */
-  says?: Said
+  says?: TranslatableMessage
   /** Sent with the undo, so that PVE refuses it after a concurrent edit. */
   digest?(pve: PveReader): Promise<string>
 }
@@ -175,7 +175,7 @@ export type TargetState = {
   /** null if the object does not exist. `is` is its state, `by` the last visible task that changed it. */
   now(pve: PveReader): Promise<{ is: string; by: string | null } | null>
   /** Why the step is not repeated. */
-  says: Said
+  says: TranslatableMessage
 }
 
 /** A guest that is removed or off in the middle of a run. `is` checks whether it still is. */
@@ -184,12 +184,12 @@ export type InterimState = { how: 'gone' | 'off'; name: string; is(pve: PveReade
 /** A question that the user must answer before a step is sent, such as whether to keep new network settings. */
 export type Confirmation = {
   /** The question, including what happens without an answer. */
-  says: Said
+  says: TranslatableMessage
   /** The time to answer, counted from the write of the step `since`. */
   withinSec: number
   since: string
   /** Polled while the run waits. Returns why the question is obsolete. `late`: the time ran out a while ago. */
-  over(pve: PveReader, late: boolean): Promise<{ says: Said; doubtful: boolean } | null>
+  over(pve: PveReader, late: boolean): Promise<{ says: TranslatableMessage; doubtful: boolean } | null>
   /** The failure message if PVE is still unreachable minutes after the time to answer. */
-  unreachable?: Said
+  unreachable?: TranslatableMessage
 }

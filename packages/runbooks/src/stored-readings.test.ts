@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from './engine/record.ts'
+import { outputLookupFor } from './engine/record.ts'
 import { findRunbook } from './registry.ts'
 import { upgradeReadings } from './stored-readings.ts'
 import type { Json } from './text.ts'
@@ -8,7 +8,7 @@ import type { Json } from './text.ts'
 function load(id: string, input: object, old: Json) {
   const book = findRunbook(id) ?? expect.fail(`no runbook ${id}`)
   const readings = upgradeReadings(book, old, { version: 1, input })
-  const stepIds = () => book.steps(input, readings, knownTo({ steps: [] })).map((step) => step.id)
+  const stepIds = () => book.steps(input, readings, outputLookupFor({ steps: [] })).map((step) => step.id)
   return { book, readings, stepIds }
 }
 
@@ -83,7 +83,7 @@ test('a backup leaves pruning to PVE if the retention was not read', () => {
   const input = { vmid: 101, storage: 'nas', mode: 'snapshot' }
   const actWith = (more: object) => {
     const { book, readings } = load('guest-backup', input, { guest, ...more })
-    return book.steps(input, readings, knownTo({ steps: [] }))[0]?.act
+    return book.steps(input, readings, outputLookupFor({ steps: [] }))[0]?.act
   }
   expect(actWith({})).not.toHaveProperty('parameters.remove')
   expect(actWith({ kept: { most: 3, count: 1, deletes: [] } })).toHaveProperty('parameters.remove', '0')

@@ -1,17 +1,17 @@
-import type { Runbook, StoredReadings } from './define-runbook.ts'
+import type { Runbook, ReadingsUpgrade } from './define-runbook.ts'
 import type { Json } from './text.ts'
 
 /** The earlier form of a type, in which the fields `Added` may be missing. */
-export type Before<Value, Added extends keyof Value> = Omit<Value, Added> & Partial<Pick<Value, Added>>
+export type WithOptional<Value, Added extends keyof Value> = Omit<Value, Added> & Partial<Pick<Value, Added>>
 
 /**
  * `Runbook.stored` for readings that only gained fields. Stored values are kept. A default must mean "not read": null,
  * or an empty list that leads to no check and no step.
  */
-export const withDefaults = <Readings extends object>(
+export const upgradeWithDefaults = <Readings extends object>(
   version: number,
   defaults: NoInfer<Partial<Readings>>,
-): StoredReadings<unknown, Readings> => ({ version, upgrade: (old: Readings) => ({ ...defaults, ...old }) })
+): ReadingsUpgrade<unknown, Readings> => ({ version, upgrade: (old: Readings) => ({ ...defaults, ...old }) })
 
 export const readingsVersionOf = (book: Pick<Runbook, 'stored'> | null): number => book?.stored?.version ?? 1
 

@@ -1,4 +1,4 @@
-import type { Blank, PlannedText } from '@steward/contracts'
+import type { ValuePlaceholder, PlannedText } from '@steward/contracts'
 import * as z from 'zod'
 import type { Secret } from './form/fields.ts'
 import { shellWord } from './shell-words.ts'
@@ -38,22 +38,22 @@ const isOutput = (value: object): value is Output =>
   'output' in value && 'of' in value && typeof value.output === 'string' && typeof value.of === 'string'
 
 /** The schema of an input that may be the output of an earlier child run in the same batch. */
-export const later = <Name extends OutputName, Schema extends z.ZodType>(name: Name, schema: Schema) =>
+export const outputOrValue = <Name extends OutputName, Schema extends z.ZodType>(name: Name, schema: Schema) =>
   z.union([schema, z.strictObject({ output: z.literal(name), of: z.string() })])
 
 /** Replaces the references in an input. */
-export function fillInput(input: unknown, found: (of: string) => StepOutputs): unknown {
+export function resolveInputRefs(input: unknown, found: (of: string) => StepOutputs): unknown {
   if (typeof input !== 'object' || input === null) return input
   if (isOutput(input)) return found(input.of)[input.output] ?? input.usual
-  if (Array.isArray(input)) return input.map((one: unknown) => fillInput(one, found))
-  return Object.fromEntries(Object.entries(input).map(([name, value]) => [name, fillInput(value, found)]))
+  if (Array.isArray(input)) return input.map((one: unknown) => resolveInputRefs(one, found))
+  return Object.fromEntries(Object.entries(input).map(([name, value]) => [name, resolveInputRefs(value, found)]))
 }
 
 /** Returns an output for the functions of a step that run later, such as guards and `verify`. */
-export type Known = <Name extends OutputName>(output: Output<Name>) => Outputs[Name]
+export type OutputLookup = <Name extends OutputName>(output: Output<Name>) => Outputs[Name]
 
 /** Whether the step that supplies an output has been done. */
-export function isKnown(known: Known, wanted: Output): boolean {
+export function isOutputKnown(known: OutputLookup, wanted: Output): boolean {
   try {
     known(wanted)
     return true
@@ -62,17 +62,17 @@ export function isKnown(known: Known, wanted: Output): boolean {
   }
 }
 
-export type Ref = Output | Secret
+export type ActRef = Output | Secret
 /**
  * A string in an act, which may contain references. References are not strings, so that typed text cannot be mistaken
  * for one.
  */
-export type Text = string | readonly (string | Ref)[]
+export type ActText = string | readonly (string | ActRef)[]
 
-export const isSecret = (ref: Ref): ref is Secret => 'secret' in ref
+export const isSecret = (ref: ActRef): ref is Secret => 'secret' in ref
 
 /** Builds a text that may contain references. */
-export const text = (parts: TemplateStringsArray, ...values: (string | number | Ref)[]): Text =>
+export const text = (parts: TemplateStringsArray, ...values: (string | number | ActRef)[]): ActText =>
   join(parts.flatMap((part, at) => [part, values[at] ?? '']))
 
 /**
@@ -80,20 +80,20 @@ export const text = (parts: TemplateStringsArray, ...values: (string | number | 
  * path`/nodes/${node}/qemu/${vmid}`.
  */
 export function path(parts: TemplateStringsArray, ...values: (string | number)[]): string
-export function path(parts: TemplateStringsArray, ...values: (string | number | Ref)[]): Text
-export function path(parts: TemplateStringsArray, ...values: (string | number | Ref)[]): Text {
+export function path(parts: TemplateStringsArray, ...values: (string | number | ActRef)[]): ActText
+export function path(parts: TemplateStringsArray, ...values: (string | number | ActRef)[]): ActText {
   return join(parts.flatMap((part, at) => [part, encoded(values[at] ?? '')]))
 }
-const encoded = (value: string | number | Ref) => (typeof value === 'object' ? value : encodeURIComponent(value))
+const encoded = (value: string | number | ActRef) => (typeof value === 'object' ? value : encodeURIComponent(value))
 
 /** A path as `pvesh` needs it: unlike the API, it decodes nothing. */
-export const decoded = <Part>(given: string | readonly (string | Part)[]): string | (string | Part)[] =>
+export const decodePath = <Part>(given: string | readonly (string | Part)[]): string | (string | Part)[] =>
   typeof given === 'string'
     ? decodeURIComponent(given)
     : given.map((part) => (typeof part === 'string' ? decodeURIComponent(part) : part))
 
-function join(parts: readonly (string | number | Ref)[]): Text {
-  const joined: (string | Ref)[] = []
+function join(parts: readonly (string | number | ActRef)[]): ActText {
+  const joined: (string | ActRef)[] = []
   for (const part of parts) {
     const last = joined.at(-1)
     if (typeof part === 'object') joined.push(part)
@@ -105,28 +105,28 @@ function join(parts: readonly (string | number | Ref)[]): Text {
 }
 
 /** Replaces those references for which `valueOf` returns a value. */
-export const fill = (filled: Text, valueOf: (ref: Ref) => string | null): Text =>
+export const resolveTextRefs = (filled: ActText, valueOf: (ref: ActRef) => string | null): ActText =>
   typeof filled === 'string'
     ? filled
     : join(filled.map((part) => (typeof part === 'string' ? part : (valueOf(part) ?? part))))
 
-export const refsIn = (given: Text): Ref[] =>
-  typeof given === 'string' ? [] : given.filter((part): part is Ref => typeof part !== 'string')
+export const refsIn = (given: ActText): ActRef[] =>
+  typeof given === 'string' ? [] : given.filter((part): part is ActRef => typeof part !== 'string')
 
-const usualOf = (ref: Ref): string | null => (isSecret(ref) || ref.usual === undefined ? null : String(ref.usual))
+const usualOf = (ref: ActRef): string | null => (isSecret(ref) || ref.usual === undefined ? null : String(ref.usual))
 
 /** The displayed form: references by their names. `numberOf` returns a step's position in its plan. */
-export function toPlannedText(given: Text, numberOf: (step: string) => number): PlannedText {
-  const shown = fill(given, usualOf)
+export function toPlannedText(given: ActText, numberOf: (step: string) => number): PlannedText {
+  const shown = resolveTextRefs(given, usualOf)
   if (typeof shown === 'string') return shown
-  return shown.map((part): string | Blank => {
+  return shown.map((part): string | ValuePlaceholder => {
     if (typeof part === 'string') return part
     return isSecret(part) ? { secret: part.secret } : { output: part.output, step: numberOf(part.of) }
   })
 }
 
 /** One line for a shell; references are outside all quotes. */
-export const shellText = (words: readonly Text[]): Text =>
+export const shellText = (words: readonly ActText[]): ActText =>
   join(
     words.flatMap((word, at) => [
       at === 0 ? '' : ' ',

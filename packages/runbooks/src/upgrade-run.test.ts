@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openToy } from './engine/testing/toy.ts'
-import { upgradeReadings, withDefaults } from './stored-readings.ts'
+import { upgradeReadings, upgradeWithDefaults } from './stored-readings.ts'
 import { upgradeRun } from './upgrade-run.ts'
 
 const { actor: _, elsewhere: __, viaSsh: ___, readingsVersion: ____, ...earlier } = openToy([]).run
@@ -15,7 +15,7 @@ test.each([
 })
 
 test('readings are upgraded only if they are older than the runbook', () => {
-  const book = { stored: withDefaults<{ size: number; pool: string | null }>(2, { pool: null }) }
+  const book = { stored: upgradeWithDefaults<{ size: number; pool: string | null }>(2, { pool: null }) }
   const upgrade = (version: number) => upgradeReadings(book as never, { size: 1 }, { version, input: null })
   expect(upgrade(1)).toEqual({ size: 1, pool: null })
   expect(upgrade(2)).toEqual({ size: 1 })

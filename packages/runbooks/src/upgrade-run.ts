@@ -1,10 +1,13 @@
 import type { RunRecord, StepRecord } from './engine/record.ts'
 import { findRunbook } from './registry.ts'
-import { readingsVersionOf, upgradeReadings, type Before } from './stored-readings.ts'
+import { readingsVersionOf, upgradeReadings, type WithOptional } from './stored-readings.ts'
 
 /** A run as any release may have stored it. */
-export type StoredRecord = Omit<Before<RunRecord, 'readingsVersion' | 'actor' | 'elsewhere' | 'viaSsh'>, 'steps'> & {
-  steps: Before<StepRecord, 'outputs'>[]
+export type StoredRecord = Omit<
+  WithOptional<RunRecord, 'readingsVersion' | 'actor' | 'elsewhere' | 'viaSsh'>,
+  'steps'
+> & {
+  steps: WithOptional<StepRecord, 'outputs'>[]
 }
 
 /** Brings a stored run to the current format, so that no other code has to know the earlier ones. */

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 
 /** Installs a Debian package, on Debian and as root only. Prints each command before it runs. */
-export function aptGet(name: string): void {
+export function installDebianPackage(name: string): void {
   const isDebian = existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
   if (!isDebian || process.getuid?.() !== 0) return
   const install = ['install', '-y', '--no-install-recommends', name]

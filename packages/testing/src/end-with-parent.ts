@@ -21,7 +21,7 @@ function listen() {
 }
 
 /** Makes sure that a child process is stopped, even if the tests are interrupted. */
-export function endWithUs(child: ChildProcess): void {
+export function killChildOnExit(child: ChildProcess): void {
   listen()
   children.add(child)
   child.once('exit', () => children.delete(child))

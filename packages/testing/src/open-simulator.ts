@@ -1,4 +1,4 @@
-import { type Ready, type Simulator, simulatorsInUse, startSimulator } from './start-simulator.ts'
+import { type SimulatorInfo, type Simulator, simulatorsInUse, startSimulator } from './start-simulator.ts'
 
 /** Idle simulators, keyed by the options that only a new process can change. */
 const idle = new Map<string, Simulator[]>()
@@ -7,12 +7,12 @@ const idle = new Map<string, Simulator[]>()
  * Like `startSimulator`, for tests that each need a new world. A stopped simulator is reused with the next world, which
  * takes a tenth of the time of a new process.
  */
-export async function openSimulator(args: readonly string[] = []): Promise<Simulator> {
+export async function acquireSimulator(args: readonly string[] = []): Promise<Simulator> {
   const { scenario = 'home-lab', speed = '1', quiet, rest } = worldIn(args)
   const kind = JSON.stringify(rest)
   const free = idle.get(kind)?.pop()
   const simulator = free
-    ? { ...free, ...(await free.ask<Ready>('/scenario', { name: scenario, speed: Number(speed), quiet })) }
+    ? { ...free, ...(await free.ask<SimulatorInfo>('/scenario', { name: scenario, speed: Number(speed), quiet })) }
     : await startSimulator(args)
   if (free) await simulator.ask('/requests/reset', {})
   simulatorsInUse.set(simulator.control, simulator)

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { endWithUs } from './end-with-parent.ts'
+import { killChildOnExit } from './end-with-parent.ts'
 
 export type SimulatedNode = { name: string; host: string; port: number; fingerprint: string; sshPort: number | null }
-export type Ready = {
+export type SimulatorInfo = {
   control: string
   scenario: string
   nodes: SimulatedNode[]
@@ -12,7 +12,7 @@ export type Ready = {
   accounts: { username: string; password: string; totpSecret?: string; recoveryCodes?: string[] }[]
   readingToken: string
 }
-export type Simulator = Ready & {
+export type Simulator = SimulatorInfo & {
   /** Sends a request to the control port. Throws the response if it is an error. */
   ask<T = unknown>(path: string, body?: unknown): Promise<T>
   event(type: string, values?: Record<string, unknown>): Promise<unknown>
@@ -27,10 +27,10 @@ export const simulatorsInUse = new Map<string, Simulator>()
 export async function startSimulator(args: readonly string[] = []): Promise<Simulator> {
   const script = join(import.meta.dirname, '../../pve-simulator/src/main.ts')
   const child = spawn(process.execPath, [script, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
-  endWithUs(child)
+  killChildOnExit(child)
   let complaint = ''
   child.stderr.on('data', (chunk: Buffer) => (complaint += chunk.toString()))
-  let ready: Ready | null = null
+  let ready: SimulatorInfo | null = null
   let isWanted = true
   const ended = new Promise<void>((done) =>
     child.once('exit', (code, signal) => {
@@ -75,4 +75,4 @@ export async function startSimulator(args: readonly string[] = []): Promise<Simu
 /** The control port belongs to the simulator; callers name the type that they expect. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const parseAs = <T>(text: string) => (text === '' ? undefined : JSON.parse(text)) as T
-const parseReady = (line: string) => parseAs<Ready>(line)
+const parseReady = (line: string) => parseAs<SimulatorInfo>(line)

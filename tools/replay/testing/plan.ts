@@ -1,13 +1,13 @@
 import { createPveReader } from '../../../apps/bff/src/changes/runs/reader/pve-reader.ts'
-import { createOutside } from '../../../apps/bff/src/outbound/internet/outside.ts'
+import { createWebClient } from '../../../apps/bff/src/outbound/internet/outside.ts'
 import { createUserAccess } from '../../../apps/bff/src/pve/clusters/user-access.ts'
-import { nothingGathered } from '../../../apps/bff/src/pve/readers/gathered.ts'
-import { may } from '../../../apps/bff/src/users/access/visibility.ts'
+import { emptyRoundResults } from '../../../apps/bff/src/pve/readers/gathered.ts'
+import { hasPrivilegeAt } from '../../../apps/bff/src/users/access/visibility.ts'
 import { findRunbook, makePlan, type BuiltPlan } from '../../../packages/runbooks/src/index.ts'
 import type { PveApi } from '@steward/pve-client'
 import { dataOf, recordingOf } from './recordings.ts'
-import { apiOf, clockAt, everything, clusterViewOf, type Asking } from './stuck.ts'
-import type { Look } from './world.ts'
+import { replayApi, replayClock, auditPermissions, clusterViewOf, type StuckQuery } from './stuck.ts'
+import type { ClusterObservation } from './world.ts'
 
 /** The plan that Steward would have made at a recorded moment. */
 export type RecordedPlan = BuiltPlan & {
@@ -19,13 +19,13 @@ export type RecordedPlan = BuiltPlan & {
   missing: string[]
 }
 
-type Wanted = Asking & { runbook: string; input: unknown; user?: string }
-export type More = Partial<Wanted>
+type Wanted = StuckQuery & { runbook: string; input: unknown; user?: string }
+export type PlanOverrides = Partial<Wanted>
 
 /** The permissions of PVE's administrator. */
-export const administrator = {
+export const administratorPermissions = {
   '/': {
-    ...everything['/'],
+    ...auditPermissions['/'],
     'Sys.Modify': 1,
     'Sys.Console': 1,
     'Sys.PowerMgmt': 1,
@@ -38,25 +38,25 @@ export const administrator = {
 }
 
 /** Makes a plan with Steward's own runbooks. Recordings answer its calls, so nothing is sent. */
-export async function planFrom(look: Look, wanted: Wanted): Promise<RecordedPlan> {
+export async function planFromRecording(look: ClusterObservation, wanted: Wanted): Promise<RecordedPlan> {
   const book = findRunbook(wanted.runbook)
   if (!book) throw new Error(`no runbook ${wanted.runbook}`)
-  const clock = clockAt(look, wanted)
+  const clock = replayClock(look, wanted)
   const user = wanted.user ?? 'root@pam'
-  const rights = wanted.rights ?? administrator
+  const rights = wanted.rights ?? administratorPermissions
   // A plan only reads, and the recordings answer all reads that it makes.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const api = apiOf(look, wanted, clock) as PveApi
+  const api = replayApi(look, wanted, clock) as PveApi
   const clusterView = clusterViewOf(look, wanted)
   const recorded = createPveReader({
     user,
     clock,
-    outside: createOutside(),
+    outside: createWebClient(),
     api: () => api,
     cluster: {
       userAccess: new Map([[user, createUserAccess(user, rights, [], clock.now())]]),
     },
-    clusterView: () => ({ ...clusterView, poller: { ...clusterView.poller, gathered: nothingGathered } }),
+    clusterView: () => ({ ...clusterView, poller: { ...clusterView.poller, gathered: emptyRoundResults } }),
   })
   const planned = await makePlan(book, book.input.parse(wanted.input), recorded)
   return {
@@ -65,7 +65,8 @@ export async function planFrom(look: Look, wanted: Wanted): Promise<RecordedPlan
     blockedBy: planned.checks.flatMap(({ id, level }) => (level === 'block' ? [id] : [])),
     missing: planned.needs
       .filter(
-        ({ path, privilege, or }) => !may(rights, path, privilege) && (or === undefined || !may(rights, path, or)),
+        ({ path, privilege, or }) =>
+          !hasPrivilegeAt(rights, path, privilege) && (or === undefined || !hasPrivilegeAt(rights, path, or)),
       )
       .map(({ path, privilege }) => `${path} ${privilege}`),
   }
@@ -74,9 +75,11 @@ export async function planFrom(look: Look, wanted: Wanted): Promise<RecordedPlan
 export const version = { version: '9.2.11', release: '9.2', repoid: '14a22df35955d97d' }
 
 /** The result of a recorded task. */
-export const ended = (name: string) => Object(dataOf('taskStatus', recordingOf(`${name}-taskstatus`)))['exitstatus']
+export const recordedTaskResult = (name: string) =>
+  Object(dataOf('taskStatus', recordingOf(`${name}-taskstatus`)))['exitstatus']
 export const configured = (values: Record<string, string>) => ({
   qemuConfig: { ...values, digest: 'd1' },
   qemuPending: Object.entries(values).map(([key, value]) => ({ key, value })),
 })
-export const actOf = (plan: Awaited<ReturnType<typeof planFrom>>) => plan.steps.map((step) => [step.id, step.act])
+export const plannedActionsOf = (plan: Awaited<ReturnType<typeof planFromRecording>>) =>
+  plan.steps.map((step) => [step.id, step.act])

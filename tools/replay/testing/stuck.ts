@@ -1,13 +1,13 @@
 import type { StuckReply } from '@steward/contracts'
-import { readStuck, type StuckView } from '../../../apps/bff/src/pve/diagnosis/stuck.ts'
+import { readStuckDiagnosis, type StuckView } from '../../../apps/bff/src/pve/diagnosis/stuck.ts'
 import { fullAccess } from '../../../apps/bff/src/users/access/visibility.ts'
 import type { CallName, PveApi } from '@steward/pve-client'
-import { calls, PveError } from '@steward/pve-client'
-import type { Look } from './world.ts'
+import { pveCalls, PveError } from '@steward/pve-client'
+import type { ClusterObservation } from './world.ts'
 import type { Recording } from '@steward/pve-recordings'
-import { dataOf, placeOf, recordingOf, refusalOf } from './recordings.ts'
+import { dataOf, pathParamsOf, recordingOf, errorStatusOf } from './recordings.ts'
 
-export type Asking = {
+export type StuckQuery = {
   vmid: string
   /** The names of the recordings that answer the calls. Other calls fail. */
   answers: readonly string[]
@@ -21,24 +21,24 @@ export type Asking = {
   now?: number
 }
 
-type StuckHa = NonNullable<Look['readings']['ha']>
+type StuckHa = NonNullable<ClusterObservation['readings']['ha']>
 
-export const everything = { '/': { 'Sys.Audit': 1, 'VM.Audit': 1 } }
+export const auditPermissions = { '/': { 'Sys.Audit': 1, 'VM.Audit': 1 } }
 
 /** The server's answer to "Why is it stuck?", with its calls answered from recordings. */
-export async function askWhyStuck(look: Look, asking: Asking): Promise<StuckReply> {
-  const clock = clockAt(look, asking)
-  return readStuck({
+export async function diagnoseStuckFromRecordings(look: ClusterObservation, asking: StuckQuery): Promise<StuckReply> {
+  const clock = replayClock(look, asking)
+  return readStuckDiagnosis({
     clusterView: clusterViewOf(look, asking),
-    api: apiOf(look, asking, clock),
-    rights: asking.rights ?? everything,
+    api: replayApi(look, asking, clock),
+    permissions: asking.rights ?? auditPermissions,
     vmid: asking.vmid,
     clock,
   })
 }
 
 /** A clock that advances by the time that each recorded answer took. */
-export function clockAt(look: Look, asking: Asking) {
+export function replayClock(look: ClusterObservation, asking: StuckQuery) {
   let nowMs = (asking.now ?? look.now) * 1000
   return {
     now: () => nowMs,
@@ -48,33 +48,37 @@ export function clockAt(look: Look, asking: Asking) {
 }
 
 /** Answers calls from recordings. Other calls fail. */
-export function apiOf(look: Look, asking: Asking, clock: ReturnType<typeof clockAt>): Pick<PveApi, 'call'> {
+export function replayApi(
+  look: ClusterObservation,
+  asking: StuckQuery,
+  clock: ReturnType<typeof replayClock>,
+): Pick<PveApi, 'call'> {
   const recordings = asking.answers.map(recordingOf)
   return {
     // The schemas of the calls check each answer.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     call: (async (name: CallName, args: Record<string, string | number> = {}) => {
       const inferred = asking.inferred?.[name]
-      if (inferred !== undefined) return { data: calls[name].reply.parse(inferred), via: '' }
+      if (inferred !== undefined) return { data: pveCalls[name].reply.parse(inferred), via: '' }
       const recording = recordings.find((one) => isAnswer(name, args, one))
       if (!recording) throw unread(name)
       await clock.sleep(recording.elapsed)
-      const refusal = refusalOf(recording)
+      const refusal = errorStatusOf(recording)
       if (refusal !== null) throw refused(name, recording)
       return { data: dataOf(name, recording), via: look.picture.guests.get(asking.vmid)?.node ?? '' }
     }) as unknown as PveApi['call'],
   }
 }
 
-export function clusterViewOf(look: Look, asking: Asking): StuckView {
+export function clusterViewOf(look: ClusterObservation, asking: StuckQuery): StuckView {
   const guest = look.picture.guests.get(asking.vmid)
   return {
     poller: {
-      picture: () => look.picture,
+      clusterState: () => look.picture,
       readings: () => ({ ...look.readings, ha: asking.ha ?? look.readings.ha }),
     },
     view: { access: fullAccess },
-    facts: () => look.cluster,
+    status: () => look.cluster,
     diagnosis: {
       lockSince: (_, lock) =>
         guest === undefined || lock === null ? null : (look.observed.lockSince.get(`${guest.id}:${lock}`) ?? null),
@@ -83,7 +87,7 @@ export function clusterViewOf(look: Look, asking: Asking): StuckView {
 }
 
 function isAnswer(name: CallName, args: Record<string, string | number>, recording: Recording): boolean {
-  const place = placeOf(name, recording)
+  const place = pathParamsOf(name, recording)
   if (place === null || (name === 'agentPing') !== (recording.method === 'POST')) return false
   return place.every((part) => Object.values(args).some((value) => String(value) === part))
 }

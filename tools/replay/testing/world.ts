@@ -1,32 +1,46 @@
 import type { ClusterStatus } from '@steward/contracts'
 import {
-  fold,
+  groupByCause,
   rules,
   runRules,
-  type Judged,
-  type Missing,
-  type Observed,
-  type Outcome,
+  type DetectedProblem,
+  type MissingInput,
+  type ObservedSince,
+  type RuleOutcome,
   type RuleInputs,
 } from '@steward/diagnostics'
 import type { CallName } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
-import { nothingObserved, observe } from '../../../apps/bff/src/pve/diagnosis/observe.ts'
+import {
+  buildClusterState,
+  emptyClusterState,
+  type NodeClusterView,
+  type ClusterState,
+  type ClusterReadings,
+} from '@steward/cluster-state'
+import { emptyObservations, updateObservations } from '../../../apps/bff/src/pve/diagnosis/observe.ts'
 import { newInputCache, ruleInputsOf } from '../../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
-import { nothingGathered } from '../../../apps/bff/src/pve/readers/gathered.ts'
+import { emptyRoundResults } from '../../../apps/bff/src/pve/readers/gathered.ts'
 import {
   readingNames,
   readingDefinitions,
   type ReadingName,
 } from '../../../apps/bff/src/pve/readers/reading-definitions.ts'
-import { whole, type ReadingSet, type ReadingStore } from '../../../apps/bff/src/pve/readers/reading-store.ts'
-import { ownViews } from '../../../apps/bff/src/pve/readers/sources/own-views.ts'
+import { clusterWideKey, type ReadingSet, type ReadingStore } from '../../../apps/bff/src/pve/readers/reading-store.ts'
+import { collectNodeViews } from '../../../apps/bff/src/pve/readers/sources/own-views.ts'
 import type { Recording } from '@steward/pve-recordings'
-import { allReads, dataOf, newest, placeOf, recordingOf, refusalOf, secondsOf } from './recordings.ts'
+import {
+  recordedReads,
+  dataOf,
+  newestRecording,
+  pathParamsOf,
+  recordingOf,
+  errorStatusOf,
+  responseTimeOf,
+} from './recordings.ts'
 
 /** A recorded moment of a cluster. */
-export type Moment = {
+export type RecordedMoment = {
   /**
    * The recording of `/cluster/resources` with which this moment begins, or else that of `/nodes`, which has the same
    * rows of nodes.
@@ -77,28 +91,28 @@ export type Finding = {
   /** Whether the finding has lasted as long as its rule requires, so that users are notified. */
   confirmed: boolean
 }
-export type Look = {
+export type ClusterObservation = {
   now: number
   picture: ClusterState
-  readings: Readings
+  readings: ClusterReadings
   cluster: ClusterStatus
-  observed: Observed
+  observed: ObservedSince
   parts: RuleInputs
-  outcomes: Outcome[]
+  outcomes: RuleOutcome[]
   /** All findings, with the causes under which they are folded. */
   findings: Finding[]
 }
 
 /** Follows a cluster from recording to recording, with the memory of a running Steward. */
-export function createWorld(profile: 'home' | 'production' = 'home') {
+export function createReplayObserver(profile: 'home' | 'production' = 'home') {
   let picture: ClusterState = emptyClusterState
-  let observed: Observed = nothingObserved
-  let readings: Readings | null = null
+  let observed: ObservedSince = emptyObservations
+  let readings: ClusterReadings | null = null
   const since = new Map<string, number>()
   return {
-    look(moment: Moment): Look {
+    look(moment: RecordedMoment): ClusterObservation {
       const first = recordingOf(moment.resources)
-      const now = moment.at ?? secondsOf(first)
+      const now = moment.at ?? responseTimeOf(first)
       const fresh = readingsOf(moment, first, picture)
       // If a section could not be read, the previous one is kept with its age.
       readings = {
@@ -108,11 +122,11 @@ export function createWorld(profile: 'home' | 'production' = 'home') {
         tasks: fresh.tasks ?? readings?.tasks ?? null,
         configNodes: fresh.configNodes ?? readings?.configNodes ?? null,
       }
-      picture = assemble(readings, picture)
+      picture = buildClusterState(readings, picture)
       // As in the running server, the other nodes are only known once the first cluster state has been built.
       readings.answers = answersOf(moment, now, picture)
-      picture = assemble(readings, picture)
-      observed = observe(observed, picture, now)
+      picture = buildClusterState(readings, picture)
+      observed = updateObservations(observed, picture, now)
       const parts = ruleInputsOf(sourceOf(moment, { picture, readings, now }), observed, newInputCache())
       const outcomes = runRules(rules, parts, {
         profile,
@@ -150,22 +164,23 @@ const clusterOf = (picture: ClusterState, now: number): ClusterStatus => ({
   freeze: null,
 })
 
-function part<T>(call: CallName, moment: Moment, until: number): T | null {
+function part<T>(call: CallName, moment: RecordedMoment, until: number): T | null {
   const instead = moment.instead?.[call]
-  const recording = instead === undefined ? newest(call, { series: moment.series, until }) : recordingOf(instead)
+  const recording =
+    instead === undefined ? newestRecording(call, { series: moment.series, until }) : recordingOf(instead)
   // The call's schema has validated the value.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return recording === null || refusalOf(recording) !== null ? null : (dataOf(call, recording) as T)
+  return recording === null || errorStatusOf(recording) !== null ? null : (dataOf(call, recording) as T)
 }
 
 /**
  * Builds a guest's row of `/cluster/resources` from its `status/current`, with the same metrics and QEMU's run state as
  * the status.
  */
-export function rowOf(name: string): PveResource {
+export function resourceRowFromStatus(name: string): PveResource {
   const recording = recordingOf(name)
   const kind = recording.path.includes('/lxc/') ? 'lxc' : 'qemu'
-  const place = placeOf(kind === 'lxc' ? 'lxcStatus' : 'qemuStatus', recording)
+  const place = pathParamsOf(kind === 'lxc' ? 'lxcStatus' : 'qemuStatus', recording)
   const data = { ...Object(dataOf(kind === 'lxc' ? 'lxcStatus' : 'qemuStatus', recording)) }
   return {
     ...data,
@@ -179,10 +194,10 @@ export function rowOf(name: string): PveResource {
   }
 }
 
-const untilOf = (moment: Moment, now: number) => now + (moment.sweepSec ?? 2)
+const untilOf = (moment: RecordedMoment, now: number) => now + (moment.sweepSec ?? 2)
 
-function readingsOf(moment: Moment, first: Recording, before: ClusterState): Readings {
-  const now = moment.at ?? secondsOf(first)
+function readingsOf(moment: RecordedMoment, first: Recording, before: ClusterState): ClusterReadings {
+  const now = moment.at ?? responseTimeOf(first)
   const until = untilOf(moment, now)
   return {
     now,
@@ -200,16 +215,16 @@ function readingsOf(moment: Moment, first: Recording, before: ClusterState): Rea
 }
 
 function rowsOf(recording: Recording): PveResource[] {
-  const call = placeOf('nodes', recording) === null ? 'clusterResources' : 'nodes'
+  const call = pathParamsOf('nodes', recording) === null ? 'clusterResources' : 'nodes'
   // Both calls have rows of this type, and their schemas have checked them.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return dataOf(call, recording) as PveResource[]
 }
 
-function answersOf(moment: Moment, now: number, picture: ClusterState): NodeAnswer[] {
-  const answer = (from: Pick<Moment, 'node' | 'series'>): NodeAnswer => {
+function answersOf(moment: RecordedMoment, now: number, picture: ClusterState): NodeClusterView[] {
+  const answer = (from: Pick<RecordedMoment, 'node' | 'series'>): NodeClusterView => {
     const until = untilOf(moment, now)
-    const recording = newest('clusterStatus', { series: from.series, until })
+    const recording = newestRecording('clusterStatus', { series: from.series, until })
     return {
       node: from.node,
       status: part('clusterStatus', { ...moment, series: from.series }, until),
@@ -226,23 +241,27 @@ function answersOf(moment: Moment, now: number, picture: ClusterState): NodeAnsw
     }
   }
   const others = new Map((moment.others ?? []).map((other) => [other.node, answer(other)]))
-  return ownViews(answer(moment), { clusterState: picture, answers: others, known: new Set(picture.nodes.keys()) })
+  return collectNodeViews(answer(moment), {
+    clusterState: picture,
+    answers: others,
+    known: new Set(picture.nodes.keys()),
+  })
 }
 
-type Seen = { picture: ClusterState; readings: Readings; now: number }
+type Seen = { picture: ClusterState; readings: ClusterReadings; now: number }
 
-function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<typeof ruleInputsOf>[0] {
-  const gathered = nothingGathered()
-  const reads = allReads.filter(
-    (recording) => moment.series.test(recording.name) && secondsOf(recording) <= untilOf(moment, now),
+function sourceOf(moment: RecordedMoment, { picture, readings, now }: Seen): Parameters<typeof ruleInputsOf>[0] {
+  const gathered = emptyRoundResults()
+  const reads = recordedReads.filter(
+    (recording) => moment.series.test(recording.name) && responseTimeOf(recording) <= untilOf(moment, now),
   )
   for (const name of readingNames) {
     const call = callOf(name)
-    if (call !== undefined) for (const recording of reads) addFact(gathered.facts, name, call, recording)
+    if (call !== undefined) for (const recording of reads) addFact(gathered.inputs, name, call, recording)
   }
-  for (const call of guestCalls) for (const recording of reads) addConfig(gathered.facts, call, recording)
+  for (const call of guestCalls) for (const recording of reads) addConfig(gathered.inputs, call, recording)
   for (const [id, values] of Object.entries(moment.configs ?? {}))
-    gathered.facts.guestConfigs.read.set(id, {
+    gathered.inputs.guestConfigs.read.set(id, {
       value: { values, pending: [] },
       readAt: now,
       call: 'inferred',
@@ -253,11 +272,11 @@ function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<
     error: null,
   })
   return {
-    picture: () => picture,
+    clusterState: () => picture,
     readings: () => readings,
     readAt: () => now,
     gathered: () => gathered,
-    facts: () => ({
+    status: () => ({
       parts: [
         absent('status', readings.status),
         absent('ha', readings.ha),
@@ -268,12 +287,12 @@ function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<
 }
 
 function addFact(store: ReadingStore, name: ReadingName, call: CallName, recording: Recording) {
-  const place = placeOf(call, recording)
+  const place = pathParamsOf(call, recording)
   if (place === null) return
-  const key = name === 'snapshots' || name === 'cloudInit' ? (place[1] ?? '') : (place[0] ?? whole)
+  const key = name === 'snapshots' || name === 'cloudInit' ? (place[1] ?? '') : (place[0] ?? clusterWideKey)
   put(store, name, key, recording, () => {
     const data = dataOf(call, recording)
-    if (name === 'nodeTime' && typeof data === 'object') return { ...data, askedAt: secondsOf(recording) }
+    if (name === 'nodeTime' && typeof data === 'object') return { ...data, askedAt: responseTimeOf(recording) }
     if (name === 'nodeNetwork') return { interfaces: data, changes: changesOf(recording) }
     return data
   })
@@ -287,12 +306,12 @@ function changesOf({ body }: Recording): string | null {
 
 /** Converts both forms of a configuration to the one that the server makes from `/pending`. */
 function addConfig(facts: ReadingStore, call: (typeof guestCalls)[number], recording: Recording) {
-  const place = placeOf(call, recording)
+  const place = pathParamsOf(call, recording)
   const id = place?.[1]
   if (id === undefined) return
   put(facts, 'guestConfigs', id, recording, () => {
     const data = dataOf(call, recording)
-    if (!Array.isArray(data)) return { values: plain(data), pending: [] }
+    if (!Array.isArray(data)) return { values: withoutDigest(data), pending: [] }
     const rows: { key: string; value?: string; pending?: string; delete?: number }[] = data
     return {
       values: Object.fromEntries(rows.flatMap((row) => (row.value === undefined ? [] : [[row.key, row.value]]))),
@@ -302,7 +321,7 @@ function addConfig(facts: ReadingStore, call: (typeof guestCalls)[number], recor
 }
 
 /** The options without the digest, as in `/pending`. */
-export const plain = (data: unknown): Record<string, string> =>
+export const withoutDigest = (data: unknown): Record<string, string> =>
   Object.fromEntries(
     Object.entries(data ?? {}).flatMap(([key, value]) =>
       typeof value === 'string' && key !== 'digest' ? [[key, value]] : [],
@@ -312,31 +331,34 @@ export const plain = (data: unknown): Record<string, string> =>
 function put(facts: ReadingStore, name: ReadingName, key: string, recording: Recording, value: () => unknown) {
   // all.test.ts checks the recorded answers with the schemas.
   const store: ReadingSet = facts[name]
-  const refusal = refusalOf(recording)
+  const refusal = errorStatusOf(recording)
   if (refusal === null)
-    store.read.set(key, { value: value(), readAt: secondsOf(recording), call: `GET ${recording.path}` })
+    store.read.set(key, { value: value(), readAt: responseTimeOf(recording), call: `GET ${recording.path}` })
   else if (!store.read.has(key)) store.missing.set(key, missingOf(recording, refusal))
   store.version += 1
 }
 
-const missingOf = ({ status }: Recording, message: string): Missing => ({
+const missingOf = ({ status }: Recording, message: string): MissingInput => ({
   reason: status === 403 ? 'no-right' : 'read-failed',
   message,
 })
 
 const confirmSec = new Map(rules.map((rule) => [rule.id, rule.confirmSec ?? 0]))
 
-function findingsOf(outcomes: readonly Outcome[], since: Map<string, number>, now: number): Finding[] {
+function findingsOf(outcomes: readonly RuleOutcome[], since: Map<string, number>, now: number): Finding[] {
   const found = outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
   const ids = new Set(found.map((finding) => finding.id))
   for (const id of since.keys()) if (!ids.has(id)) since.delete(id)
   for (const id of ids) if (!since.has(id)) since.set(id, now)
-  const line = (finding: Judged, under: Judged | null): Finding => ({
+  const line = (finding: DetectedProblem, under: DetectedProblem | null): Finding => ({
     rule: finding.rule,
     on: `${finding.subject.kind}/${finding.subject.id}`,
     severity: finding.severity,
     under: under === null ? null : under.rule,
     confirmed: now - (since.get(finding.id) ?? now) >= (confirmSec.get(finding.rule) ?? 0),
   })
-  return fold(found).flatMap(({ cause, folded }) => [line(cause, null), ...folded.map((one) => line(one, cause))])
+  return groupByCause(found).flatMap(({ cause, folded }) => [
+    line(cause, null),
+    ...folded.map((one) => line(one, cause)),
+  ])
 }

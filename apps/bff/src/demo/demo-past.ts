@@ -1,5 +1,5 @@
 import type { Database } from '../data/store/database.ts'
-import { seconds, type Clock } from '../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../runtime/clock.ts'
 
 const hour = 3600
 const day = 24 * hour
@@ -18,8 +18,8 @@ const changes = [
  * Gives the demo's home lab a week of changed settings, each ending at the value that the guest has now. Returns false
  * while Steward has not read these guests yet.
  */
-export async function writeDemoChanges(database: Database, cluster: string, clock: Clock): Promise<boolean> {
-  const now = seconds(clock)
+export async function seedDemoSettingsHistory(database: Database, cluster: string, clock: Clock): Promise<boolean> {
+  const now = unixSeconds(clock)
   const subjects = await database
     .selectFrom('version_subjects')
     .select(['id', 'subject', 'settings'])

@@ -4,11 +4,11 @@ import { z } from 'zod'
 import type { Database } from '../data/store/database.ts'
 import type { StoredConnection } from '../data/store/tables/connections.ts'
 import { AppError } from '../http/app-error.ts'
-import type { Registry } from '../pve/clusters/registry.ts'
-import { seconds, type Clock } from '../runtime/clock.ts'
-import { readOwnAccess } from '../users/access/access-keeper.ts'
+import type { ClusterRegistry } from '../pve/clusters/registry.ts'
+import { unixSeconds, type Clock } from '../runtime/clock.ts'
+import { refreshUserAccess } from '../users/access/access-keeper.ts'
 import type { Sessions } from '../users/sessions/sessions.ts'
-import { writeDemoChanges } from './demo-past.ts'
+import { seedDemoSettingsHistory } from './demo-past.ts'
 
 const World = z.object({
   scenario: z.string(),
@@ -71,7 +71,7 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
 }
 
 type Deps = {
-  registry: Registry
+  registry: ClusterRegistry
   sessions: Sessions
   clock: Clock
   database: Database
@@ -108,7 +108,7 @@ export function createDemo(
       return {
         id: name,
         name,
-        createdAt: seconds(clock),
+        createdAt: unixSeconds(clock),
         reading: 'token',
         token: readingToken,
         madeReader: false,
@@ -145,7 +145,8 @@ export function createDemo(
   async function addPast(entered: World) {
     for (let tries = 0; tries < 240 && world === entered; tries += 1) {
       await saveVersions()
-      if (await writeDemoChanges(database, homeLab, clock)) return registry.find(homeLab)?.publishChange('versions')
+      if (await seedDemoSettingsHistory(database, homeLab, clock))
+        return registry.find(homeLab)?.publishChange('versions')
       await setTimeout(500, undefined, { ref: false })
     }
   }
@@ -161,7 +162,7 @@ export function createDemo(
       if (!holder?.auth) continue
       session.holders.set(record.id, { ...holder, cluster: record.id })
       // Permissions differ between scenarios and must be read again, or users would see nothing.
-      await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch(() => undefined)
+      await refreshUserAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch(() => undefined)
     }
   }
 

@@ -69,7 +69,7 @@ const codeOfKind: Record<PveErrorKind, ErrorCode> = {
 }
 
 /** Converts a PVE error to an `AppError`, keeping PVE's own message. */
-export function fromPve(error: PveError): AppError {
+export function fromPveError(error: PveError): AppError {
   const pve = { status: error.status, path: error.path, message: error.reason }
   return new AppError(codeOfKind[error.kind], error.reason, {
     pve,
@@ -82,10 +82,10 @@ export function fromPve(error: PveError): AppError {
 /** Converts an expected error to an `AppError`. Returns null for anything else, which is a bug. */
 export function toAppError(error: unknown): AppError | null {
   if (error instanceof AppError) return error
-  if (error instanceof PveError) return fromPve(error)
+  if (error instanceof PveError) return fromPveError(error)
   return null
 }
 
-export const codeOf = (error: unknown): ErrorCode => toAppError(error)?.code ?? 'internal'
-export const messageOf = (error: unknown): string =>
+export const errorCodeOf = (error: unknown): ErrorCode => toAppError(error)?.code ?? 'internal'
+export const errorMessageOf = (error: unknown): string =>
   error instanceof PveError ? error.reason : error instanceof Error ? error.message : String(error)

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { UsedAddress } from '../data/store/tables/own-address.ts'
+import type { LastUsedBaseUrl } from '../data/store/tables/own-address.ts'
 import { testClock } from '../testing/steward.ts'
 import { createOwnAddresses } from './own-address.ts'
 
 const day = 86_400
 
 async function open(url: string | null = null) {
-  let kept: UsedAddress | null = null
+  let kept: LastUsedBaseUrl | null = null
   const clock = testClock()
-  const store = { read: async () => kept, save: async (used: UsedAddress) => void (kept = used) }
+  const store = { read: async () => kept, save: async (used: LastUsedBaseUrl) => void (kept = used) }
   return {
     clock,
     again: () => createOwnAddresses({ clock, store, url }),

@@ -1,6 +1,6 @@
 import { isLoopback } from '../config.ts'
-import type { OwnAddressStore } from '../data/store/tables/own-address.ts'
-import { seconds, type Clock } from '../runtime/clock.ts'
+import type { BaseUrlStore } from '../data/store/tables/own-address.ts'
+import { unixSeconds, type Clock } from '../runtime/clock.ts'
 
 /** Tracks the URL at which other devices reach Steward, which is the base of links in notifications and on pages. */
 export type OwnAddresses = {
@@ -12,7 +12,7 @@ export type OwnAddresses = {
   note(address: string): Promise<void>
 }
 
-type Deps = { clock: Clock; store: OwnAddressStore; /** The configured address; null: none. */ url: string | null }
+type Deps = { clock: Clock; store: BaseUrlStore; /** The configured address; null: none. */ url: string | null }
 
 /** The recorded URL is replaced only after this long without use, so that links do not change between notifications. */
 const staleSec = 7 * 86_400
@@ -29,7 +29,7 @@ export async function createOwnAddresses({ clock, store, url }: Deps): Promise<O
     forOthers: (found = null) => url ?? (found !== null && isForOthers(found) ? found : (used?.address ?? null)),
     async note(address) {
       if (!isForOthers(address)) return
-      const at = seconds(clock)
+      const at = unixSeconds(clock)
       const isOther = used !== null && used.address !== address
       if (used !== null && at - used.at < (isOther ? staleSec : savedEverySec)) return
       used = { address, at }

@@ -2,12 +2,12 @@ import type { Clock } from './clock.ts'
 import type { Log } from './log.ts'
 
 /** A periodic job. `quietMs` is its interval while no page is open, and defaults to `everyMs`. */
-export type Chore = { everyMs: number; quietMs?: number; work: () => unknown }
+export type PeriodicJob = { everyMs: number; quietMs?: number; work: () => unknown }
 
 /** Repeats each job at its own interval. `stop` resolves when the last one has ended. */
-export function startChores(
+export function startPeriodicJobs(
   { clock, log, isQuiet }: { clock: Clock; log: Log; isQuiet: () => boolean },
-  jobs: readonly Chore[],
+  jobs: readonly PeriodicJob[],
 ) {
   const stop = new AbortController()
   let active = 0

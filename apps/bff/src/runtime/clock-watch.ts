@@ -1,11 +1,11 @@
 import type { Cluster } from '../pve/clusters/cluster.ts'
-import { seconds, type Clock } from './clock.ts'
+import { unixSeconds, type Clock } from './clock.ts'
 
 /** NTP corrects smaller differences, and no reading depends on them. */
 const jumpMs = 5000
 
 /** Notices when the wall clock is set, by comparing it with the monotonic clock. */
-export type ClockWatch = {
+export type ClockJumpDetector = {
   /** By how many seconds the wall clock was set since the last call (negative: back); null if it was not. */
   takeJump(): number | null
   /**
@@ -16,7 +16,7 @@ export type ClockWatch = {
 }
 
 /** `nodeOffsets`: how many seconds each node's clock is ahead of Steward's. */
-export function createClockWatch(clock: Clock, nodeOffsets: () => readonly number[]): ClockWatch {
+export function createClockJumpDetector(clock: Clock, nodeOffsets: () => readonly number[]): ClockJumpDetector {
   const offsetNow = () => clock.now() - clock.monotonic()
   const startOffset = offsetNow()
   let lastOffset = startOffset
@@ -26,11 +26,12 @@ export function createClockWatch(clock: Clock, nodeOffsets: () => readonly numbe
       lastOffset += changeMs
       return Math.abs(changeMs) < jumpMs ? null : Math.round(changeMs / 1000)
     },
-    retentionNow: () => seconds(clock) + Math.min(0, Math.round((startOffset - offsetNow()) / 1000), ...nodeOffsets()),
+    retentionNow: () =>
+      unixSeconds(clock) + Math.min(0, Math.round((startOffset - offsetNow()) / 1000), ...nodeOffsets()),
   }
 }
 
 export const nodeClockOffsets = (cluster: Cluster): number[] =>
-  [...(cluster.sharedPoller()?.gathered().facts.nodeTime.read.values() ?? [])].map(
+  [...(cluster.sharedPoller()?.gathered().inputs.nodeTime.read.values() ?? [])].map(
     ({ value }) => value.time - value.askedAt,
   )

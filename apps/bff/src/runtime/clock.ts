@@ -17,7 +17,7 @@ const togetherMs = 500
  * While no page is open, all non-urgent work is batched at this interval. Two intervals are short enough to detect an
  * event within 15 s.
  */
-export const quietMs = 7000
+export const idleIntervalMs = 7000
 /** Just after an alignment point, a sleep may be shortened by this much, so that once-a-second work stays in step. */
 const earlyMs = 50
 
@@ -25,9 +25,9 @@ const earlyMs = 50
  * The duration of a sleep that starts at `atMs` (monotonic), adjusted so that it ends together with others. Short
  * sleeps are exact.
  */
-export function alignedMs(ms: number, atMs: number): number {
+export function alignedSleepMs(ms: number, atMs: number): number {
   if (ms < 300) return ms
-  if (ms % quietMs === 0) return Math.round((atMs + ms) / quietMs) * quietMs - atMs
+  if (ms % idleIntervalMs === 0) return Math.round((atMs + ms) / idleIntervalMs) * idleIntervalMs - atMs
   return Math.ceil((atMs + ms - earlyMs) / togetherMs) * togetherMs - atMs
 }
 
@@ -45,14 +45,14 @@ export const systemClock: Clock = {
         signal?.removeEventListener('abort', finish)
         done()
       }
-      const timer = setTimeout(finish, alignedMs(ms, performance.now()))
+      const timer = setTimeout(finish, alignedSleepMs(ms, performance.now()))
       timer.unref()
       signal?.addEventListener('abort', finish, { once: true })
     }),
 }
 
 /** Unix seconds, the unit on the wire. */
-export const seconds = (clock: Pick<Clock, 'now'>) => Math.floor(clock.now() / 1000)
+export const unixSeconds = (clock: Pick<Clock, 'now'>) => Math.floor(clock.now() / 1000)
 
 /** The age of a wall-clock time. One in the future was taken before the clock was set back, and may be of any age. */
 export function ageMs(clock: Pick<Clock, 'now'>, atMs: number): number {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { step } from './time.ts'
+import { advanceOneTick } from './time.ts'
 
 /** `expect.poll` that lets simulated time pass between its attempts. */
 export const expectEventually = <T>(check: () => T | Promise<T>) =>
-  expect.poll(() => step().then(check), { interval: 0 })
+  expect.poll(() => advanceOneTick().then(check), { interval: 0 })

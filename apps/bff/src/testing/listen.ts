@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:net'
 import { listen as listenOnReservedPort } from '../../../../packages/pve-simulator/src/protocol/ports.ts'
 
 /** Opens a server on a free port of this machine, and returns the port. */
-export async function listen(server: Server): Promise<number> {
+export async function listenOnFreePort(server: Server): Promise<number> {
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
   const address = server.address()
   if (typeof address !== 'object' || address === null) throw new Error('the server has no port')

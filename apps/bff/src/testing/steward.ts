@@ -10,17 +10,17 @@ import type { Simulator } from '@steward/testing/start-simulator'
 import { buildApp, type Steward } from '../app.ts'
 import { readConfig, type Config } from '../config.ts'
 import { openDatabase } from '../data/store/database.ts'
-import { openSeal } from '../data/store/seal.ts'
+import { loadSecretCipher } from '../data/store/seal.ts'
 import { openCertificate } from '../http/certificate/service.ts'
 import { createLog } from '../runtime/log.ts'
 import { checkResponse } from './check-response.ts'
 import { testClock, type TestClock } from './clock.ts'
-import { servers } from './time.ts'
+import { runningTestServers } from './time.ts'
 
 export { testClock, type TestClock } from './clock.ts'
-export { eventually, idle, passTime, pollInRealTime } from './time.ts'
+export { eventually, waitUntilIdle, passTime, pollInRealTime } from './time.ts'
 
-export type Browser = {
+export type TestBrowser = {
   /** Calls a route as a browser would; throws with the error's body if it is refused. */
   call<N extends Exclude<RouteName, 'live'>>(name: N, args?: CallArgs<N>): Promise<Reply<N>>
   refusal<N extends Exclude<RouteName, 'live'>>(name: N, args?: CallArgs<N>): Promise<ErrorBody & { status: number }>
@@ -35,7 +35,7 @@ export type TestSteward = Steward & {
   /** How many seconds the waiting helpers have advanced this server's clock, together with the simulators'. */
   skippedSec(): number
   log: () => string
-  browser(cookie?: string): Browser
+  browser(cookie?: string): TestBrowser
   end(keepData?: boolean): Promise<void>
 }
 
@@ -55,7 +55,7 @@ export async function startSteward(
     clock,
     log: createLog('debug', sink),
     database,
-    seal: openSeal(dataDir, null),
+    seal: loadSecretCipher(dataDir, null),
     certificate: await openCertificate(config, clock),
     web: null,
     build: 'test',
@@ -63,7 +63,7 @@ export async function startSteward(
   await steward.app.ready()
   let skippedSec = 0
   const server = { clock, isBusy: () => steward.isBusy(), onSkip: (seconds: number) => void (skippedSec += seconds) }
-  servers.add(server)
+  runningTestServers.add(server)
   return {
     ...steward,
     dataDir,
@@ -72,7 +72,7 @@ export async function startSteward(
     log: () => lines.join(''),
     browser: (cookie = '') => createBrowser(steward, cookie),
     async end(keepData = false) {
-      servers.delete(server)
+      runningTestServers.delete(server)
       await steward.close()
       if (!keepData) rmSync(dataDir, { recursive: true, force: true })
     },
@@ -80,7 +80,7 @@ export async function startSteward(
 }
 
 /** Settings that connect Steward to the simulator with its reading token, as in containers. */
-export function environmentOf(simulator: Simulator, tokenFile: string): Record<string, string> {
+export function simulatorEnvironment(simulator: Simulator, tokenFile: string): Record<string, string> {
   const node = simulator.proxy ?? simulator.nodes[0]
   return {
     STEWARD_PVE_URL: `https://${node?.host}:${node?.port}`,
@@ -91,7 +91,7 @@ export function environmentOf(simulator: Simulator, tokenFile: string): Record<s
 
 let browsers = 0
 
-function createBrowser(steward: Steward, initialCookie: string): Browser {
+function createBrowser(steward: Steward, initialCookie: string): TestBrowser {
   // Each browser has its own address, because the limit on sign-ins counts by address.
   browsers += 1
   const remoteAddress = `127.1.${Math.floor(browsers / 250)}.${(browsers % 250) + 1}`
@@ -125,7 +125,7 @@ function createBrowser(steward: Steward, initialCookie: string): Browser {
     return response
   }
 
-  const browser: Browser = {
+  const browser: TestBrowser = {
     async call(name, args) {
       const response = await send(name, args)
       if (response.statusCode >= 400) throw new Error(`${name}: ${response.statusCode} ${response.body}`)
@@ -165,7 +165,7 @@ export async function callAsRoot({ nodes }: Simulator, call: RawCall): Promise<u
   return data
 }
 
-export const guestsOf = async (browser: Browser, cluster: string): Promise<GuestRow[]> =>
+export const guestsOf = async (browser: TestBrowser, cluster: string): Promise<GuestRow[]> =>
   ((await browser.call('listGuests', { params: { cluster } })) as CollectionReply<GuestRow>).rows
-export const clusterStatusOf = (browser: Browser, cluster: string): Promise<ClusterStatus> =>
+export const clusterStatusOf = (browser: TestBrowser, cluster: string): Promise<ClusterStatus> =>
   browser.call('readCluster', { params: { cluster } })

@@ -10,7 +10,7 @@ type Server = { clock: TestClock; isBusy(): boolean; onSkip(seconds: number): vo
 type Check<T> = () => Promise<T | null | undefined | false> | T | null | undefined | false
 
 /** The servers that run in this process. */
-export const servers = new Set<Server>()
+export const runningTestServers = new Set<Server>()
 
 const stepMs = 50
 /** A request that is pending this long is taken to hang, as at a frozen node. Its timeouts run in real time. */
@@ -24,7 +24,7 @@ async function drain(): Promise<boolean> {
   for (;;) {
     await nextTurn()
     const now = performance.now()
-    busySince = [...servers].some((server) => server.isBusy()) ? (busySince ?? now) : null
+    busySince = [...runningTestServers].some((server) => server.isBusy()) ? (busySince ?? now) : null
     const ioAt = newestIoAt()
     if (ioAt === null && busySince === null) return true
     const leftMs = Math.min(Math.max(ioAt ?? 0, busySince ?? 0), fromMs + hangsAfterMs) + hangsAfterMs - now
@@ -34,14 +34,14 @@ async function drain(): Promise<boolean> {
 }
 
 /** Lets a twentieth of a second pass for all servers and simulators, after their work is done. */
-export async function step(): Promise<void> {
+export async function advanceOneTick(): Promise<void> {
   const fromMs = performance.now()
   const isIdle = await drain()
   const leftMs = Math.floor(stepMs - (performance.now() - fromMs))
   if (leftMs <= 0) return
-  if (!isIdle || servers.size === 0) return delay(leftMs)
+  if (!isIdle || runningTestServers.size === 0) return delay(leftMs)
   await Promise.all([...simulatorsInUse.values()].map((simulator) => simulator.advance(leftMs / 1000)))
-  for (const server of servers) {
+  for (const server of runningTestServers) {
     server.clock.jump(leftMs / 1000)
     server.onSkip(leftMs / 1000)
   }
@@ -52,7 +52,7 @@ export async function eventually<T>(check: Check<T>, what: string, { withinSec =
   for (let taken = 0; taken < (withinSec * 1000) / stepMs; taken += 1) {
     const found = await check()
     if (found) return found
-    await step()
+    await advanceOneTick()
   }
   throw new Error(`timed out waiting for ${what}`)
 }
@@ -61,11 +61,11 @@ export async function eventually<T>(check: Check<T>, what: string, { withinSec =
  * Resolves when every loop has run and a further turn of all of them has sent nothing. After it, "nothing was sent" means
  * that the code has decided so, not that it has yet to run.
  */
-export async function idle(): Promise<void> {
+export async function waitUntilIdle(): Promise<void> {
   for (let turns = 0, quietTurns = 0; quietTurns < 2 && turns < 20; turns += 1) {
     await Promise.all([...simulatorsInUse.values()].map((simulator) => simulator.advance(0.1)))
     const before = ioCount()
-    for (const server of servers) {
+    for (const server of runningTestServers) {
       server.clock.jump(0.1)
       server.onSkip(0.1)
     }
@@ -78,7 +78,7 @@ export async function idle(): Promise<void> {
 export async function passTime(world: { simulator: Simulator; steward: { clock: TestClock } }, seconds: number) {
   await world.simulator.advance(seconds)
   world.steward.clock.jump(seconds)
-  await idle()
+  await waitUntilIdle()
 }
 
 /**

@@ -1,19 +1,19 @@
-import type { Observed, Profile } from '@steward/diagnostics'
+import type { ObservedSince, Profile } from '@steward/diagnostics'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { judgeOnce, type Judgement } from '../pve/diagnosis/judge-once.ts'
-import { nothingObserved, observe } from '../pve/diagnosis/observe.ts'
-import type { Source } from '../pve/readers/cluster-poller.ts'
-import { readOnce } from '../pve/readers/read-once.ts'
-import { seconds, systemClock, type Clock } from '../runtime/clock.ts'
+import { diagnoseOnce, type OneOffDiagnosis } from '../pve/diagnosis/judge-once.ts'
+import { emptyObservations, updateObservations } from '../pve/diagnosis/observe.ts'
+import type { ReadingsSource } from '../pve/readers/cluster-poller.ts'
+import { readClusterOnce } from '../pve/readers/read-once.ts'
+import { unixSeconds, systemClock, type Clock } from '../runtime/clock.ts'
 
 /** Reads a simulated world from time to time, and keeps the same memory between readings as Steward. */
-export type Watcher = {
+export type ScenarioWatcher = {
   simulator: Simulator
   /** Reads everything at the world's current time. */
-  read(): Promise<Judge>
+  read(): Promise<ProfileDiagnoser>
   /** Advances the world's time and the watcher's. */
   wait(seconds: number): Promise<void>
   /** Treats a node as Steward does when the cluster no longer lists it. */
@@ -22,7 +22,7 @@ export type Watcher = {
   root(): Promise<PveApi>
   end(): Promise<void>
 }
-export type Judge = (profile: Profile) => Judgement
+export type ProfileDiagnoser = (profile: Profile) => OneOffDiagnosis
 
 export type WatchOptions = {
   scenario: string
@@ -31,8 +31,8 @@ export type WatchOptions = {
   addresses?: number
 }
 
-export async function watch({ scenario, args = [], addresses }: WatchOptions): Promise<Watcher> {
-  const simulator = await openSimulator(['--scenario', scenario, ...args])
+export async function watchScenario({ scenario, args = [], addresses }: WatchOptions): Promise<ScenarioWatcher> {
+  const simulator = await acquireSimulator(['--scenario', scenario, ...args])
   const transport = createTransport({ endpoints: simulator.nodes.slice(0, addresses) })
   const api = createApi(transport, { kind: 'token', token: simulator.readingToken })
   let aheadMs = 0
@@ -42,16 +42,16 @@ export async function watch({ scenario, args = [], addresses }: WatchOptions): P
     monotonic: () => systemClock.monotonic() + aheadMs,
   }
   let clusterState: ClusterState = emptyClusterState
-  let observed: Observed = nothingObserved
+  let observed: ObservedSince = emptyObservations
   return {
     simulator,
     async read() {
-      const source: Source = await readOnce({ api, transport, clock, guests: 500, before: clusterState })
-      const now = seconds(clock)
+      const source: ReadingsSource = await readClusterOnce({ api, transport, clock, guests: 500, before: clusterState })
+      const now = unixSeconds(clock)
       const before = observed
-      clusterState = source.picture()
-      observed = observe(before, clusterState, now)
-      return (profile) => judgeOnce(source, profile, now, before)
+      clusterState = source.clusterState()
+      observed = updateObservations(before, clusterState, now)
+      return (profile) => diagnoseOnce(source, profile, now, before)
     },
     async wait(length) {
       await simulator.advance(length)

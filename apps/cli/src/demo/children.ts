@@ -1,21 +1,21 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
-import { programs } from '../programs.ts'
+import { programPaths } from '../programs.ts'
 
 /** How long a child gets to exit before it is killed. A busy process does not react to signals. */
 const graceMs = 5_000
 
-export type Children = {
+export type ChildProcessGroup = {
   start(command: string, args: readonly string[], options: SpawnOptions): ChildProcess
   /** Stops all children and then exits. A second call kills them immediately. */
   stop(code: number): void
 }
 
 /** Node arguments that make a script exit with its parent process, even if the parent is killed. */
-export const withParent = ['--import', pathToFileURL(programs.endWithParent).href]
+export const exitWithParentArgs = ['--import', pathToFileURL(programPaths.endWithParent).href]
 
 /** Manages the child processes of one command. When one exits, all are stopped. */
-export function createChildren(atEnd: () => void = () => {}): Children {
+export function createChildProcessGroup(atEnd: () => void = () => {}): ChildProcessGroup {
   const running = new Set<ChildProcess>()
   let code: number | null = null
 

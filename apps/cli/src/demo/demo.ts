@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { programs } from '../programs.ts'
+import { programPaths } from '../programs.ts'
 import { writeDemoBoard } from './board.ts'
-import { createChildren, withParent } from './children.ts'
+import { createChildProcessGroup, exitWithParentArgs } from './children.ts'
 import { writeDemoHistory } from './history.ts'
 import { confirmDemoWebPages } from './web-pages.ts'
 
@@ -13,24 +13,24 @@ import { confirmDemoWebPages } from './web-pages.ts'
  * Runs a simulated home lab and a Steward connected to it. Both exit together, and the data directory is temporary. The
  * arguments go to the simulator.
  */
-export async function demo(args: readonly string[]): Promise<void> {
+export async function runDemo(args: readonly string[]): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-demo-'))
-  const children = createChildren(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 }))
+  const children = createChildProcessGroup(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 }))
   // When a package script started the demo and that script is gone, the user can no longer stop the demo, so it must
   // exit.
   if (process.env['npm_lifecycle_event'] !== undefined) await import('./end-with-parent.ts')
 
   const start = (script: string, options: readonly string[], env: Record<string, string>): ChildProcess =>
-    children.start(process.execPath, [...withParent, script, ...options], {
+    children.start(process.execPath, [...exitWithParentArgs, script, ...options], {
       env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
-  const simulator = start(programs.simulator, ['--dispatcher', programs.dispatcher, '--with-past', ...args], {})
+  const simulator = start(programPaths.simulator, ['--dispatcher', programPaths.dispatcher, '--with-past', ...args], {})
   const { control } = await readyLine(simulator)
   await writeDemoHistory(dataDir)
   await confirmDemoWebPages(dataDir)
   await writeDemoBoard(dataDir)
-  const steward = start(programs.server, [], {
+  const steward = start(programPaths.server, [], {
     STEWARD_DATA_DIR: dataDir,
     STEWARD_DEMO_CONTROL_URL: control,
     STEWARD_LOG_LEVEL: process.env['STEWARD_LOG_LEVEL'] ?? 'warn',

@@ -1,4 +1,4 @@
-import { blockOf, blockSec } from '@steward/bff/history-blocks'
+import { seriesBlockIndexOf, seriesBlockSec } from '@steward/bff/history-blocks'
 import { openDatabase, type Database } from '@steward/bff/database'
 
 /** This file writes six months of history for the home lab, so that the demo looks like a long-running installation. */
@@ -160,9 +160,9 @@ async function write(database: Database, thing: Thing, now: number) {
       .returning('id')
       .executeTakeFirstOrThrow()
     const to = goneAt ?? now
-    for (let block = blockOf(since); block <= blockOf(to); block += 1) {
-      const values = Float32Array.from({ length: blockSec / one.step }, (_, index) => {
-        const time = block * blockSec + index * one.step
+    for (let block = seriesBlockIndexOf(since); block <= seriesBlockIndexOf(to); block += 1) {
+      const values = Float32Array.from({ length: seriesBlockSec / one.step }, (_, index) => {
+        const time = block * seriesBlockSec + index * one.step
         return time < since || time > to ? Number.NaN : at((now - time) / day)
       })
       await database

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { decodeTextFile } from '@steward/contracts'
-import { normalizeFingerprint, parseAddress } from '@steward/pve-client'
+import { normalizeFingerprint, parseHostAndPort } from '@steward/pve-client'
 import { isLocale, type Locale } from '@steward/messages'
 
-export type Options = {
+export type DiagnoseOptions = {
   endpoints: { host: string; port: number; fingerprint: string | null }[]
   token: string
   profile: 'home' | 'production'
@@ -17,24 +17,24 @@ export type Options = {
 }
 
 /** The options as they were typed; `commands.ts` defines them. */
-export type Flags = Partial<
+export type DiagnoseFlags = Partial<
   Record<'url' | 'fingerprint', string[]> &
     Record<'tokenFile' | 'profile' | 'lang' | 'guests' | 'world', string> &
     Record<'quick' | 'evidence' | 'json', boolean>
 >
 
 /** An error that prevents the check. Its message tells the user what to do. */
-export class CannotCheck extends Error {}
+export class DiagnoseError extends Error {}
 
-export function readOptions(values: Flags): Options {
-  if (!values.url) throw new CannotCheck('--url is missing: --url https://HOST:8006 (see --help).')
+export function parseDiagnoseOptions(values: DiagnoseFlags): DiagnoseOptions {
+  if (!values.url) throw new DiagnoseError('--url is missing: --url https://HOST:8006 (see --help).')
   if (values.tokenFile === undefined)
-    throw new CannotCheck('--token-file is missing: a file with one line user@realm!name=secret.')
+    throw new DiagnoseError('--token-file is missing: a file with one line user@realm!name=secret.')
   const fingerprints = values.fingerprint ?? []
   if (fingerprints.length > 0 && fingerprints.length !== values.url.length)
-    throw new CannotCheck('Give one --fingerprint for each --url, in the same order.')
+    throw new DiagnoseError('Give one --fingerprint for each --url, in the same order.')
   const locale = values.lang ?? 'en'
-  if (!isLocale(locale)) throw new CannotCheck('--lang takes en or zh-CN.')
+  if (!isLocale(locale)) throw new DiagnoseError('--lang takes en or zh-CN.')
   return {
     endpoints: values.url.map((url, index) => ({ ...address(url), fingerprint: pin(fingerprints[index]) })),
     token: readToken(values.tokenFile),
@@ -49,9 +49,9 @@ export function readOptions(values: Flags): Options {
 
 function address(url: string) {
   try {
-    return parseAddress(url)
+    return parseHostAndPort(url)
   } catch {
-    throw new CannotCheck(`"${url}" is not a valid address. Example: https://192.168.1.10:8006.`)
+    throw new DiagnoseError(`"${url}" is not a valid address. Example: https://192.168.1.10:8006.`)
   }
 }
 
@@ -60,18 +60,18 @@ function pin(text: string | undefined): string | null {
   try {
     return normalizeFingerprint(text)
   } catch {
-    throw new CannotCheck('--fingerprint takes a SHA-256 fingerprint: 32 pairs of hex digits, AA:BB:….')
+    throw new DiagnoseError('--fingerprint takes a SHA-256 fingerprint: 32 pairs of hex digits, AA:BB:….')
   }
 }
 
-function profileOf(text: string): Options['profile'] {
-  if (text !== 'home' && text !== 'production') throw new CannotCheck('--profile takes home or production.')
+function profileOf(text: string): DiagnoseOptions['profile'] {
+  if (text !== 'home' && text !== 'production') throw new DiagnoseError('--profile takes home or production.')
   return text
 }
 
 function count(text: string): number {
   const number = Number(text)
-  if (!Number.isInteger(number) || number < 0) throw new CannotCheck('--guests takes a whole number, 0 or more.')
+  if (!Number.isInteger(number) || number < 0) throw new DiagnoseError('--guests takes a whole number, 0 or more.')
   return number
 }
 
@@ -82,10 +82,10 @@ function readToken(file: string): string {
     text = decodeTextFile(readFileSync(file))?.trim()
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error'
-    throw new CannotCheck(`The token file ${file} cannot be read (${code}). Check the path and its permissions.`)
+    throw new DiagnoseError(`The token file ${file} cannot be read (${code}). Check the path and its permissions.`)
   }
-  if (text === undefined) throw new CannotCheck(`The token file ${file} is not UTF-8 text. Save it as UTF-8.`)
+  if (text === undefined) throw new DiagnoseError(`The token file ${file} is not UTF-8 text. Save it as UTF-8.`)
   if (!/^[^\s!@=]+@[^\s!@=]+![^\s!=]+=\S+$/.test(text))
-    throw new CannotCheck(`The token file ${file} must have one line: user@realm!name=secret.`)
+    throw new DiagnoseError(`The token file ${file} must have one line: user@realm!name=secret.`)
   return text
 }

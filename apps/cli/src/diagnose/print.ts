@@ -1,21 +1,24 @@
-import { rules, type Judged, type Outcome } from '@steward/diagnostics'
+import { rules, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import type { Locale } from '@steward/messages'
-import type { Judgement, Root } from '@steward/bff/judge-once'
-import { safeText, safeValue } from '@steward/bff/safe-text'
-import { sayIn, type Say } from '@steward/bff/say'
-import { words, type Words } from './words.ts'
+import type { OneOffDiagnosis, RootCause } from '@steward/bff/judge-once'
+import { toPrintableText, toPrintableValue } from '@steward/bff/safe-text'
+import { createRuleTranslator, type RuleTranslator } from '@steward/bff/say'
+import { cliStrings, type CliStrings } from './words.ts'
 
 /** Prints the findings, the most severe first, with their consequences, and everything that could not be checked. */
-export async function asText(judgement: Judgement, options: { locale: Locale; evidence: boolean }): Promise<string> {
-  const say = await sayIn(options.locale)
-  const own = words[options.locale]
+export async function formatTextReport(
+  judgement: OneOffDiagnosis,
+  options: { locale: Locale; evidence: boolean },
+): Promise<string> {
+  const say = await createRuleTranslator(options.locale)
+  const own = cliStrings[options.locale]
   const lines = judgement.roots.flatMap((root) => [...rootLines(root, { say, own, evidence: options.evidence }), ''])
   return [...lines, ...notChecked(judgement.outcomes, say, own), summary(judgement, own)].join('\n')
 }
 
-type Saying = { say: Say; own: Words; evidence: boolean }
+type Saying = { say: RuleTranslator; own: CliStrings; evidence: boolean }
 
-function rootLines({ cause, folded }: Root, saying: Saying): string[] {
+function rootLines({ cause, folded }: RootCause, saying: Saying): string[] {
   const { say, own } = saying
   const fix = rules.find((rule) => rule.id === cause.rule)?.fix
   return [
@@ -26,15 +29,18 @@ function rootLines({ cause, folded }: Root, saying: Saying): string[] {
   ]
 }
 
-function findingLines({ rule, severity, subject, params, evidence }: Judged, { say, own, evidence: wanted }: Saying) {
+function findingLines(
+  { rule, severity, subject, params, evidence }: DetectedProblem,
+  { say, own, evidence: wanted }: Saying,
+) {
   return [
-    `${own[severity]}  ${say(`rules:${rule}.title`, params)}  [${subject.kind} ${safeText(subject.id)}]  ${rule}`,
+    `${own[severity]}  ${say(`rules:${rule}.title`, params)}  [${subject.kind} ${toPrintableText(subject.id)}]  ${rule}`,
     `  ${say(`rules:${rule}.says`, params)}`,
     `  ${say(`rules:${rule}.detail`, params)}`,
     ...(wanted
       ? evidence.map(
           ({ what, value, call, readAt }) =>
-            `  - ${safeText(what)}: ${safeText(value)}  (${safeText(call)}${readAt === null ? '' : `, ${time(readAt)}`})`,
+            `  - ${toPrintableText(what)}: ${toPrintableText(value)}  (${toPrintableText(call)}${readAt === null ? '' : `, ${time(readAt)}`})`,
         )
       : []),
   ]
@@ -43,7 +49,7 @@ function findingLines({ rule, severity, subject, params, evidence }: Judged, { s
 const time = (at: number) => new Date(at * 1000).toISOString().replace('.000', '')
 
 /** Lists skipped rules grouped by reason, so that a missing permission is one paragraph instead of forty lines. */
-function notChecked(outcomes: readonly Outcome[], say: Say, own: Words): string[] {
+function notChecked(outcomes: readonly RuleOutcome[], say: RuleTranslator, own: CliStrings): string[] {
   const whole = Map.groupBy(
     outcomes.flatMap((outcome) =>
       outcome.state === 'not-checked'
@@ -52,7 +58,7 @@ function notChecked(outcomes: readonly Outcome[], say: Say, own: Words): string[
           ? [{ rule: outcome.rule, why: `${own.crashed}: ${outcome.message}` }]
           : [],
     ),
-    ({ why }) => safeText(why, 200),
+    ({ why }) => toPrintableText(why, 200),
   )
   const partly = Map.groupBy(
     outcomes.flatMap((outcome) =>
@@ -60,7 +66,7 @@ function notChecked(outcomes: readonly Outcome[], say: Say, own: Words): string[
         ? outcome.unseen.map(({ part, key, missing }) => ({ part, key, why: `${part}: ${missing.message}` }))
         : [],
     ),
-    ({ why }) => safeText(why, 200),
+    ({ why }) => toPrintableText(why, 200),
   )
   if (whole.size + partly.size === 0) return []
   return [
@@ -69,23 +75,26 @@ function notChecked(outcomes: readonly Outcome[], say: Say, own: Words): string[
       `  ${why}`,
       `    ${items.map(({ rule }) => say(`rules:${rule}.title`)).join(' · ')}`,
     ]),
-    ...[...partly].map(([why, items]) => `  ${why} (${short([...new Set(items.map(({ key }) => safeText(key)))])})`),
+    ...[...partly].map(
+      ([why, items]) => `  ${why} (${short([...new Set(items.map(({ key }) => toPrintableText(key)))])})`,
+    ),
     '',
   ]
 }
 
 const short = (keys: readonly string[]) => `${keys.slice(0, 8).join(', ')}${keys.length > 8 ? ', …' : ''}`
 
-function summary({ roots, outcomes }: Judgement, own: Words): string {
-  const count = (severity: Judged['severity']) => roots.filter(({ cause }) => cause.severity === severity).length
+function summary({ roots, outcomes }: OneOffDiagnosis, own: CliStrings): string {
+  const count = (severity: DetectedProblem['severity']) =>
+    roots.filter(({ cause }) => cause.severity === severity).length
   const looked = outcomes.filter(({ state }) => state === 'ok' || state === 'found').length
   return `${own.critical}: ${count('critical')}  ${own.warning}: ${count('warning')}  ${own.notice}: ${count('notice')}  (${own.looked}: ${looked}/${outcomes.length})`
 }
 
 /** Prints the result as JSON. Its strings are sanitized too, because JSON does not escape C1 control characters. */
-export async function asJson(judgement: Judgement, { locale }: { locale: Locale }): Promise<string> {
-  const say = await sayIn(locale)
-  const one = (finding: Judged) => ({
+export async function formatJsonReport(judgement: OneOffDiagnosis, { locale }: { locale: Locale }): Promise<string> {
+  const say = await createRuleTranslator(locale)
+  const one = (finding: DetectedProblem) => ({
     ...finding,
     title: say(`rules:${finding.rule}.title`, finding.params),
     says: say(`rules:${finding.rule}.says`, finding.params),
@@ -98,5 +107,5 @@ export async function asJson(judgement: Judgement, { locale }: { locale: Locale 
       ? outcome.unseen.map((item) => ({ rule: outcome.rule, ...item }))
       : [],
   )
-  return JSON.stringify(safeValue({ findings, notChecked: rest, unseen }), null, 2)
+  return JSON.stringify(toPrintableValue({ findings, notChecked: rest, unseen }), null, 2)
 }

@@ -14,10 +14,10 @@ const en = {
   crashed: 'error in the rule',
   looked: 'rules checked',
 }
-export type Words = Readonly<Record<keyof typeof en, string>>
+export type CliStrings = Readonly<Record<keyof typeof en, string>>
 
 /** The CLI's own strings, as opposed to those of the rules. */
-export const words: Readonly<Record<Locale, Words>> = {
+export const cliStrings: Readonly<Record<Locale, CliStrings>> = {
   en,
   'zh-CN': {
     critical: '严重',

@@ -1,14 +1,14 @@
 import type { ComponentProps } from 'react'
-import { loadRunTexts, useSpeech } from '../messages/index.ts'
+import { loadRunStrings, useLocale } from '../messages/index.ts'
 import { Button, ButtonLink } from '../ui/index.ts'
 import type { Action } from './action.ts'
-import type { usePerform } from './use-perform.ts'
+import type { usePerformAction } from './use-perform.ts'
 
 type Props = Pick<ComponentProps<typeof Button>, 'size' | 'variant' | 'tile' | 'offBy' | 'aria-label'> &
-  ReturnType<typeof usePerform> & { action: Action }
+  ReturnType<typeof usePerformAction> & { action: Action }
 
 export function ActionButton({ action, perform, busy, offBy, ...variant }: Props) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const { label, off, target } = action
   const icon = variant.size === 'small' ? {} : { icon: action.icon }
   if ('link' in target && off === null)
@@ -24,7 +24,7 @@ export function ActionButton({ action, perform, busy, offBy, ...variant }: Props
       {...(offBy !== undefined && { offBy })}
       off={off}
       busy={busy === label}
-      onPointerEnter={() => void loadRunTexts(locale)}
+      onPointerEnter={() => void loadRunStrings(locale)}
       onClick={() => perform(action)}
     >
       {label}

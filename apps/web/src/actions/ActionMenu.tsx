@@ -1,20 +1,25 @@
 import type { ComponentProps } from 'react'
-import { loadRunTexts, useSpeech } from '../messages/index.ts'
+import { loadRunStrings, useLocale } from '../messages/index.ts'
 import { Menu, type MenuItem, type MenuGroup } from '../ui/index.ts'
-import type { Action, Target } from './action.ts'
-import type { Perform } from './use-perform.ts'
+import type { Action, ActionTarget } from './action.ts'
+import type { ActionPerformer } from './use-perform.ts'
 
 type Props = Omit<ComponentProps<typeof Menu>, 'groups' | 'onNear'> & {
   actions: () => readonly Action[]
-  perform: Perform
+  perform: ActionPerformer
 }
 
 const columns = ['power', 'backup', 'change'] as const
 
 /** The action menu of a guest, node or storage. It is the same wherever it is opened. */
 export function ActionMenu({ actions, perform, ...menu }: Props) {
-  const { t, locale } = useSpeech()
-  const toItem = ({ label, target, off = null, hint }: Partial<Action> & { label: string; target: Target }): MenuItem =>
+  const { t, locale } = useLocale()
+  const toItem = ({
+    label,
+    target,
+    off = null,
+    hint,
+  }: Partial<Action> & { label: string; target: ActionTarget }): MenuItem =>
     'choices' in target && off === null
       ? { label, items: target.choices.map(toItem) }
       : { label, hint, off, onChoose: () => perform({ label, target }) }
@@ -26,5 +31,5 @@ export function ActionMenu({ actions, perform, ...menu }: Props) {
       { items: itemsOf('rare') },
     ]
   }
-  return <Menu {...menu} groups={buildGroups} onNear={() => void loadRunTexts(locale)} />
+  return <Menu {...menu} groups={buildGroups} onNear={() => void loadRunStrings(locale)} />
 }

@@ -1,10 +1,10 @@
 import { useT } from '../messages/index.ts'
-import { manyAtMost } from '../runs/index.ts'
+import { maxBulkGuests } from '../runs/index.ts'
 import { Button, IconButton } from '../ui/index.ts'
 import { ActionMenu } from './ActionMenu.tsx'
 import { bulkActions } from './guest-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerform } from './use-perform.ts'
+import { usePerformAction } from './use-perform.ts'
 
 type Props = { chosen: readonly string[]; hidden: number; onClear: () => void }
 
@@ -12,8 +12,8 @@ type Props = { chosen: readonly string[]; hidden: number; onClear: () => void }
 export function BulkBar({ chosen, hidden, onClear }: Props) {
   const t = useT()
   const context = useActionContext()
-  const { perform } = usePerform()
-  const tooMany = chosen.length > manyAtMost ? t('run:tooMany', { max: manyAtMost }) : null
+  const { perform } = usePerformAction()
+  const tooMany = chosen.length > maxBulkGuests ? t('run:tooMany', { max: maxBulkGuests }) : null
   const all = context ? bulkActions(chosen.map(Number), context) : []
   const actions = all.map((action) => ({ ...action, off: tooMany ?? action.off }))
   return (

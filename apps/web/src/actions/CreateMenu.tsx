@@ -1,8 +1,8 @@
 import { useT } from '../messages/index.ts'
 import { ActionMenu } from './ActionMenu.tsx'
-import { createActions } from './other-actions.ts'
+import { guestCreationActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerform } from './use-perform.ts'
+import { usePerformAction } from './use-perform.ts'
 
 /** The menu of all ways to create a guest. `short`: show only the plus sign, for phones. */
 export function CreateMenu({
@@ -14,7 +14,7 @@ export function CreateMenu({
 }) {
   const t = useT()
   const context = useActionContext()
-  const { perform } = usePerform()
+  const { perform } = usePerformAction()
   const label = t('actions:create')
   return (
     <ActionMenu
@@ -22,7 +22,7 @@ export function CreateMenu({
       {...(!short && { text: label })}
       icon="plus"
       variant={variant}
-      actions={() => (context ? createActions(context) : [])}
+      actions={() => (context ? guestCreationActions(context) : [])}
       perform={perform}
     />
   )

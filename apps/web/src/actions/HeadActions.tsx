@@ -3,22 +3,22 @@ import { useId } from 'react'
 import { useOverdueShutdown } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { cleanText } from '../ui/index.ts'
-import { type Action, type ActionContext, inHead } from './action.ts'
+import { type Action, type ActionContext, headerActionsOf } from './action.ts'
 import { ActionButton } from './ActionButton.tsx'
 import { ActionMenu } from './ActionMenu.tsx'
 import { guestActions } from './guest-actions.ts'
 import { nodeActions, storageActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerform } from './use-perform.ts'
+import { usePerformAction } from './use-perform.ts'
 
 function HeadActions({ name, list }: { name: string; list: (context: ActionContext) => Action[] }) {
   const t = useT()
   const id = useId()
   const context = useActionContext()
-  const performer = usePerform()
+  const performer = usePerformAction()
   if (!context) return null
   const actions = list(context)
-  const buttons = inHead(actions)
+  const buttons = headerActionsOf(actions)
   const reasons = [...new Set(buttons.flatMap(({ off }) => off ?? []))]
   const labelsOf = (reason: string) => buttons.flatMap(({ off, label }) => (off === reason ? [label] : [])).join(' / ')
   return (

@@ -2,13 +2,13 @@ import type { GuestRow, NodeRow } from '@steward/contracts'
 import { useOverdueShutdown } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { cleanText, cx } from '../ui/index.ts'
-import { type Action, type ActionContext, inHead } from './action.ts'
+import { type Action, type ActionContext, headerActionsOf } from './action.ts'
 import { ActionButton } from './ActionButton.tsx'
 import { ActionMenu } from './ActionMenu.tsx'
-import { guestActions, plainName } from './guest-actions.ts'
+import { guestActions, plainGuestName } from './guest-actions.ts'
 import { nodeActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerform } from './use-perform.ts'
+import { usePerformAction } from './use-perform.ts'
 
 type Props = { name: string; list: (context: ActionContext) => Action[]; menuOnly?: boolean }
 
@@ -17,10 +17,10 @@ const alwaysShown = new Set(['start', 'resume', 'clone'])
 function RowActions({ name, list, menuOnly = false }: Props) {
   const t = useT()
   const context = useActionContext()
-  const performer = usePerform()
+  const performer = usePerformAction()
   if (!context) return <span className="inline-block size-6.5 align-middle" />
   const actions = list(context)
-  const [first] = menuOnly ? [] : inHead(actions)
+  const [first] = menuOnly ? [] : headerActionsOf(actions)
   const isConsole = first?.id === 'console' || first?.id === 'shell'
   return (
     <span className="inline-flex items-center justify-end gap-1.5 align-middle max-sm:gap-4">
@@ -59,7 +59,7 @@ export function GuestRowActions({ guest, menuOnly = false, whyKept = null }: Gue
     guestActions(guest, context).map((action) =>
       action.id === 'delete' ? { ...action, off: action.off ?? whyKept } : action,
     )
-  return <RowActions name={plainName(guest)} list={list} menuOnly={menuOnly} />
+  return <RowActions name={plainGuestName(guest)} list={list} menuOnly={menuOnly} />
 }
 
 export const NodeRowActions = ({ node }: { node: NodeRow }) => (

@@ -5,12 +5,12 @@ import type { RunRequest } from '../runs/index.ts'
 import type { IconName } from '../ui/index.ts'
 
 /** `start` runs at once if its plan is harmless, `confirm` always shows the plan, and `choices` is a submenu. */
-export type Target =
+export type ActionTarget =
   | { start: RunRequest }
   | { confirm: RunRequest }
   | { link: LinkOptions }
   | { url: string }
-  | { choices: readonly { label: string; target: Target }[] }
+  | { choices: readonly { label: string; target: ActionTarget }[] }
 
 export type ActionGroup = 'power' | 'backup' | 'change' | 'rare'
 
@@ -25,7 +25,7 @@ export type Action = {
   hint?: string
   /** Why the action is disabled; null if it is available. */
   off: string | null
-  target: Target
+  target: ActionTarget
 }
 
 /** Everything that the available actions depend on. */
@@ -48,12 +48,12 @@ export type ActionContext = {
 }
 
 /** Why the user may not use a runbook. Its plan checks the permissions on the object itself. */
-export function whyForbidden({ t, isSignedIn, offered }: ActionContext, runbook: RunbookId): string | null {
+export function runbookForbiddenReason({ t, isSignedIn, offered }: ActionContext, runbook: RunbookId): string | null {
   if (!isSignedIn) return t('actions:off-signed-out')
   return offered.has(runbook) ? null : t('actions:off-forbidden')
 }
 
-export function openInPve({ t, pvePage }: ActionContext, node: string, id: string): Action {
+export function openInPveAction({ t, pvePage }: ActionContext, node: string, id: string): Action {
   const page = pvePage(node, id)
   const action = { id: 'open-pve', label: t('actions:open-pve'), icon: 'out', group: 'rare' } as const
   return 'url' in page ? { ...action, off: null, target: page } : { ...action, off: page.off, target: { choices: [] } }
@@ -62,7 +62,7 @@ export function openInPve({ t, pvePage }: ActionContext, node: string, id: strin
 const inHeadAtMost = 3
 
 /** The actions shown as header buttons. A fix comes first, so that it is never the one dropped for lack of room. */
-export const inHead = (actions: readonly Action[]): Action[] =>
+export const headerActionsOf = (actions: readonly Action[]): Action[] =>
   [...actions.filter(({ head }) => head === 'fix'), ...actions.filter(({ head }) => head === 'usual')].slice(
     0,
     inHeadAtMost,

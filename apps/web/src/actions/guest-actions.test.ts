@@ -1,8 +1,8 @@
 import type { FindingRow, GuestRow, NodeRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { isOverdue } from '../cluster/index.ts'
-import { type ActionContext, inHead } from './action.ts'
+import { isShutdownTaskOverdue } from '../cluster/index.ts'
+import { type ActionContext, headerActionsOf } from './action.ts'
 import { bulkActions, guestActions } from './guest-actions.ts'
 import { testContext } from './testing/context.ts'
 
@@ -10,7 +10,7 @@ const context = await testContext('en')
 const list = (guest: Partial<GuestRow>, more: Partial<ActionContext> = {}) =>
   guestActions({ ...guestRow(101), state: 'running', kind: 'qemu', ...guest }, { ...context, ...more })
 const ids = (...given: Parameters<typeof list>) => list(...given).map(({ id }) => id)
-const head = (...given: Parameters<typeof list>) => inHead(list(...given)).map(({ id }) => id)
+const head = (...given: Parameters<typeof list>) => headerActionsOf(list(...given)).map(({ id }) => id)
 const offOf = (id: string, ...given: Parameters<typeof list>) => list(...given).find((action) => action.id === id)?.off
 
 test('the header follows the state', () => {
@@ -27,12 +27,12 @@ test('a hanging shutdown offers Force stop instead of another shutdown', () => {
 })
 
 test('Force stop is a plain stop once PVE has given up the shutdown', () => {
-  const [first] = inHead(list({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] }))
+  const [first] = headerActionsOf(list({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] }))
   expect(first?.target).toEqual({ confirm: { runbook: 'guest-power', input: { vmid: 101, action: 'stop' } } })
 })
 
 test('a forced stop is due after ten seconds of a shutdown, not while most guests still obey', () => {
-  expect([5, 11].map((now) => isOverdue({ startedAt: 0 } as never, now))).toEqual([false, true])
+  expect([5, 11].map((now) => isShutdownTaskOverdue({ startedAt: 0 } as never, now))).toEqual([false, true])
 })
 
 test('only a lock that was left over has Unlock in the header', () => {

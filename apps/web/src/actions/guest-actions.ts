@@ -1,30 +1,30 @@
 import type { GuestRow } from '@steward/contracts'
-import { isAway, whyUnknown } from '../cluster/index.ts'
+import { isOnUnreachableNode, unknownReasonLabel } from '../cluster/index.ts'
 import { cleanText } from '../ui/index.ts'
-import { type Action, type ActionContext, openInPve, whyForbidden } from './action.ts'
-import { type GuestVerb, guestVerbs } from './guest-verbs.ts'
+import { type Action, type ActionContext, openInPveAction, runbookForbiddenReason } from './action.ts'
+import { type GuestActionDefinition, guestActionDefinitions } from './guest-verbs.ts'
 
 /** The actions of one guest. Pointless ones are left out; forbidden ones stay, with the reason. */
 export function guestActions(guest: GuestRow, context: ActionContext): Action[] {
   const { hasOwnGuests } = context
-  const applies = (verb: GuestVerb) =>
+  const applies = (verb: GuestActionDefinition) =>
     (guest.template ? verb.templates !== undefined : verb.templates !== 'only') &&
     (!hasOwnGuests ||
       (verb.forOwners === true &&
         (verb.runbook === undefined || !context.isSignedIn || context.offered.has(verb.runbook)))) &&
     (verb.fits?.(guest, context) ?? true)
-  const actions = guestVerbs.filter(applies).map((verb) => toAction(verb, guest, context))
+  const actions = guestActionDefinitions.filter(applies).map((verb) => toAction(verb, guest, context))
   if (hasOwnGuests) return actions
   // Insert before Remove, which stays last.
-  return actions.toSpliced(-1, 0, openInPve(context, guest.node, `${guest.kind}/${guest.id}`))
+  return actions.toSpliced(-1, 0, openInPveAction(context, guest.node, `${guest.kind}/${guest.id}`))
 }
 
-function toAction(verb: GuestVerb, guest: GuestRow, context: ActionContext): Action {
+function toAction(verb: GuestActionDefinition, guest: GuestRow, context: ActionContext): Action {
   const { t } = context
   const { id, icon, group, runbook } = verb
   const head = verb.head?.(guest, context)
-  const unreachable = guest.unknown !== null && isAway(guest) ? whyUnknown(guest.unknown, t) : null
-  const off = runbook === undefined ? null : (whyForbidden(context, runbook) ?? unreachable)
+  const unreachable = guest.unknown !== null && isOnUnreachableNode(guest) ? unknownReasonLabel(guest.unknown, t) : null
+  const off = runbook === undefined ? null : (runbookForbiddenReason(context, runbook) ?? unreachable)
   return {
     id,
     label: t(`actions:${id}`),
@@ -39,11 +39,11 @@ function toAction(verb: GuestVerb, guest: GuestRow, context: ActionContext): Act
 
 /** The actions of several guests. Each plan names the guests that it does not apply to. */
 export function bulkActions(vmids: readonly number[], context: ActionContext): Action[] {
-  return guestVerbs.flatMap(({ id, icon, group, runbook, bulk, isAbrupt }): Action[] => {
+  return guestActionDefinitions.flatMap(({ id, icon, group, runbook, bulk, isAbrupt }): Action[] => {
     const target = bulk?.(vmids, context)
     if (!target || ('choices' in target && target.choices.length === 0)) return []
     const { t } = context
-    const off = runbook === undefined ? null : whyForbidden(context, runbook)
+    const off = runbook === undefined ? null : runbookForbiddenReason(context, runbook)
     const isUsual = id === 'start' || id === 'shutdown' || id === 'reboot'
     return [
       {
@@ -60,4 +60,4 @@ export function bulkActions(vmids: readonly number[], context: ActionContext): A
   })
 }
 
-export const plainName = ({ name, id }: Pick<GuestRow, 'name' | 'id'>): string => cleanText(name ?? id, 63).plain
+export const plainGuestName = ({ name, id }: Pick<GuestRow, 'name' | 'id'>): string => cleanText(name ?? id, 63).plain

@@ -1,21 +1,21 @@
 import type { GuestRow, RunbookId, InputOf, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
-import { type GuestTab, paths } from '../routes/index.ts'
-import { fixFor, manySearch, toSearch } from '../runs/index.ts'
 import type { ActionName } from '../messages/index.ts'
+import { type GuestTab, paths } from '../routes/index.ts'
+import { guestFixRunFor, bulkPlanSearch, toPlanSearch } from '../runs/index.ts'
 import { cleanText, type IconName } from '../ui/index.ts'
-import type { Action, ActionContext, ActionGroup, Target } from './action.ts'
+import type { Action, ActionContext, ActionGroup, ActionTarget } from './action.ts'
 
 type Of<Result> = (guest: GuestRow, context: ActionContext) => Result
-type OfMany = (vmids: readonly number[], context: ActionContext) => Target
+type OfMany = (vmids: readonly number[], context: ActionContext) => ActionTarget
 
-export type GuestVerb = {
+export type GuestActionDefinition = {
   id: ActionName
   icon: IconName
   group: ActionGroup
   /** Absent if the action only opens a page. */
   runbook?: RunbookId
-  target: Of<Target>
+  target: Of<ActionTarget>
   /** The bulk version of the action, for several guests. */
   bulk?: OfMany
   /** Whether the action makes sense in the guest's state. */
@@ -42,18 +42,18 @@ const hangs: Of<boolean> = (guest, { isShutdownOverdue, findingsOf }) =>
   mayBeOn(guest) && (isShutdownOverdue(guest.id) || findingsOf(guest).some(({ rule }) => rule === 'shutdown-stuck'))
 const hasStaleLock: Of<boolean> = (guest, { findingsOf, offered }) =>
   findingsOf(guest).some(({ fix, rule }) =>
-    [fix, rule].some((name) => fixFor(name ?? '', guest.vmid, offered)?.runbook === 'guest-clear-lock'),
+    [fix, rule].some((name) => guestFixRunFor(name ?? '', guest.vmid, offered)?.runbook === 'guest-clear-lock'),
   )
 const usualUnlessHanging: Of<Action['head']> = (guest, context) => (hangs(guest, context) ? undefined : 'usual')
 
 const many =
-  (action: Parameters<typeof manySearch>[0], word?: string): OfMany =>
-  (vmids, { cluster }) => ({ link: paths.planRun(cluster, manySearch(action, vmids, word)) })
+  (action: Parameters<typeof bulkPlanSearch>[0], word?: string): OfMany =>
+  (vmids, { cluster }) => ({ link: paths.planRun(cluster, bulkPlanSearch(action, vmids, word)) })
 const formOfMany =
   (runbook: RunbookId): OfMany =>
   (vmids, { cluster }) => ({ link: paths.askRun(cluster, { runbook, vmid: vmids.join(',') }) })
 
-type Opens = Pick<GuestVerb, 'runbook' | 'target'>
+type Opens = Pick<GuestActionDefinition, 'runbook' | 'target'>
 const power = (
   action: InputOf<'guest-power'>['action'],
   how: 'start' | 'confirm' = 'confirm',
@@ -76,7 +76,7 @@ const onlineNodes = ({ nodes }: ActionContext) =>
 const toNode = ({ t }: ActionContext, node: string) => t('actions:migrateToNode', { node: cleanText(node, 63).plain })
 
 /** All guest actions, in menu order. An action on a single disk or setting belongs to that row instead. */
-export const guestVerbs: readonly GuestVerb[] = [
+export const guestActionDefinitions: readonly GuestActionDefinition[] = [
   {
     id: 'console',
     icon: 'pc',
@@ -179,7 +179,7 @@ export const guestVerbs: readonly GuestVerb[] = [
       choices: [
         ...onlineNodes(context)
           .filter((target) => target !== guest.node)
-          .map((target): { label: string; target: Target } => ({
+          .map((target): { label: string; target: ActionTarget } => ({
             label: toNode(context, target),
             target: { start: { runbook: 'guest-migrate', input: { vmid: guest.vmid, target } } },
           })),
@@ -245,7 +245,7 @@ export const guestVerbs: readonly GuestVerb[] = [
     group: 'rare',
     runbook: 'guest-delete',
     target: (guest, { cluster }) => ({
-      link: paths.planRun(cluster, toSearch({ runbook: 'guest-delete', input: { vmid: guest.vmid } })),
+      link: paths.planRun(cluster, toPlanSearch({ runbook: 'guest-delete', input: { vmid: guest.vmid } })),
     }),
     off: (guest, { t }) => (!isUnknown(guest) && mayBeOn(guest) ? t('actions:off-running') : null),
     templates: 'too',

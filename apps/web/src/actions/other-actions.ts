@@ -1,17 +1,24 @@
 import type { NodeRow, StorageRow, RunbookId, RunRequest } from '@steward/contracts'
-import { keepsFiles } from '@steward/pve-format'
+import { isFileBasedStorage } from '@steward/pve-format'
 import type { ActionName } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { toSearch } from '../runs/index.ts'
+import { toPlanSearch } from '../runs/index.ts'
 import type { IconName } from '../ui/index.ts'
-import { type Action, type ActionContext, type ActionGroup, openInPve, type Target, whyForbidden } from './action.ts'
+import {
+  type Action,
+  type ActionContext,
+  type ActionGroup,
+  openInPveAction,
+  type ActionTarget,
+  runbookForbiddenReason,
+} from './action.ts'
 
 type Verb = {
   id: ActionName
   icon: IconName
   group: ActionGroup
   runbook?: RunbookId
-  target: Target
+  target: ActionTarget
   head?: 'usual'
   fits?: boolean
 }
@@ -23,7 +30,7 @@ function toActions(verbs: readonly Verb[], context: ActionContext): Action[] {
           {
             ...verb,
             label: context.t(`actions:${verb.id}`),
-            off: runbook === undefined ? null : whyForbidden(context, runbook),
+            off: runbook === undefined ? null : runbookForbiddenReason(context, runbook),
           },
         ]
       : [],
@@ -35,7 +42,7 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
   const { cluster, nodes, mayOpenShell } = context
   const plan = (request: RunRequest) => ({
     runbook: request.runbook,
-    target: { link: paths.planRun(cluster, toSearch(request)) },
+    target: { link: paths.planRun(cluster, toPlanSearch(request)) },
   })
   const isOnline = state === 'online'
   const isMember = isOnline && nodes.length > 1
@@ -101,12 +108,12 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
     ...plan({ runbook: 'node-retire', input: { node } }),
     fits: isMember,
   }
-  return [...toActions(verbs, context), openInPve(context, node, `node/${node}`), ...toActions([retire], context)]
+  return [...toActions(verbs, context), openInPveAction(context, node, `node/${node}`), ...toActions([retire], context)]
 }
 
 export function storageActions({ node, storage, kind, unknown }: StorageRow, context: ActionContext): Action[] {
   const { cluster } = context
-  const takesFiles = unknown === null && keepsFiles(kind)
+  const takesFiles = unknown === null && isFileBasedStorage(kind)
   const verbs: Verb[] = [
     {
       id: 'storage-upload',
@@ -128,10 +135,10 @@ export function storageActions({ node, storage, kind, unknown }: StorageRow, con
     },
     { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'storage', storage) } },
   ]
-  return [...toActions(verbs, context), openInPve(context, node, `storage/${node}/${storage}`)]
+  return [...toActions(verbs, context), openInPveAction(context, node, `storage/${node}/${storage}`)]
 }
 
-export function createActions(context: ActionContext): Action[] {
+export function guestCreationActions(context: ActionContext): Action[] {
   const form = (id: ActionName, icon: IconName, runbook: RunbookId): Verb => ({
     id,
     icon,

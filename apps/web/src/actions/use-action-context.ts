@@ -1,13 +1,20 @@
 import { useQuery } from '@tanstack/react-query'
-import { q, serverNow, useAdministers, useHasOwnGuests, useMayOpen, useSession } from '../api/index.ts'
 import {
-  isOverdue,
+  apiQuery,
+  serverNow,
+  useIsClusterAdmin,
+  useSeesOnlyOwnGuests,
+  useMayOpenConsole,
+  useSession,
+} from '../api/index.ts'
+import {
+  isShutdownTaskOverdue,
   seesOwnTasksOnly,
-  shutdownOf,
+  pendingShutdownTaskOf,
   useCluster,
   useClusterId,
   useNodes,
-  useOwnFindings,
+  useFindingsBySubject,
   useStorages,
   useTasks,
 } from '../cluster/index.ts'
@@ -21,20 +28,20 @@ export function useActionContext(): ActionContext | null {
   const t = useT()
   const cluster = useClusterId()
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
-  const runbooks = useQuery({ ...q('listRunbooks', { params: { cluster } }), staleTime: Infinity })
+  const runbooks = useQuery({ ...apiQuery('listRunbooks', { params: { cluster } }), staleTime: Infinity })
   const tasks = useTasks().rows
   const context = {
     t,
     cluster,
     offered: new Set(runbooks.data),
     isSignedIn,
-    hasOwnGuests: useHasOwnGuests(cluster),
-    mayOpenConsole: useMayOpen('consoles', cluster),
-    mayOpenShell: useMayOpen('shells', cluster),
+    hasOwnGuests: useSeesOnlyOwnGuests(cluster),
+    mayOpenConsole: useMayOpenConsole('consoles', cluster),
+    mayOpenShell: useMayOpenConsole('shells', cluster),
     nodes: useNodes().rows,
     storages: useStorages().rows,
-    findingsOf: useOwnFindings().guest,
-    isShutdownOverdue: (vmid: string) => isOverdue(shutdownOf(tasks, vmid), serverNow()),
+    findingsOf: useFindingsBySubject().guest,
+    isShutdownOverdue: (vmid: string) => isShutdownTaskOverdue(pendingShutdownTaskOf(tasks, vmid), serverNow()),
     pvePage: usePvePage(cluster),
   }
   return runbooks.isPending && isSignedIn ? null : context
@@ -45,7 +52,11 @@ function usePvePage(cluster: string): ActionContext['pvePage'] {
   const t = useT()
   const nodes = useNodes().rows
   const { clusterStatus } = useCluster()
-  const connections = useQuery({ ...q('listConnections'), enabled: useAdministers(cluster), staleTime: 60_000 })
+  const connections = useQuery({
+    ...apiQuery('listConnections'),
+    enabled: useIsClusterAdmin(cluster),
+    staleTime: 60_000,
+  })
   return (node, id) => {
     const endpoints = connections.data?.find((one) => one.id === cluster)?.endpoints ?? []
     const known = endpoints.find((one) => one.node === node) ?? endpoints.find(({ reachable }) => reachable !== false)

@@ -2,21 +2,21 @@ import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useClusterId } from '../cluster/index.ts'
 import { confirmRun, startOrConfirm } from '../runs/index.ts'
-import type { Target } from './action.ts'
+import type { ActionTarget } from './action.ts'
 
-export type Perform = (action: { label: string; target: Target }) => void
+export type ActionPerformer = (action: { label: string; target: ActionTarget }) => void
 
 /** Performs an action. `busy` is the label of the action whose plan is being loaded. */
-export function usePerform(): { perform: Perform; busy: string | null } {
+export function usePerformAction(): { perform: ActionPerformer; busy: string | null } {
   const cluster = useClusterId()
   const router = useRouter()
   const [busy, setBusy] = useState<string | null>(null)
-  const start = async (label: string, { start: runRequest }: Extract<Target, { start: unknown }>) => {
+  const start = async (label: string, { start: runRequest }: Extract<ActionTarget, { start: unknown }>) => {
     setBusy(label)
     await startOrConfirm(cluster, runRequest, label)
     setBusy(null)
   }
-  const perform: Perform = ({ label, target }) => {
+  const perform: ActionPerformer = ({ label, target }) => {
     if ('link' in target) void router.navigate(target.link)
     else if ('url' in target) window.open(target.url, '_blank', 'noreferrer')
     else if ('confirm' in target) confirmRun(cluster, target.confirm, label)

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
-import { useAsTimeGoes } from '../api/index.ts'
+import { useTimeDerivedValue } from '../api/index.ts'
 import { formatAge } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
 import { CopyButton, cx } from '../ui/index.ts'
 
 /** An address older than this is stale: a running guest is queried at least once a day. */
@@ -16,10 +16,10 @@ type Props = {
 /** The last known IP address of a guest. Its tooltip lists the others. */
 export function GuestAddress({ guest: { address, addresses, state }, copy = 'always' }: Props) {
   const t = useT()
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const toldAt = address?.toldAt ?? null
   // Whole minutes, so that a long list is not rendered every second.
-  const ageSec = useAsTimeGoes((now) => (toldAt === null ? 0 : Math.max(1, Math.floor((now - toldAt) / 60)) * 60))
+  const ageSec = useTimeDerivedValue((now) => (toldAt === null ? 0 : Math.max(1, Math.floor((now - toldAt) / 60)) * 60))
   if (!address)
     return (
       <span className="text-ink-3" title={t('addresses:unknown')}>

@@ -3,7 +3,7 @@ import { useT } from '../messages/index.ts'
 import { cx, Icon } from '../ui/index.ts'
 
 /** The server sends links in their standard form, in which the host is ASCII and ends at the first slash. */
-export const hostOf = (link: string): string => link.split('/')[2] ?? link
+export const linkHostOf = (link: string): string => link.split('/')[2] ?? link
 
 const variants = {
   plain: 'gap-1.5 text-ink-2 hover:text-accent hover:underline',
@@ -18,7 +18,7 @@ type Props = { guest: Pick<GuestRow, 'webPage'>; variant?: keyof typeof variants
 export function GuestWebLink({ guest: { webPage }, variant = 'plain' }: Props) {
   const t = useT()
   if (webPage === null) return null
-  const host = hostOf(webPage)
+  const host = linkHostOf(webPage)
   return (
     <a
       href={webPage}

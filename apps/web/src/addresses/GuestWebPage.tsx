@@ -2,9 +2,9 @@ import type { GuestRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
 import { useSession } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { useOffered } from '../runs/index.ts'
+import { useOfferedRunbooks } from '../runs/index.ts'
 import { IconButton } from '../ui/index.ts'
-import { GuestWebLink, hostOf } from './GuestWebLink.tsx'
+import { GuestWebLink, linkHostOf } from './GuestWebLink.tsx'
 
 const WebPageDialog = lazy(async () => ({ default: (await import('./WebPageDialog.tsx')).WebPageDialog }))
 
@@ -15,7 +15,7 @@ export function GuestWebPage({ guest }: { guest: GuestRow }) {
   const t = useT()
   const [isOpen, setOpen] = useState(false)
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
-  const mayEdit = useOffered().has('guest-web-page') && isSignedIn && !guest.template
+  const mayEdit = useOfferedRunbooks().has('guest-web-page') && isSignedIn && !guest.template
   const { webPage, proposedWebPage } = guest
   if (!mayEdit)
     return webPage === null ? <span className="text-ink-3">–</span> : <GuestWebLink guest={guest} variant="accent" />
@@ -31,7 +31,7 @@ export function GuestWebPage({ guest }: { guest: GuestRow }) {
         <>
           {proposedWebPage !== null && (
             <span className="truncate text-ink-3" title={t('webPage:proposed')}>
-              {hostOf(proposedWebPage)}
+              {linkHostOf(proposedWebPage)}
             </span>
           )}
           <button type="button" className="link-action tap relative" onClick={open}>

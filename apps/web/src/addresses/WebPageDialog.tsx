@@ -1,11 +1,11 @@
 import type { GuestRow } from '@steward/contracts'
-import { toWebPage } from '@steward/pve-format'
+import { normalizeWebPageUrl } from '@steward/pve-format'
 import { type SyntheticEvent, useState } from 'react'
 import { useSubmit } from '../api/index.ts'
 import { FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { confirmRun, followRun, startIfHarmless } from '../runs/index.ts'
-import { Button, Dialog, inSentence, TextField } from '../ui/index.ts'
+import { Button, Dialog, sanitizeInlineName, TextField } from '../ui/index.ts'
 
 /** Users type `nas.local:5000`, as in a browser's address bar. */
 const withScheme = (typed: string): string =>
@@ -18,7 +18,7 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
   const [proposal] = useState(guest.proposedWebPage)
   const [typed, setTyped] = useState(guest.webPage ?? proposal ?? '')
   const [isInvalid, setInvalid] = useState(false)
-  const title = t('webPage:title', { name: inSentence(guest.name ?? guest.id, 63) })
+  const title = t('webPage:title', { name: sanitizeInlineName(guest.name ?? guest.id, 63) })
   const submit = useSubmit(async (url: string | null) => {
     const runRequest = { runbook: 'guest-web-page', input: { vmid: guest.vmid, url } } as const
     const id = await startIfHarmless(cluster, runRequest)
@@ -28,7 +28,7 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
   })
   const save = (event: SyntheticEvent) => {
     event.preventDefault()
-    const url = toWebPage(withScheme(typed.trim()))
+    const url = normalizeWebPageUrl(withScheme(typed.trim()))
     setInvalid(url === null)
     if (url !== null) submit.run(url)
   }

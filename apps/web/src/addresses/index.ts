@@ -1,3 +1,3 @@
 export { GuestAddress } from './GuestAddress.tsx'
-export { GuestWebLink, hostOf } from './GuestWebLink.tsx'
+export { GuestWebLink, linkHostOf } from './GuestWebLink.tsx'
 export { GuestWebPage } from './GuestWebPage.tsx'

@@ -1,7 +1,7 @@
 import type { ClusterStatus, CollectionReply, LiveMessage, NodeRow } from '@steward/contracts'
 import { QueryClient, QueryObserver } from '@tanstack/react-query'
 import { expect, test } from 'vitest'
-import { applyLive } from './apply-live.ts'
+import { applyLiveMessage } from './apply-live.ts'
 import { lastReadOf } from './last-read.ts'
 import { keepNewestStatus } from './newest-status.ts'
 
@@ -35,7 +35,7 @@ const patch = (from: number, version: number): LiveMessage => ({
 
 test('a patch that fits changes, adds and removes rows', () => {
   const { client, held, isStale } = holding(1)
-  applyLive(client, 'home', patch(1, 2))
+  applyLiveMessage(client, 'home', patch(1, 2))
   expect(held()).toEqual({ version: 2, readAt: 105, rows: [node('alder', 0.5), node('cedar', 0)] })
   expect(isStale()).toBe(false)
 })
@@ -43,7 +43,7 @@ test('a patch that fits changes, adds and removes rows', () => {
 test('an untouched row stays the same object', () => {
   const { client, held } = holding(1)
   const before = held()?.rows[1]
-  applyLive(client, 'home', {
+  applyLiveMessage(client, 'home', {
     type: 'patch',
     collection: 'nodes',
     patch: { from: 1, version: 2, readAt: 105, added: [], changed: [{ id: 'alder', cpu: 0.9 }], removed: [] },
@@ -53,37 +53,37 @@ test('an untouched row stays the same object', () => {
 
 test('a gap makes the list be read again', () => {
   const { client, held, isStale } = holding(1)
-  applyLive(client, 'home', patch(3, 4))
+  applyLiveMessage(client, 'home', patch(3, 4))
   expect(held()?.version).toBe(1)
   expect(isStale()).toBe(true)
 })
 
 test('an old patch is left aside', () => {
   const { client, held } = holding(5)
-  applyLive(client, 'home', patch(1, 2))
+  applyLiveMessage(client, 'home', patch(1, 2))
   expect(held()?.version).toBe(5)
 })
 
 test('a hello with other versions makes lists be read again', () => {
   const { client, isStale } = holding(1)
-  applyLive(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
   expect(isStale()).toBe(false)
-  applyLive(client, 'home', { type: 'hello', now: 100, versions: { ...versions, nodes: 2 }, build: 'a' })
+  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions: { ...versions, nodes: 2 }, build: 'a' })
   expect(isStale()).toBe(true)
 })
 
 test('a hello says how old the lists are, so that a new page need not wait for the next reading', () => {
-  applyLive(new QueryClient(), 'aged', { type: 'hello', now: 100, versions, build: 'a', readAt: 92 })
+  applyLiveMessage(new QueryClient(), 'aged', { type: 'hello', now: 100, versions, build: 'a', readAt: 92 })
   expect(lastReadOf('aged')).toBe(92)
 })
 
 test('a list that was under way when its patch came is read again', () => {
   const client = new QueryClient()
-  applyLive(client, 'late', { type: 'hello', now: 100, versions, build: 'a' })
-  applyLive(client, 'late', patch(1, 2))
+  applyLiveMessage(client, 'late', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'late', patch(1, 2))
   const late = ['listNodes', { params: { cluster: 'late' } }]
   client.setQueryData<CollectionReply<NodeRow>>(late, { version: 1, readAt: 100, rows: [] })
-  applyLive(client, 'late', { type: 'read', readAt: 110 })
+  applyLiveMessage(client, 'late', { type: 'read', readAt: 110 })
   expect(client.getQueryState(late)?.isInvalidated).toBe(true)
 })
 
@@ -91,7 +91,7 @@ test('after a pause the quorum and the connection are read again', () => {
   const client = new QueryClient()
   const statusKey = ['readCluster', { params: { cluster: 'home' } }]
   client.setQueryData(statusKey, { id: 'home' })
-  applyLive(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
   expect(client.getQueryState(statusKey)?.isInvalidated).toBe(true)
 })
 
@@ -103,7 +103,7 @@ test('a slow response does not replace newer data from the stream', async () => 
   const read = (answer: ClusterStatus) => client.fetchQuery({ queryKey, queryFn: async () => answer })
   const slow = Promise.withResolvers<ClusterStatus>()
   const reading = client.fetchQuery({ queryKey, queryFn: () => slow.promise })
-  applyLive(client, 'home', { type: 'cluster', cluster: statusKey(2000, 'told') })
+  applyLiveMessage(client, 'home', { type: 'cluster', cluster: statusKey(2000, 'told') })
   slow.resolve(statusKey(1000, 'read before'))
   await reading
   expect(client.getQueryData(queryKey)).toEqual(statusKey(2000, 'told'))
@@ -128,7 +128,7 @@ test('a first response that was under way when a run ended is asked for again', 
     },
   })
   const stop = observer.subscribe(() => {})
-  applyLive(client, 'home', { type: 'runs', ids: [12], listed: true })
+  applyLiveMessage(client, 'home', { type: 'runs', ids: [12], listed: true })
   await expect.poll(() => client.getQueryData(queryKey)).toBe('succeeded')
   stop()
 })
@@ -145,7 +145,7 @@ test('a list that was under way when its patch came is read again', async () => 
     },
   })
   const stop = observer.subscribe(() => {})
-  applyLive(client, 'home', patch(1, 2))
+  applyLiveMessage(client, 'home', patch(1, 2))
   await expect.poll(() => client.getQueryData(key)).toMatchObject({ version: 2 })
   stop()
 })

@@ -1,6 +1,6 @@
 import {
   boardKeyHeader,
-  byItself,
+  backgroundRequestMarker,
   type ErrorBody,
   type ErrorCode,
   isRouteName,
@@ -8,7 +8,7 @@ import {
   routes,
 } from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
-import { ownPath } from './own-path.ts'
+import { basePath } from './own-path.ts'
 
 /** Every failure of a call: an error reported by the server, no reply, or a reply that cannot be read. */
 export class ApiError extends Error {
@@ -52,7 +52,7 @@ export function onSignedOut(handler: (() => void) | null): void {
 
 let loadReasons: (() => Promise<unknown>) | null = null
 /** Sets the loader for the strings of error reasons, which the first page starts without. Set once by the router. */
-export function loadReasonsWith(load: () => Promise<unknown>): void {
+export function setReasonStringsLoader(load: () => Promise<unknown>): void {
   loadReasons = load
 }
 
@@ -76,7 +76,7 @@ for (const event of ['pointerdown', 'keydown', 'wheel', 'touchstart'])
 
 let boardKey: string | null = null
 /** Turns this page into an embedded board: it sends the board's key, but no cookies. */
-export function bringBoardKey(key: string): void {
+export function setEmbedKey(key: string): void {
   boardKey = key
 }
 
@@ -90,12 +90,12 @@ type Request = {
 }
 
 /** The only place that calls the server. Browsers let other sites send this header only after a preflight request. */
-export async function send<T>({ method, path, body, file, signal }: Request): Promise<T> {
+export async function sendApiRequest<T>({ method, path, body, file, signal }: Request): Promise<T> {
   const refused = method === 'GET' && refusedReads.get(path)
   if (refused) throw refused
   const call = `${method} ${path}`
   const before = signIns
-  const headers: Record<string, string> = { 'x-steward': used ? 'used' : byItself }
+  const headers: Record<string, string> = { 'x-steward': used ? 'used' : backgroundRequestMarker }
   used = false
   if (body !== undefined) headers['content-type'] = 'application/json'
   if (file) headers['content-type'] = 'application/octet-stream'
@@ -103,7 +103,7 @@ export async function send<T>({ method, path, body, file, signal }: Request): Pr
   let response: Response
   try {
     // oxlint-disable-next-line no-restricted-globals -- this is api/client.ts
-    response = await fetch(`${ownPath}${path}`, {
+    response = await fetch(`${basePath}${path}`, {
       method,
       headers,
       credentials: boardKey === null ? 'same-origin' : 'omit',
@@ -130,7 +130,7 @@ export async function send<T>({ method, path, body, file, signal }: Request): Pr
 /** Sends the file of an announced upload. Resolves when PVE has received all of it. */
 export async function sendFile(cluster: string, upload: string, file: Blob, signal: AbortSignal): Promise<void> {
   const { method, path } = routes.sendFile
-  await send({ method, path: buildPath(path, { cluster, upload }), file, signal })
+  await sendApiRequest({ method, path: buildPath(path, { cluster, upload }), file, signal })
 }
 
 type Loose = { params?: Record<string, unknown>; query?: Record<string, unknown>; body?: unknown }
@@ -144,7 +144,7 @@ export function buildPath(template: string, params: Record<string, unknown> = {}
 
 export function request<N extends RouteName>(name: N, args: Loose = {}, signal?: AbortSignal): Promise<Reply<N>> {
   const { method, path } = routes[name]
-  return send({ method, path: buildPath(path, args.params, args.query), body: args.body, signal })
+  return sendApiRequest({ method, path: buildPath(path, args.params, args.query), body: args.body, signal })
 }
 
 type Caller<N extends RouteName> =

@@ -36,5 +36,5 @@ function subscribe(listener: () => void): () => void {
 export const useNow = (): number => useSyncExternalStore(subscribe, () => now)
 
 /** Watches a condition that depends on the time. Renders again only when its result changes. */
-export const useAsTimeGoes = <Value extends boolean | number>(holds: (now: number) => Value): Value =>
+export const useTimeDerivedValue = <Value extends boolean | number>(holds: (now: number) => Value): Value =>
   useSyncExternalStore(subscribe, () => holds(now))

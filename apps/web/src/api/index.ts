@@ -1,24 +1,33 @@
-export { api, ApiError, bringBoardKey, loadReasonsWith, onSignedOut, send, sendFile, toApiError } from './client.ts'
-export { serverNow, useAsTimeGoes, useNow } from './clock.ts'
+export {
+  api,
+  ApiError,
+  setEmbedKey,
+  setReasonStringsLoader,
+  onSignedOut,
+  sendApiRequest,
+  sendFile,
+  toApiError,
+} from './client.ts'
+export { serverNow, useTimeDerivedValue, useNow } from './clock.ts'
 export { lastReadOf } from './last-read.ts'
 export { useHasReconnected, useLiveStream, useStreamState } from './live.ts'
-export { useOwnAddress } from './own-address.ts'
-export { fullAddress, isThisMachine, ownPath, currentAppPath } from './own-path.ts'
-export { followPage } from './page-cache.ts'
-export { pve, retriesIfPaused } from './pve.ts'
-export { invalidate, lastKnown, q, queryClient } from './query.ts'
+export { usePublicUrl } from './own-address.ts'
+export { absoluteUrlOf, isLoopbackOrigin, basePath, currentAppPath } from './own-path.ts'
+export { onBackForwardCache } from './page-cache.ts'
+export { pveQuery, retriesIfPaused } from './pve.ts'
+export { invalidate, loadOfflineCache, apiQuery, queryClient } from './query.ts'
 export { readSession } from './read-session.ts'
-export { noteInput, notePageChange } from './reload-after-update.ts'
-export { signInHere, useSignInRequest } from './sign-in-here.ts'
-export { useSignInElsewhere } from './sign-in-elsewhere.ts'
+export { markUnsavedInput, handlePageChange } from './reload-after-update.ts'
+export { openSignInDialog, useSignInRequest } from './sign-in-here.ts'
+export { useCrossTabSignIn } from './sign-in-elsewhere.ts'
 export {
-  leave,
+  signOutAndClear,
   refreshSession,
   resumeAfterSignIn,
-  useAdministers,
-  useHasOwnGuests,
-  useIsTerminal,
-  useMayOpen,
+  useIsClusterAdmin,
+  useSeesOnlyOwnGuests,
+  useIsTerminalCodeSession,
+  useMayOpenConsole,
   useSession,
 } from './use-session.ts'
 export { useSubmit } from './use-submit.ts'

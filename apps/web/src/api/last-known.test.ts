@@ -1,9 +1,9 @@
 import type { SessionState } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { q, queryClient } from './query.ts'
+import { apiQuery, queryClient } from './query.ts'
 import { readSession } from './read-session.ts'
 
-const { queryKey } = q('readSession')
+const { queryKey } = apiQuery('readSession')
 const guests = ['listGuests', { params: { cluster: 'home' } }]
 const address = '/last-known'
 let kept: Map<string, Response>

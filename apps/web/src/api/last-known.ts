@@ -1,6 +1,6 @@
 import { type GuestRow, upgradeGuestRow } from '@steward/contracts'
 import type { QueryKey } from '@tanstack/react-query'
-import { q, queryClient } from './query.ts'
+import { apiQuery, queryClient } from './query.ts'
 
 /** The service worker keeps this cache when it deletes its own old ones. */
 const store = 'last-known'
@@ -28,7 +28,7 @@ const open = async () => (globalThis.caches ? caches.open(store) : null)
 
 async function save(): Promise<void> {
   // Signing out deletes the cache.
-  const session = queryClient.getQueryData(q('readSession').queryKey)?.session
+  const session = queryClient.getQueryData(apiQuery('readSession').queryKey)?.session
   if (!session) return
   const lists = queryClient
     .getQueryCache()
@@ -41,7 +41,7 @@ async function save(): Promise<void> {
 
 /** Whether the offline cache is being maintained. Without a connection, a phone shows this data and its age. */
 let isKept = false
-export function keep(): void {
+export function startOfflineCache(): void {
   if (isKept) return
   isKept = true
   const quietly = () => void save().catch(() => undefined)
@@ -50,12 +50,12 @@ export function keep(): void {
   document.addEventListener('visibilitychange', () => document.visibilityState === 'hidden' && quietly())
 }
 
-export async function restore(): Promise<void> {
+export async function restoreOfflineCache(): Promise<void> {
   const reply = await (await open())?.match(address)
   if (!reply) return
   const { endsAt, lists }: Known = await reply.json()
   // Without a connection the end of the session cannot be checked. A lost phone must not show the data forever.
-  if (!(endsAt * 1000 > Date.now())) return forget()
+  if (!(endsAt * 1000 > Date.now())) return clearOfflineCache()
   for (const { queryKey, data, updatedAt } of lists)
     if (queryClient.getQueryData(queryKey) === undefined) queryClient.setQueryData(queryKey, data, { updatedAt })
   // The service worker may have installed a new release since the data was saved.
@@ -67,4 +67,4 @@ export async function restore(): Promise<void> {
     )
 }
 
-export const forget = async (): Promise<void> => void (await (await open())?.delete(address))
+export const clearOfflineCache = async (): Promise<void> => void (await (await open())?.delete(address))

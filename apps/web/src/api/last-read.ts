@@ -2,7 +2,7 @@
 // would re-render every list twelve times.
 const lastRead = new Map<string, number>()
 
-export const noteRead = (cluster: string, readAt: number): void => {
+export const recordLastRead = (cluster: string, readAt: number): void => {
   lastRead.set(cluster, readAt)
 }
 

@@ -1,10 +1,10 @@
-import { ownPath } from './own-path.ts'
+import { basePath } from './own-path.ts'
 import { useEffect, useState, useSyncExternalStore } from 'react'
-import { applyLive } from './apply-live.ts'
-import { followPage } from './page-cache.ts'
+import { applyLiveMessage } from './apply-live.ts'
+import { onBackForwardCache } from './page-cache.ts'
 import { invalidate, queryClient } from './query.ts'
 import { reloadAfterUpdate } from './reload-after-update.ts'
-import { joinStream, type StreamNews } from './shared-stream.ts'
+import { joinSharedStream, type StreamEvent } from './shared-stream.ts'
 
 /** The state of the live stream. `lost` has the time of the loss; `paused` applies while the tab is hidden. */
 export type StreamState = { state: 'idle' | 'connecting' | 'open' | 'paused' } | { state: 'lost'; since: number }
@@ -31,13 +31,13 @@ function open(): void {
   if (cluster === null || leave) return
   if (state.state !== 'lost') set({ state: 'connecting' })
   const of = cluster
-  const address = `${ownPath}/api/clusters/${encodeURIComponent(of)}/live`
-  leave = joinStream(address, `${address} ${account}`, (news) => hear(of, news))
+  const address = `${basePath}/api/clusters/${encodeURIComponent(of)}/live`
+  leave = joinSharedStream(address, `${address} ${account}`, (news) => hear(of, news))
 }
 
-function hear(of: string, news: StreamNews): void {
+function hear(of: string, news: StreamEvent): void {
   if ('message' in news) {
-    const told = applyLive(queryClient, of, news.message)
+    const told = applyLiveMessage(queryClient, of, news.message)
     if (told === null) return
     // After an update of the server this page may be too old for its contract.
     if (build !== null && build !== told) reloadAfterUpdate()
@@ -90,7 +90,7 @@ export function useLiveStream(of: string | null, user: string | null): void {
     account = user
     open()
     document.addEventListener('visibilitychange', onVisibility)
-    const stopFollowing = followPage({ left: rest, back: wakeUp })
+    const stopFollowing = onBackForwardCache({ left: rest, back: wakeUp })
     return () => {
       stopFollowing()
       document.removeEventListener('visibilitychange', onVisibility)

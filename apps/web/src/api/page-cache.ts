@@ -9,7 +9,7 @@ type Life = {
  * Browsers keep closed pages in memory for the Back button (back/forward cache). An open stream there still takes one of
  * the six connections that all pages of Steward share, so streams are closed in the meantime.
  */
-export function followPage({ left, back }: Life): () => void {
+export function onBackForwardCache({ left, back }: Life): () => void {
   const shown = ({ persisted }: PageTransitionEvent) => persisted && back()
   window.addEventListener('pagehide', left)
   window.addEventListener('pageshow', shown)

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { pve } from './pve.ts'
+import { pveQuery } from './pve.ts'
 import { queryClient } from './query.ts'
 
 afterEach(() => {
@@ -23,7 +23,7 @@ test('a query that the full queue of slow calls refused is retried', async () =>
   vi.useFakeTimers()
   const full = { status: 429, body: refusal('too-many-requests') }
   const sent = answers(full, full, { status: 200, body: [{ service: 'pveproxy' }] })
-  const read = queryClient.fetchQuery(pve('home', 'nodeServices', { node: 'alder' }))
+  const read = queryClient.fetchQuery(pveQuery('home', 'nodeServices', { node: 'alder' }))
   await vi.runAllTimersAsync()
   await expect(read).resolves.toEqual([{ service: 'pveproxy' }])
   expect(sent).toHaveBeenCalledTimes(3)
@@ -31,6 +31,6 @@ test('a query that the full queue of slow calls refused is retried', async () =>
 
 test('an error of PVE is shown at once', async () => {
   const sent = answers({ status: 502, body: refusal('pve-failed') })
-  await expect(queryClient.fetchQuery(pve('home', 'nodeServices', { node: 'alder' }))).rejects.toThrow()
+  await expect(queryClient.fetchQuery(pveQuery('home', 'nodeServices', { node: 'alder' }))).rejects.toThrow()
   expect(sent).toHaveBeenCalledTimes(1)
 })

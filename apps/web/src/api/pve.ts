@@ -1,7 +1,7 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
 import type { PassThroughReplies } from '@steward/pve-format'
 import { queryOptions } from '@tanstack/react-query'
-import { buildPath, send, toApiError } from './client.ts'
+import { buildPath, sendApiRequest, toApiError } from './client.ts'
 import { retriesOnce } from './query.ts'
 
 type Placeholders<Path> = Path extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
@@ -14,12 +14,12 @@ type Query<N extends PassThroughName> = Readonly<Partial<Record<QueryNames<N>, s
  * Query options for one of PVE's own replies, read with the user's ticket:
  * `useQuery(pve(cluster, 'guestConfig', { node, kind, vmid }))`.
  */
-export const pve = <N extends PassThroughName>(cluster: string, name: N, params: Params<N>, query?: Query<N>) =>
+export const pveQuery = <N extends PassThroughName>(cluster: string, name: N, params: Params<N>, query?: Query<N>) =>
   queryOptions({
     queryKey: ['pve', cluster, name, params, query ?? {}] as const,
     queryFn: ({ signal }) => {
       const path = buildPath(passThrough[name].path, params, query)
-      return send<PassThroughReply<PassThroughReplies[N]>>({
+      return sendApiRequest<PassThroughReply<PassThroughReplies[N]>>({
         method: 'GET',
         path: `/api/clusters/${encodeURIComponent(cluster)}/pve${path}`,
         signal,

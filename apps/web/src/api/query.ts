@@ -27,7 +27,7 @@ keepNewestStatus(queryClient)
 const keyOf = (name: ReadName, args: unknown) => [name, args ?? {}] as const
 
 /** Query options for a reading route: `useQuery(q('listGuests', { params: { cluster } }))`. */
-export function q<N extends ReadName>(name: N, ...[args]: Args<N>) {
+export function apiQuery<N extends ReadName>(name: N, ...[args]: Args<N>) {
   return queryOptions({
     queryKey: keyOf(name, args),
     queryFn: ({ signal }): Promise<Reply<N>> => request(name, args, signal),
@@ -35,7 +35,7 @@ export function q<N extends ReadName>(name: N, ...[args]: Args<N>) {
 }
 
 /** The last known data, for a bad connection. Loaded on demand, so that the first page does not wait for it. */
-export const lastKnown = () => import('./last-known.ts')
+export const loadOfflineCache = () => import('./last-known.ts')
 
 /** Refetches these routes wherever their data is shown. */
 export async function invalidate(...names: readonly ReadName[]): Promise<void> {

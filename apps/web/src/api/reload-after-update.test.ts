@@ -1,26 +1,26 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { noteInput, notePageChange, reloadAfterUpdate } from './reload-after-update.ts'
+import { markUnsavedInput, handlePageChange, reloadAfterUpdate } from './reload-after-update.ts'
 
 const reload = vi.fn<() => void>()
 
 beforeEach(() => {
   vi.stubGlobal('location', { reload })
-  notePageChange()
+  handlePageChange()
   reload.mockClear()
 })
 afterEach(() => void vi.unstubAllGlobals())
 
 test('an update reloads a page with input only when the user leaves it', () => {
-  noteInput()
+  markUnsavedInput()
   reloadAfterUpdate()
   expect(reload).not.toHaveBeenCalled()
-  notePageChange()
+  handlePageChange()
   expect(reload).toHaveBeenCalledOnce()
 })
 
 test('input on an earlier page does not delay the reload', () => {
-  noteInput()
-  notePageChange()
+  markUnsavedInput()
+  handlePageChange()
   expect(reload).not.toHaveBeenCalled()
   reloadAfterUpdate()
   expect(reload).toHaveBeenCalledOnce()

@@ -5,7 +5,7 @@ let isOutdated = false
  * Records that the user has typed something. Not tied to a field: a multi-step form also holds input whose fields are
  * no longer shown.
  */
-export function noteInput(): void {
+export function markUnsavedInput(): void {
   hasInput = true
 }
 
@@ -16,7 +16,7 @@ export function reloadAfterUpdate(): void {
 }
 
 /** Called by the router when another page has opened. */
-export function notePageChange(): void {
+export function handlePageChange(): void {
   if (isOutdated) location.reload()
   hasInput = false
   isOutdated = false

@@ -2,7 +2,7 @@ import type { LiveMessage } from '@steward/contracts'
 import { serverNow } from './clock.ts'
 
 /** `refused`: the server no longer accepts the session, or has too many streams. */
-export type StreamNews =
+export type StreamEvent =
   | { state: 'connecting' | 'open' }
   | { state: 'lost'; since: number; refused: boolean }
   | { message: LiveMessage }
@@ -12,7 +12,7 @@ type Hello = Extract<LiveMessage, { type: 'hello' }>
  * A message between tabs. A new tab asks, by its id, for what it has missed; the others ask whether the tab with the
  * stream is alive.
  */
-type Note = { ask: string | null } | { news: readonly StreamNews[]; to: string | null }
+type Note = { ask: string | null } | { news: readonly StreamEvent[]; to: string | null }
 
 const reopenAfterMs = 3000
 const askEveryMs = 2000
@@ -26,7 +26,7 @@ const toleratedSilences = 2
  *
  * @param name Identical for all tabs that may receive the same data.
  */
-export function joinStream(address: string, name: string, hear: (news: StreamNews) => void): () => void {
+export function joinSharedStream(address: string, name: string, hear: (news: StreamEvent) => void): () => void {
   // Only pages over TLS, or from this machine, have locks. Elsewhere each tab has a stream of its own.
   if (!globalThis.navigator?.locks) return openStream(address, hear).close
   const own = crypto.randomUUID()
@@ -87,16 +87,16 @@ export function joinStream(address: string, name: string, hear: (news: StreamNew
 
 type Stream = {
   /** The messages that bring a new tab up to date: the state, and the newest version of each list. */
-  soFar: () => StreamNews[]
+  soFar: () => StreamEvent[]
   close: () => void
 }
 
-function openStream(address: string, tell: (news: StreamNews) => void): Stream {
-  let state: StreamNews = { state: 'connecting' }
+function openStream(address: string, tell: (news: StreamEvent) => void): Stream {
+  let state: StreamEvent = { state: 'connecting' }
   let hello: Hello | null = null
   let source: EventSource
   let timer: ReturnType<typeof setTimeout> | undefined
-  const change = (next: StreamNews) => tell((state = next))
+  const change = (next: StreamEvent) => tell((state = next))
   const open = () => {
     source = new EventSource(address)
     source.addEventListener('open', () => change({ state: 'open' }))

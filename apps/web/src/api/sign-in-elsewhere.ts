@@ -1,16 +1,16 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
-import { ownPath } from './own-path.ts'
+import { basePath } from './own-path.ts'
 
 /**
  * Calls back when another tab has signed in, or may have done so while this one was hidden: all tabs share the session
  * cookie, so a tab that waits for a sign-in can continue. Returns a function that notifies the other tabs.
  */
-export function useSignInElsewhere(callback: () => void): () => void {
+export function useCrossTabSignIn(callback: () => void): () => void {
   const onNews = useEffectEvent(callback)
   const own = useRef<BroadcastChannel>(null)
   useEffect(() => {
     // Another Steward of this host, at another path, has a cookie of its own.
-    const channel = new BroadcastChannel(`steward sign-in ${ownPath}`)
+    const channel = new BroadcastChannel(`steward sign-in ${basePath}`)
     own.current = channel
     channel.addEventListener('message', () => onNews())
     const onVisibility = () => {

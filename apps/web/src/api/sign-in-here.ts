@@ -3,7 +3,7 @@ import { type MouseEvent, useEffect, useState } from 'react'
 let ask: (() => void) | null = null
 
 /** For links to the sign-in page: within the shell, they open a dialog instead, so that the page keeps its input. */
-export function signInHere(event: MouseEvent): void {
+export function openSignInDialog(event: MouseEvent): void {
   if (!ask || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
   ask()

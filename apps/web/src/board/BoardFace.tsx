@@ -1,18 +1,18 @@
 import type { BoardView, TileState, TileView } from '@steward/contracts'
 import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react'
-import { columnsFor } from './arrange.ts'
-import { headline } from './headline.ts'
+import { bestTileColumnCount } from './arrange.ts'
+import { boardHeadline } from './headline.ts'
 import { Notices } from './Notices.tsx'
+import { type TileActionSender, TileDialog } from './TileDialog.tsx'
 import { TilePicture } from './TilePicture.tsx'
-import { type Press, TileDialog } from './TileDialog.tsx'
-import { type BoardWords, dayOf, moment, wordsOf } from './words.ts'
+import { type BoardStrings, formatRelativeDay, formatBoardTime, boardStringsFor } from './words.ts'
 
 type Props = {
   board: BoardView
   /** When the board's state was last read (Unix seconds); null: just now. */
   staleSince: number | null
   /** Absent for a read-only board. */
-  press?: Press
+  press?: TileActionSender
   /** The time to display, because a wall screen doubles as a clock (Unix milliseconds). */
   clock?: number
   /** In a preview, the board's headline is not the page's heading. */
@@ -28,7 +28,7 @@ export function BoardFace({
   isPreview = false,
 }: Props) {
   const Sentence = isPreview ? 'h2' : 'h1'
-  const strings = wordsOf(locale)
+  const strings = boardStringsFor(locale)
   const shown = staleSince === null ? tiles : tiles.map(forgotten)
   const [place, columns] = useColumns(tiles.length)
   const [opened, setOpened] = useState<string | null>(null)
@@ -37,13 +37,13 @@ export function BoardFace({
     <div className="flex h-full min-h-0 flex-col gap-[2vmin]" lang={locale}>
       <header className="flex flex-wrap items-baseline justify-between gap-x-6">
         <Sentence className="text-[clamp(1.5rem,6cqmin,4.5rem)] leading-tight font-semibold tracking-tight">
-          {staleSince === null ? headline(shown, strings) : strings.offline}
+          {staleSince === null ? boardHeadline(shown, strings) : strings.offline}
         </Sentence>
         <p className="ms-auto flex items-baseline gap-x-6 text-ink-2">
-          {staleSince !== null && strings.asOf(moment(staleSince, locale))}
+          {staleSince !== null && strings.asOf(formatBoardTime(staleSince, locale))}
           {clock !== undefined && (
             <time className="text-[clamp(1.25rem,5cqmin,3.5rem)] leading-tight tabular-nums">
-              {moment(clock / 1000, locale)}
+              {formatBoardTime(clock / 1000, locale)}
             </time>
           )}
         </p>
@@ -102,7 +102,7 @@ const marks: Readonly<Record<TileState, { sign: string; tone: string }>> = {
 type TileProps = {
   tile: TileView
   photo: string | undefined
-  strings: BoardWords
+  strings: BoardStrings
   locale: BoardView['locale']
   onOpen: (() => void) | undefined
 }
@@ -131,9 +131,9 @@ function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
         </p>
         <div className="text-[max(0.5em,0.875rem)] text-ink-2 empty:hidden">
           {pressed?.state === 'failed' && <p>{strings.failed[pressed.action]}</p>}
-          {isSince && <p>{strings.since(moment(since, locale))}</p>}
+          {isSince && <p>{strings.since(formatBoardTime(since, locale))}</p>}
           {isHelped && <p className="line-clamp-2">{help}</p>}
-          {!isHelped && backupAt !== null && <p>{strings.backup(dayOf(backupAt, locale))}</p>}
+          {!isHelped && backupAt !== null && <p>{strings.backup(formatRelativeDay(backupAt, locale))}</p>}
         </div>
       </div>
       {onOpen && actions.length > 0 && (
@@ -158,7 +158,7 @@ function useColumns(tiles: number) {
     const element = place.current
     if (!element) return
     const watcher = new ResizeObserver(([entry]) => {
-      if (entry) setColumns(columnsFor(tiles, entry.contentRect.width, entry.contentRect.height))
+      if (entry) setColumns(bestTileColumnCount(tiles, entry.contentRect.width, entry.contentRect.height))
     })
     watcher.observe(element)
     return () => watcher.disconnect()

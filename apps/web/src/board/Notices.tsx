@@ -1,7 +1,7 @@
 import type { BoardNotice, BoardView } from '@steward/contracts'
-import { moment, type BoardWords } from './words.ts'
+import { formatBoardTime, type BoardStrings } from './words.ts'
 
-type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { strings: BoardWords }
+type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { strings: BoardStrings }
 
 /** Notices for the household: announcements, and a running change. */
 export function Notices({ notices, isMaintained, locale, strings }: Props) {
@@ -22,12 +22,12 @@ export function Notices({ notices, isMaintained, locale, strings }: Props) {
 /** Formats a notice's period. The date is omitted for today, and the start once it has passed. */
 function whenOf({ from, until }: BoardNotice, { locale, strings }: Pick<Props, 'locale' | 'strings'>): string {
   const hasBegun = from === null || from <= Date.now() / 1000
-  if (hasBegun) return until === null ? '' : strings.until(moment(until, locale))
-  const start = moment(from, locale)
+  if (hasBegun) return until === null ? '' : strings.until(formatBoardTime(until, locale))
+  const start = formatBoardTime(from, locale)
   if (until === null) return start
   const isSameDay = new Date(from * 1000).toDateString() === new Date(until * 1000).toDateString()
   const end = isSameDay
     ? new Date(until * 1000).toLocaleTimeString(locale, { hour: 'numeric', minute: '2-digit' })
-    : moment(until, locale)
+    : formatBoardTime(until, locale)
   return `${start} – ${end}`
 }

@@ -1,9 +1,9 @@
-import { fullAddress, isThisMachine } from '../api/index.ts'
+import { absoluteUrlOf, isLoopbackOrigin } from '../api/index.ts'
 import { QrCode } from './QrCode.tsx'
-import { type BoardWords } from './words.ts'
+import { type BoardStrings } from './words.ts'
 
 /** Shows the pairing code as text and as a QR code. The code alone grants no access. */
-export function Pairing({ code, strings, wasPaired }: { code: string; strings: BoardWords; wasPaired: boolean }) {
+export function Pairing({ code, strings, wasPaired }: { code: string; strings: BoardStrings; wasPaired: boolean }) {
   return (
     <div className="grid h-full place-content-center justify-items-center gap-6 text-center">
       <h1 className="text-3xl leading-tight font-semibold">{strings.pairTitle}</h1>
@@ -12,9 +12,9 @@ export function Pairing({ code, strings, wasPaired }: { code: string; strings: B
       <p className="font-mono text-4xl tracking-[0.15em]">
         {code.slice(0, 3)} {code.slice(3)}
       </p>
-      {!isThisMachine() && (
+      {!isLoopbackOrigin() && (
         <>
-          <QrCode text={fullAddress(`/settings/boards?code=${code}`)} label={strings.pairScan} />
+          <QrCode text={absoluteUrlOf(`/settings/boards?code=${code}`)} label={strings.pairScan} />
           <p className="text-sm text-ink-2">{strings.pairScan}</p>
         </>
       )}

@@ -1,15 +1,15 @@
 import type { BoardView, PressReply, TileAction, TileView } from '@steward/contracts'
 import { useEffect, useRef, useState } from 'react'
 import { PinPad } from './PinPad.tsx'
-import { moment, type BoardWords } from './words.ts'
+import { formatBoardTime, type BoardStrings } from './words.ts'
 
 /** Sends a tile action. If `pin` is null, the remembered PIN is used; resolves to null if there is none. */
-export type Press = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
+export type TileActionSender = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
 type Props = {
   tile: TileView
-  strings: BoardWords
+  strings: BoardStrings
   locale: BoardView['locale']
-  press: Press
+  press: TileActionSender
   onClose: () => void
 }
 
@@ -74,7 +74,7 @@ function sayReply(reply: Told, { strings, locale }: Pick<Props, 'strings' | 'loc
     case 'wrong-pin':
       return strings.wrongPin(reply.triesLeft)
     case 'pin-locked':
-      return strings.pinLocked(moment(reply.until, locale))
+      return strings.pinLocked(formatBoardTime(reply.until, locale))
     case 'paused':
       return strings.paused
     case 'no-answer':

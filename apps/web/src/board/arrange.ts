@@ -2,7 +2,7 @@
 const idealRatio = 1.6
 
 /** The number of columns that gives the largest tiles of a good shape while all of them fit on the screen. */
-export function columnsFor(tiles: number, width: number, height: number): number {
+export function bestTileColumnCount(tiles: number, width: number, height: number): number {
   let best = { columns: 1, size: 0 }
   for (let columns = 1; columns <= Math.max(1, tiles); columns += 1) {
     const rows = Math.ceil(tiles / columns)

@@ -1,8 +1,8 @@
 import type { TileView } from '@steward/contracts'
-import type { BoardWords } from './words.ts'
+import type { BoardStrings } from './words.ts'
 
 /** A one-sentence summary of all tiles. It names the worst state, and claims no more about the rest than they show. */
-export function headline(tiles: readonly TileView[], strings: BoardWords): string {
+export function boardHeadline(tiles: readonly TileView[], strings: BoardStrings): string {
   const broken = tiles.filter(({ state, pressed }) => state === 'broken' && pressed?.state !== 'running')
   const [first, second] = broken
   if (second) return strings.manyBroken(broken.length)

@@ -8,23 +8,23 @@ const place = 'board'
 /** The minimum interval between saves: photos are large, and a tablet's flash memory wears out. */
 const everySec = 300
 
-export type Kept = { reply: Extract<BoardReply, { state: 'shown' }>; heardAt: number }
+export type CachedBoard = { reply: Extract<BoardReply, { state: 'shown' }>; heardAt: number }
 
 let last = { version: -1, at: 0 }
 
-export function keep(reply: BoardReply, heardAt: number): void {
-  if (reply.state !== 'shown') return forget()
+export function saveCachedBoard(reply: BoardReply, heardAt: number): void {
+  if (reply.state !== 'shown') return clearCachedBoard()
   const { version } = reply.board
   if (version === last.version && Math.abs(heardAt - last.at) < everySec) return
   last = { version, at: heardAt }
   try {
-    localStorage.setItem(place, JSON.stringify({ reply, heardAt } satisfies Kept))
+    localStorage.setItem(place, JSON.stringify({ reply, heardAt } satisfies CachedBoard))
   } catch {
     // Storage is full or blocked, so the board will start without a cached copy.
   }
 }
 
-export function kept(): Kept | null {
+export function readCachedBoard(): CachedBoard | null {
   try {
     return JSON.parse(localStorage.getItem(place) ?? 'null')
   } catch {
@@ -32,7 +32,7 @@ export function kept(): Kept | null {
   }
 }
 
-export function forget(): void {
+export function clearCachedBoard(): void {
   last = { version: -1, at: 0 }
   try {
     localStorage.removeItem(place)

@@ -2,12 +2,12 @@ import '../styles/index.css'
 import type { BoardReply } from '@steward/contracts'
 import { StrictMode, useCallback, useEffect, useRef, useState } from 'react'
 import { createRoot } from 'react-dom/client'
-import { api, bringBoardKey, followPage, ownPath, currentAppPath, toApiError } from '../api/index.ts'
+import { api, setEmbedKey, onBackForwardCache, basePath, currentAppPath, toApiError } from '../api/index.ts'
 import { BoardFace } from './BoardFace.tsx'
 import * as memory from './kept.ts'
 import { Pairing } from './Pairing.tsx'
-import { usePress } from './use-press.ts'
-import { wordsOf } from './words.ts'
+import { useTileActionSender } from './use-press.ts'
+import { boardStringsFor } from './words.ts'
 
 const everyMs = 5_000
 /** How often the content is shifted, because a static image burns in on some screens. */
@@ -18,15 +18,15 @@ const patienceMs = 10_000
 
 /** Inside another page: `/embed/<id>#<key>`. The part after `#` only leaves the browser as a header to Steward. */
 const embed = /^\/embed\/([0-9a-f]+)$/.exec(currentAppPath())?.[1]
-if (embed !== undefined) bringBoardKey(location.hash.slice(1))
+if (embed !== undefined) setEmbedKey(location.hash.slice(1))
 
-const own = wordsOf(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')
+const own = boardStringsFor(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')
 /** Read before the first reply, which clears the memory of a screen that is no longer paired. */
-const wasPaired = memory.kept() !== null
+const wasPaired = memory.readCachedBoard() !== null
 
 function BoardPage({ begin }: { begin: Heard }) {
   const { reply, heardAt, isFromMemory, isGone, poll } = useBoard(begin)
-  const press = usePress(poll)
+  const press = useTileActionSender(poll)
   const now = useTicks(everyMs)
   useAwake()
   useNight(now)
@@ -105,12 +105,12 @@ function useBoard(begin: Heard): Hearing {
         reply.board.photos = photos.current?.all ?? null
       }
       const heardAt = Date.now() / 1000
-      if (embed === undefined) memory.keep(reply, heardAt)
+      if (embed === undefined) memory.saveCachedBoard(reply, heardAt)
       setHeard({ reply, heardAt, isFromMemory: false, isGone: false })
     } catch (error) {
       hasFailed.current = true
       if (toApiError(error).code !== 'signed-out') return
-      memory.forget()
+      memory.clearCachedBoard()
       setHeard((last) => ({ ...last, isGone: true }))
     }
   }, [])
@@ -130,7 +130,7 @@ function useBoard(begin: Heard): Hearing {
       clearTimeout(timer)
     }
     begin()
-    const stopFollowing = followPage({ left: rest, back: begin })
+    const stopFollowing = onBackForwardCache({ left: rest, back: begin })
     return () => {
       stopFollowing()
       rest()
@@ -165,7 +165,7 @@ async function beginning(): Promise<Heard> {
   const late = new Promise<null>((done) => setTimeout(() => done(null), soonMs))
   const reply = await Promise.race([opened().catch(() => null), late])
   if (reply) return { ...begin, reply, heardAt: Date.now() / 1000 }
-  const kept = memory.kept()
+  const kept = memory.readCachedBoard()
   return kept ? { ...begin, ...kept, isFromMemory: true } : begin
 }
 
@@ -200,7 +200,7 @@ function useAwake() {
   }, [])
 }
 
-document.documentElement.lang = own === wordsOf('en') ? 'en' : 'zh-CN'
+document.documentElement.lang = own === boardStringsFor('en') ? 'en' : 'zh-CN'
 const place = document.getElementById('root')
 if (!place) throw new Error('board.html has no #root')
 void beginning().then((begin) =>
@@ -213,4 +213,4 @@ void beginning().then((begin) =>
 // After a power cut, a screen on a wall has to reload the page by itself.
 if (import.meta.env.PROD && embed === undefined && 'serviceWorker' in navigator)
   // Browsers refuse a service worker if they do not trust the certificate. The board then only lacks its offline copy.
-  navigator.serviceWorker.register(`${ownPath}/sw-board.js`, { scope: `${ownPath}/board` }).catch(() => {})
+  navigator.serviceWorker.register(`${basePath}/sw-board.js`, { scope: `${basePath}/board` }).catch(() => {})

@@ -1,13 +1,13 @@
 import type { PressReply } from '@steward/contracts'
 import { useEffect, useRef } from 'react'
 import { api } from '../api/index.ts'
-import type { Press } from './TileDialog.tsx'
+import type { TileActionSender } from './TileDialog.tsx'
 
 /** The PIN is forgotten soon after the last touch. */
 const idleMs = 60_000
 
 /** Sends an action. Remembers the PIN until the screen has not been touched for a minute or goes dark. */
-export function usePress(onStarted: () => void): Press {
+export function useTileActionSender(onStarted: () => void): TileActionSender {
   const pin = useRef<string | null>(null)
   useEffect(() => {
     const forget = () => {

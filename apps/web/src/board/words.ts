@@ -55,9 +55,9 @@ const en = {
   notNow: 'This is not possible now',
   noAnswer: 'No connection. Try again.',
 }
-export type BoardWords = typeof en
+export type BoardStrings = typeof en
 
-const zhCN: BoardWords = {
+const zhCN: BoardStrings = {
   works: '正常',
   'cared-for': '正在处理',
   off: '已关闭',
@@ -104,14 +104,14 @@ const zhCN: BoardWords = {
   noAnswer: '没有连接，请重试。',
 }
 
-export const wordsOf = (locale: Board['locale']): BoardWords => (locale === 'zh-CN' ? zhCN : en)
+export const boardStringsFor = (locale: Board['locale']): BoardStrings => (locale === 'zh-CN' ? zhCN : en)
 
 const dayMs = 86_400_000
 const daysAgo = (date: Date) =>
   Math.round((new Date().setHours(0, 0, 0, 0) - new Date(date).setHours(0, 0, 0, 0)) / dayMs)
 
 /** Formats a time: only the clock for today, with the weekday for nearby days, and otherwise with the date. */
-export function moment(at: number, locale: Board['locale']): string {
+export function formatBoardTime(at: number, locale: Board['locale']): string {
   const date = new Date(at * 1000)
   const days = daysAgo(date)
   const format: Intl.DateTimeFormatOptions = { hour: 'numeric', minute: '2-digit' }
@@ -121,5 +121,5 @@ export function moment(at: number, locale: Board['locale']): string {
 }
 
 /** "today", "yesterday", "5 days ago". */
-export const dayOf = (at: number, locale: Board['locale']): string =>
+export const formatRelativeDay = (at: number, locale: Board['locale']): string =>
   new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(-daysAgo(new Date(at * 1000)), 'day')

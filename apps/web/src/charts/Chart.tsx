@@ -11,8 +11,8 @@ import {
 } from 'react'
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
-import { scaleTop } from './scale.ts'
-import { lastRead, nearestRow, type Table, thinned } from './series.ts'
+import { roundScaleMax } from './scale.ts'
+import { lastRowWithData, nearestRow, type ChartTable, downsampleTable } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
@@ -21,7 +21,7 @@ type Props = {
   /** Keyboard instructions for screen readers. */
   help: string
   /** An empty table draws the frame alone, so that nothing moves when the readings arrive. */
-  table: Table
+  table: ChartTable
   /** A label for each line, when there is more than one. */
   lines?: readonly string[]
   format: (value: number) => string
@@ -62,14 +62,14 @@ export function ChartGrid({ wide = false, children }: { wide?: boolean; children
 /** A chart of one metric over time. The plotting library is loaded on first use. */
 export function Chart(props: Props) {
   const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
-  const table = useMemo(() => thinned(props.table, pointsAtMost), [props.table])
+  const table = useMemo(() => downsampleTable(props.table, pointsAtMost), [props.table])
   const ownCursor = useState<number | null>(null)
   const [cursor, move] = use(CursorContext) ?? ownCursor
-  const top = useMemo(() => max || scaleTop(table, isBinary), [max, table, isBinary])
+  const top = useMemo(() => max || roundScaleMax(table, isBinary), [max, table, isBinary])
   const { times, values } = table
   const [from = 0] = times
   const to = times.at(-1) ?? 0
-  const row = cursor === null ? lastRead(table) : nearestRow(table, cursor)
+  const row = cursor === null ? lastRowWithData(table) : nearestRow(table, cursor)
   const time = cursor === null || row === null ? undefined : times[row]
   const value = (line: number) => {
     if (row === null) return '\u00a0'

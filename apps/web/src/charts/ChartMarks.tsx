@@ -1,5 +1,5 @@
 import { serverNow } from '../api/index.ts'
-import { useSpeech } from '../messages/index.ts'
+import { useLocale } from '../messages/index.ts'
 import { cx } from '../ui/index.ts'
 import { labelledTimes } from './scale.ts'
 
@@ -28,7 +28,7 @@ const timeClasses = [
 
 /** The scale, times, events and cursor of a chart. They are text, so they follow the theme and need no library. */
 export function ChartMarks({ from, to, top, cursor, format, formatTime, events = [], namesEvents = true }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const share = (time: number) => (time - from) / (to - from)
   const at = (time: number) => ({ left: `${share(time) * 100}%` })
   const shown =

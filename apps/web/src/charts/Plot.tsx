@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import uPlot from 'uplot'
 import { colours, plotOptions } from './plot-options.ts'
-import type { Table } from './series.ts'
+import type { ChartTable } from './series.ts'
 
 /** The lines of a chart. They fill the element around them. */
-export function Plot({ table, top }: { table: Table; top: number }) {
+export function Plot({ table, top }: { table: ChartTable; top: number }) {
   const box = useRef<HTMLDivElement>(null)
   const theme = useThemeChange()
   useEffect(() => {

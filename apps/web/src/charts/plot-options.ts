@@ -1,5 +1,5 @@
 import type uPlot from 'uplot'
-import { gapsOf, type Table } from './series.ts'
+import { gapsOf, type ChartTable } from './series.ts'
 
 /**
  * A canvas supports neither CSS variables nor light-dark(), so the current colours are read from hidden elements with
@@ -8,7 +8,11 @@ import { gapsOf, type Table } from './series.ts'
 export const colours = { line: 'text-ink-2', fill: 'text-chart-fill', gap: 'text-line-2' }
 
 /** One line with a faint area, further lines dashed, hatching where nothing was read. */
-export function plotOptions(element: HTMLElement, table: Table, top: number): Omit<uPlot.Options, 'width' | 'height'> {
+export function plotOptions(
+  element: HTMLElement,
+  table: ChartTable,
+  top: number,
+): Omit<uPlot.Options, 'width' | 'height'> {
   const colour = (name: keyof typeof colours) => {
     const probe = element.querySelector(`[data-colour=${name}]`)
     return probe ? getComputedStyle(probe).color : 'gray'
@@ -32,7 +36,7 @@ export function plotOptions(element: HTMLElement, table: Table, top: number): Om
   }
 }
 
-function drawGaps(plot: uPlot, table: Table, colour: string): void {
+function drawGaps(plot: uPlot, table: ChartTable, colour: string): void {
   const { ctx, bbox } = plot
   ctx.save()
   ctx.strokeStyle = colour

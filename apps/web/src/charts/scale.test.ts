@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { labelledTimes, scaleTop } from './scale.ts'
+import { labelledTimes, roundScaleMax } from './scale.ts'
 
 const table = (...values: (number | null)[]) => ({ times: values.map((_, index) => index), values: [values] })
 const mib = 1024 ** 2
@@ -13,7 +13,7 @@ test.each([
   [[900 * mib], true, 1024 * mib],
   [[1010 * mib], true, 1024 * mib],
 ])('the scale of %j ends at a round value', (values, isBinary, top) => {
-  expect(scaleTop(table(...values), isBinary)).toBe(top)
+  expect(roundScaleMax(table(...values), isBinary)).toBe(top)
 })
 
 test('a day has four times, the inner ones on the hour', () => {

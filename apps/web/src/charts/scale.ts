@@ -1,9 +1,9 @@
-import type { Table } from './series.ts'
+import type { ChartTable } from './series.ts'
 
 const steps = [1, 2, 4, 6, 8, 10]
 
 /** A round top of the scale whose half is round too. Sizes are round in KiB, MiB and so on. */
-export function scaleTop({ values }: Table, isBinary: boolean): number {
+export function roundScaleMax({ values }: ChartTable, isBinary: boolean): number {
   const most = Math.max(1, ...values.flat().map((value) => value ?? 0))
   const unit = isBinary ? 1024 ** Math.floor(Math.log(most) / Math.log(1024)) : 1
   const power = 10 ** Math.floor(Math.log10(most / unit))

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { gapsOf, thinned, toTable } from './series.ts'
+import { gapsOf, downsampleTable, toChartTable } from './series.ts'
 
 test('absent keys are gaps', () => {
-  const table = toTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
+  const table = toChartTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
   expect(table).toEqual({ times: [60, 120, 180], values: [[0.1, null, 0.3]] })
   expect(gapsOf(table)).toEqual([{ from: 60, to: 180 }])
 })
 
 test('missing readings are never bridged', () => {
   const at = (time: number) => ({ time, cpu: 0.5 })
-  const table = toTable([at(60), at(120), at(180), at(600), at(660)], ['cpu'])
+  const table = toChartTable([at(60), at(120), at(180), at(600), at(660)], ['cpu'])
   expect(table.times).toEqual([60, 120, 180, 240, 600, 660])
   expect(table.values[0]?.[3]).toBeNull()
   expect(gapsOf(table)).toEqual([{ from: 180, to: 600 }])
@@ -17,7 +17,7 @@ test('missing readings are never bridged', () => {
 
 test('readings come in any order, and nothing read is one gap', () => {
   expect(
-    toTable(
+    toChartTable(
       [
         { time: 120, a: 2 },
         { time: 60, a: 1 },
@@ -25,11 +25,11 @@ test('readings come in any order, and nothing read is one gap', () => {
       ['a'],
     ).values,
   ).toEqual([[1, 2]])
-  expect(gapsOf(toTable([{ time: 60 }, { time: 120 }], ['a']))).toEqual([{ from: 60, to: 120 }])
+  expect(gapsOf(toChartTable([{ time: 60 }, { time: 120 }], ['a']))).toEqual([{ from: 60, to: 120 }])
 })
 
 test('many rows are averaged, and a gap stays a gap', () => {
-  expect(thinned({ times: [0, 2, 4, 6, 8], values: [[1, 3, 5, null, 7]] }, 3)).toEqual({
+  expect(downsampleTable({ times: [0, 2, 4, 6, 8], values: [[1, 3, 5, null, 7]] }, 3)).toEqual({
     times: [1, 5, 8],
     values: [[2, null, 7]],
   })

@@ -1,25 +1,25 @@
-export const spans = ['hour', 'day', 'week', 'month', 'year'] as const
-export type Span = (typeof spans)[number]
-export const toSpan = (text: string | undefined): Span => spans.find((span) => span === text) ?? 'day'
+export const chartSpans = ['hour', 'day', 'week', 'month', 'year'] as const
+export type ChartSpan = (typeof chartSpans)[number]
+export const parseChartSpan = (text: string | undefined): ChartSpan => chartSpans.find((span) => span === text) ?? 'day'
 
 /** One data point from PVE's RRD. A missing key is a gap. */
-export type Reading = Readonly<Partial<Record<string, number>>> & { readonly time: number }
+export type ChartPoint = Readonly<Partial<Record<string, number>>> & { readonly time: number }
 
 /** Times and one list of values for each key, equally long; null where nothing was read. */
-export type Table = { times: number[]; values: (number | null)[][] }
+export type ChartTable = { times: number[]; values: (number | null)[][] }
 
 /**
  * Converts readings to columns. Missing keys become null, and a row of nulls is inserted where whole readings are
  * missing, so that no line is drawn across the gap.
  */
-export function toTable(readings: readonly Reading[], keys: readonly string[]): Table {
+export function toChartTable(readings: readonly ChartPoint[], keys: readonly string[]): ChartTable {
   const sorted = withoutOpenEnd(
     readings.toSorted((a, b) => a.time - b.time),
     keys,
   )
   const step = usualStep(sorted)
-  const table: Table = { times: [], values: keys.map(() => []) }
-  const push = (time: number, reading: Reading | null) => {
+  const table: ChartTable = { times: [], values: keys.map(() => []) }
+  const push = (time: number, reading: ChartPoint | null) => {
     table.times.push(time)
     for (const [index, key] of keys.entries()) table.values[index]?.push(valueOf(reading, key))
   }
@@ -35,18 +35,18 @@ export function toTable(readings: readonly Reading[], keys: readonly string[]): 
 // PVE creates the newest row before it has values, so up to this many empty rows at the end are not a gap.
 const openRows = 2
 
-function withoutOpenEnd(sorted: readonly Reading[], keys: readonly string[]): readonly Reading[] {
+function withoutOpenEnd(sorted: readonly ChartPoint[], keys: readonly string[]): readonly ChartPoint[] {
   const last = sorted.findLastIndex((reading) => keys.some((key) => valueOf(reading, key) !== null))
   return last >= 0 && sorted.length - 1 - last <= openRows ? sorted.slice(0, last + 1) : sorted
 }
 
-const valueOf = (reading: Reading | null, key: string): number | null => {
+const valueOf = (reading: ChartPoint | null, key: string): number | null => {
   const value = reading?.[key]
   return typeof value === 'number' && Number.isFinite(value) ? value : null
 }
 
 /** The most frequent distance between two readings. */
-function usualStep(sorted: readonly Reading[]): number {
+function usualStep(sorted: readonly ChartPoint[]): number {
   const counts = new Map<number, number>()
   for (const [index, reading] of sorted.entries()) {
     const before = sorted[index - 1]
@@ -61,7 +61,7 @@ function usualStep(sorted: readonly Reading[]): number {
 }
 
 /** Runs of rows in which nothing was read, as pairs of times. */
-export function gapsOf({ times, values }: Table): { from: number; to: number }[] {
+export function gapsOf({ times, values }: ChartTable): { from: number; to: number }[] {
   const gaps: { from: number; to: number }[] = []
   let from: number | null = null
   for (const [index, time] of times.entries()) {
@@ -78,19 +78,19 @@ export function gapsOf({ times, values }: Table): { from: number; to: number }[]
 }
 
 /** The newest reading; the last row itself is often not complete yet. */
-export function lastRead({ times, values }: Table): number | null {
+export function lastRowWithData({ times, values }: ChartTable): number | null {
   for (let index = times.length - 1; index >= Math.max(0, times.length - 3); index -= 1)
     if (values.some((column) => column[index] !== null)) return index
   return times.length === 0 ? null : times.length - 1
 }
 
-export function nearestRow({ times }: Table, time: number): number | null {
+export function nearestRow({ times }: ChartTable, time: number): number | null {
   const distances = times.map((other) => Math.abs(other - time))
   return times.length === 0 ? null : distances.indexOf(Math.min(...distances))
 }
 
 /** Averages neighbouring rows, so that a line has no more points than the chart has room for. Gaps stay gaps. */
-export function thinned(table: Table, rowsAtMost: number): Table {
+export function downsampleTable(table: ChartTable, rowsAtMost: number): ChartTable {
   const size = Math.ceil(table.times.length / rowsAtMost)
   if (size <= 1) return table
   const starts = table.times.flatMap((_, row) => (row % size === 0 ? [row] : []))

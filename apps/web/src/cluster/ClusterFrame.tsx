@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react'
 import { type ApiError, useNow, useSession } from '../api/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
-import { Failed, Forbidden, Icon, Loading } from '../ui/index.ts'
-import { errorWords } from './error-words.ts'
-import { Resting } from './Resting.tsx'
+import { useLocale, useT } from '../messages/index.ts'
+import { PveErrorNotice, Forbidden, Icon, Loading } from '../ui/index.ts'
+import { formatApiError } from './error-words.ts'
+import { SlowCallsPausedNotice } from './Resting.tsx'
 import { SignInLink } from './SignInLink.tsx'
 
 /** Shows an API error in the user's language, with PVE's own message and the call. */
 export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {
   const t = useT()
   const mode = useSession()?.session?.mode
-  const said = errorWords(error, t)
+  const said = formatApiError(error, t)
   // The banner gives the reason. A section that has nothing but this line is hidden.
   if (error.code === 'signed-out' && (mode === 'known' || mode === 'terminal'))
     return (
@@ -20,19 +20,19 @@ export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () 
       </p>
     )
   const resting = error.body?.node
-  if (resting !== undefined && onAgain) return <Resting node={resting} onAgain={onAgain} />
+  if (resting !== undefined && onAgain) return <SlowCallsPausedNotice node={resting} onAgain={onAgain} />
   if (error.code === 'forbidden' || error.code === 'pve-refused') return <Forbidden>{said}</Forbidden>
   const call = error.body?.pve ? `${error.body.pve.status ?? ''} · ${error.body.pve.path}` : error.call
   return (
-    <Failed call={call} said={error.body?.pve?.message ?? null} {...(onAgain ? { onAgain } : {})}>
+    <PveErrorNotice call={call} said={error.body?.pve?.message ?? null} {...(onAgain ? { onAgain } : {})}>
       {said}
-    </Failed>
+    </PveErrorNotice>
   )
 }
 
 /** The last values, dimmed, with their age. */
 export function StaleNote({ readAt }: { readAt: number }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   return (
     <p className="inline-flex items-center gap-1.75 align-middle text-sm whitespace-normal text-ink-2">

@@ -1,7 +1,7 @@
 import { type ApiError, useHasReconnected } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { Mark, Quote } from '../ui/index.ts'
-import { errorWords } from './error-words.ts'
+import { StatusIcon, UntrustedText } from '../ui/index.ts'
+import { formatApiError } from './error-words.ts'
 import { SignInLink } from './SignInLink.tsx'
 
 /** Shows inline why a form was rejected, with PVE's own message if there is one. */
@@ -16,19 +16,19 @@ export function FormError({ error }: { error: ApiError | null }) {
   const fields = isExplained ? [] : Object.entries(error.body?.fields ?? {})
   return (
     <div className="flex gap-1.75 text-sm leading-[1.45] text-critical *:[svg]:mt-[0.25em]" role="alert">
-      <Mark name="critical" />
+      <StatusIcon name="critical" />
       <span>
-        {errorWords(error, t)} {(error.code === 'signed-out' || error.code === 'read-only') && <SignInLink />}
+        {formatApiError(error, t)} {(error.code === 'signed-out' || error.code === 'read-only') && <SignInLink />}
         {fields.map(([field, problem]) => (
           <span key={field}>
             {' '}
-            <Quote text={`${field}: ${problem}`} mono />
+            <UntrustedText text={`${field}: ${problem}`} mono />
           </span>
         ))}
         {said !== undefined && said !== '' && (
           <>
             {' '}
-            <Quote text={said} max={300} mono />
+            <UntrustedText text={said} max={300} mono />
           </>
         )}
       </span>

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Quote } from '../ui/index.ts'
+import { UntrustedText } from '../ui/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
 const shownAtMost = 24
@@ -18,7 +18,7 @@ export function GuestLinks({ guests }: { guests: readonly Pick<GuestRow, 'id' | 
     <span className="flex flex-wrap gap-x-3.5 gap-y-0.5 text-sm font-normal">
       {shown.map(({ id, name }) => (
         <Link key={id} {...paths.guest(cluster, id)} className="link-quiet py-0.5" data-apart>
-          <Quote text={name ?? id} max={63} />
+          <UntrustedText text={name ?? id} max={63} />
         </Link>
       ))}
       {shown.length < guests.length && (

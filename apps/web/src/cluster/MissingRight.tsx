@@ -1,17 +1,23 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { q } from '../api/index.ts'
+import { apiQuery } from '../api/index.ts'
 import { Forbidden } from '../ui/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
 /** The permission that PVE requires for a call, named where it is missing. */
-export type Right = { privilege: string; path: string }
+export type RequiredPermission = { privilege: string; path: string }
 
 /**
  * Explains a missing permission, with commands that grant it. They come from the server, which knows the existing
  * permissions: a command that omitted those would remove them.
  */
-export function MissingRight({ right: { privilege, path }, children }: { right: Right; children: ReactNode }) {
-  const grant = useQuery(q('readGrant', { params: { cluster: useClusterId() }, query: { path, privilege } }))
+export function MissingPermission({
+  right: { privilege, path },
+  children,
+}: {
+  right: RequiredPermission
+  children: ReactNode
+}) {
+  const grant = useQuery(apiQuery('readGrant', { params: { cluster: useClusterId() }, query: { path, privilege } }))
   return <Forbidden commands={grant.data?.commands ?? []}>{children}</Forbidden>
 }

@@ -5,26 +5,26 @@ import { toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Loading } from '../ui/index.ts'
 import { ErrorNotice } from './ClusterFrame.tsx'
-import { MissingRight, type Right } from './MissingRight.tsx'
+import { MissingPermission, type RequiredPermission } from './MissingRight.tsx'
 
 type Props<Data> = {
   query: UseQueryResult<PassThroughReply<Data>>
-  right: Right
+  right: RequiredPermission
   children: (data: Data) => ReactNode
 }
 
 /** Renders a query to PVE, including its loading, error and forbidden states. */
-export function PveSection<Data>({ query, right, children }: Props<Data>) {
+export function PveQueryBoundary<Data>({ query, right, children }: Props<Data>) {
   const t = useT()
   if (query.data) return children(query.data.data)
   if (!query.error) return <Loading />
   const error = toApiError(query.error)
   if (error.code !== 'forbidden' && error.code !== 'pve-refused')
     return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
-  return <MissingRight right={right}>{t('guest:right', right)}</MissingRight>
+  return <MissingPermission right={right}>{t('guest:right', right)}</MissingPermission>
 }
 
-export const auditRight = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })
+export const guestAuditPermission = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })
 
 /** The permission that PVE requires for calls about the whole cluster. */
-export const rootRight = { privilege: 'Sys.Audit', path: '/' } as const
+export const clusterAuditPermission = { privilege: 'Sys.Audit', path: '/' } as const

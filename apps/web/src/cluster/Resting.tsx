@@ -1,11 +1,11 @@
 import { api, useSubmit } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { Button, Card, inSentence, Unknown } from '../ui/index.ts'
+import { Button, Card, sanitizeInlineName, UnknownValue } from '../ui/index.ts'
 import { useClusterId } from './cluster-context.ts'
 import { FormError } from './FormError.tsx'
 
 /** A notice that slow calls to this node are paused, with a button to resume them once the cause is fixed. */
-export function Resting({ node, onAgain }: { node: string; onAgain: () => void }) {
+export function SlowCallsPausedNotice({ node, onAgain }: { node: string; onAgain: () => void }) {
   const t = useT()
   const cluster = useClusterId()
   const again = useSubmit(async () => {
@@ -14,8 +14,8 @@ export function Resting({ node, onAgain }: { node: string; onAgain: () => void }
   })
   return (
     <Card variant="empty">
-      <Unknown why={t('restingTitle')} />
-      <p className="text-sm text-ink-2 max-w-[68ch]">{t('resting', { node: inSentence(node) })}</p>
+      <UnknownValue why={t('restingTitle')} />
+      <p className="text-sm text-ink-2 max-w-[68ch]">{t('resting', { node: sanitizeInlineName(node) })}</p>
       <FormError error={again.error} />
       <Button size="small" icon="restart" busy={again.busy} onClick={() => again.run()}>
         {t('again')}

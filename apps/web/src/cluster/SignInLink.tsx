@@ -1,6 +1,6 @@
 import { Link, useLocation } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { signInHere } from '../api/index.ts'
+import { openSignInDialog } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 
@@ -10,7 +10,7 @@ export function SignInLink({ className = 'link', children }: { className?: strin
   const from = useLocation({ select: ({ href }) => href })
   if (from.startsWith('/sign-in')) return null
   return (
-    <Link {...paths.signIn({ from })} onClick={signInHere} className={className}>
+    <Link {...paths.signIn({ from })} onClick={openSignInDialog} className={className}>
       {children ?? t('shell:signIn')}
     </Link>
   )

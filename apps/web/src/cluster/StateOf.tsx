@@ -1,24 +1,24 @@
 import { useNow } from '../api/index.ts'
 import { formatDuration } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
-import { Quote, State } from '../ui/index.ts'
-import type { StateWords } from './guest-state.ts'
-import { nodeState } from './node-state.ts'
+import { useLocale, useT } from '../messages/index.ts'
+import { UntrustedText, StatusLabel } from '../ui/index.ts'
+import type { StateDisplay } from './guest-state.ts'
+import { nodeStateDisplay } from './node-state.ts'
 import { useGuestState } from './shutdown.ts'
-import { taskState } from './task-state.ts'
+import { taskStateDisplay } from './task-state.ts'
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 
-function StateLabel({ display, withReason }: { display: StateWords; withReason: boolean }) {
+function StateLabel({ display, withReason }: { display: StateDisplay; withReason: boolean }) {
   return (
-    <State mark={display.mark} tone={display.tone}>
-      <Quote text={display.word} max={60} />
+    <StatusLabel mark={display.mark} tone={display.tone}>
+      <UntrustedText text={display.word} max={60} />
       {withReason && display.reason !== null && (
         <span className="text-ink-3">
           {' · '}
-          <Quote text={display.reason} max={160} />
+          <UntrustedText text={display.reason} max={160} />
         </span>
       )}
-    </State>
+    </StatusLabel>
   )
 }
 
@@ -27,15 +27,15 @@ export function GuestStateText({ guest, withReason = false }: { guest: GuestRow;
 }
 
 export function NodeStateText({ node, withReason = false }: { node: NodeRow; withReason?: boolean }) {
-  return <StateLabel display={nodeState(node, useT())} withReason={withReason} />
+  return <StateLabel display={nodeStateDisplay(node, useT())} withReason={withReason} />
 }
 
 export function TaskStateText({ task, withReason = false }: { task: TaskRow; withReason?: boolean }) {
-  return <StateLabel display={taskState(task, useT())} withReason={withReason} />
+  return <StateLabel display={taskStateDisplay(task, useT())} withReason={withReason} />
 }
 
-export function UpFor({ since }: { since: number | null }) {
-  const { locale } = useSpeech()
+export function Uptime({ since }: { since: number | null }) {
+  const { locale } = useLocale()
   const now = useNow()
   if (since === null) return <span className="text-ink-3">?</span>
   return <span className="text-ink-2">{formatDuration(now - since, locale)}</span>

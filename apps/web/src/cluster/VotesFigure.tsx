@@ -1,6 +1,6 @@
 import type { QuorumStatus } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
-import { cx, Quote } from '../ui/index.ts'
+import { cx, UntrustedText } from '../ui/index.ts'
 
 const namedUpTo = 8
 
@@ -17,7 +17,7 @@ const variantOf = (present: boolean | null) => variants[present === null ? 'unkn
  * Draws one block per vote, with a bracket over the number needed for quorum. With many votes, names are omitted and
  * the count is emphasised.
  */
-export function VotesFigure({ quorum, large = false, note }: Props) {
+export function VotesDiagram({ quorum, large = false, note }: Props) {
   const t = useT()
   const { votes, needed, present, expected, qdevice } = quorum
   const label = t('overview:votesLabel', { present: present ?? '?', total: expected ?? '?', needed: needed ?? '?' })
@@ -55,7 +55,7 @@ export function VotesFigure({ quorum, large = false, note }: Props) {
       {sorted.map((vote) => (
         <span key={vote.node} className={cx(block, variantOf(vote.present))}>
           <span className="max-w-full truncate">
-            <Quote text={vote.node} max={24} />
+            <UntrustedText text={vote.node} max={24} />
             {vote.votes !== 1 && ` ×${vote.votes}`}
             {note && <small className="block text-xs font-normal">{note(vote.node)}</small>}
           </span>

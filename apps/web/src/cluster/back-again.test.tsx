@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { ApiError, queryClient, useLiveStream } from '../api/index.ts'
-import { loadTexts, LocaleProvider } from '../messages/index.ts'
+import { loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { FormError } from './FormError.tsx'
 
 afterEach(() => {
@@ -23,7 +23,7 @@ test('the warning that Steward may be off disappears when it is back', async () 
   vi.stubGlobal('EventSource', function EventSource() {
     return stream
   })
-  const t = await loadTexts('en')
+  const t = await loadStartupStrings('en')
   render(
     <LocaleProvider first={{ locale: 'en', t }}>
       <QueryClientProvider client={queryClient}>

@@ -1,5 +1,5 @@
 import type { ClusterStatus, GuestRow, NodeRow, StorageRow, TaskRow } from '@steward/contracts'
-import { inSentence } from '../ui/index.ts'
+import { sanitizeInlineName } from '../ui/index.ts'
 
 /** The live lists of a cluster together. */
 export type ClusterData = {
@@ -10,7 +10,7 @@ export type ClusterData = {
   tasks: readonly TaskRow[]
 }
 
-export const guestName = (guest: Pick<GuestRow, 'name' | 'id'>): string => inSentence(guest.name ?? guest.id)
+export const guestName = (guest: Pick<GuestRow, 'name' | 'id'>): string => sanitizeInlineName(guest.name ?? guest.id)
 
 /** Other users' tasks need Sys.Audit on `/`, like the votes. Without it, an empty list does not mean no tasks. */
 export const seesOwnTasksOnly = (cluster: ClusterStatus): boolean => cluster.quorum.unknown === 'no-right'

@@ -1,8 +1,8 @@
 import type { ErrorBody } from '@steward/contracts'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { api, loadReasonsWith, toApiError } from '../api/index.ts'
-import { loadPageTexts, loadTexts } from '../messages/index.ts'
-import { errorWords } from './error-words.ts'
+import { api, setReasonStringsLoader, toApiError } from '../api/index.ts'
+import { loadPageStrings, loadStartupStrings } from '../messages/index.ts'
+import { formatApiError } from './error-words.ts'
 
 const body: ErrorBody = {
   code: 'bad-input',
@@ -17,8 +17,8 @@ test.each([
 ] as const)('the first page loads the reason for a refusal and shows it in %s', async (locale, text) => {
   vi.stubGlobal('fetch', async () => Response.json(body, { status: 400 }))
   onTestFinished(() => void vi.unstubAllGlobals())
-  const t = await loadTexts(locale)
-  loadReasonsWith(() => loadPageTexts(locale))
+  const t = await loadStartupStrings(locale)
+  setReasonStringsLoader(() => loadPageStrings(locale))
   const error = toApiError(await api.signOut().catch((failure: unknown) => failure))
-  expect(errorWords(error, t)).toMatch(text)
+  expect(formatApiError(error, t)).toMatch(text)
 })

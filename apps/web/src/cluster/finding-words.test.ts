@@ -1,8 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { loadRuleTexts, loadTexts } from '../messages/index.ts'
-import { sayRule, shownState } from './finding-words.ts'
-import { namesOf, openProblems } from './problems.ts'
+import { loadRuleStrings, loadStartupStrings } from '../messages/index.ts'
+import { translateRuleString, findingDisplayState } from './finding-words.ts'
+import { subjectNamesOf, openProblems } from './problems.ts'
 
 const row = (values: Partial<FindingRow>): FindingRow => ({
   id: 'r:node/a',
@@ -29,9 +29,9 @@ const row = (values: Partial<FindingRow>): FindingRow => ({
 
 test('a snooze ends by itself, a mark does not', () => {
   const snoozed = row({ snooze: { until: 100, reason: 'x', by: 'a' } })
-  expect(shownState(snoozed, 99)).toBe('snoozed')
-  expect(shownState(snoozed, 101)).toBe('open')
-  expect(shownState(row({ onPurpose: { at: 1, reason: 'x', by: 'a' } }), 1e9)).toBe('on-purpose')
+  expect(findingDisplayState(snoozed, 99)).toBe('snoozed')
+  expect(findingDisplayState(snoozed, 101)).toBe('open')
+  expect(findingDisplayState(row({ onPurpose: { at: 1, reason: 'x', by: 'a' } }), 1e9)).toBe('on-purpose')
 })
 
 test('only confirmed problems that are neither ignored nor consequences are listed, the worst first', () => {
@@ -71,23 +71,24 @@ test('each hanging guest has its own row, and a few warnings keep theirs', () =>
 
 test('two dead services of one node name it once', () => {
   const services = ['pve1/pvescheduler', 'pve2/pve-ha-lrm', 'pve2/pvescheduler']
-  expect(namesOf(services.map((id) => row({ subject: { kind: 'node', id } })))).toEqual(['pve1', 'pve2'])
+  expect(subjectNamesOf(services.map((id) => row({ subject: { kind: 'node', id } })))).toEqual(['pve1', 'pve2'])
   const twins = ['101', '102'].map((id) => row({ subject: { kind: 'guest', id }, params: { name: 'test' } }))
-  expect(namesOf(twins)).toEqual(['test', 'test'])
-  expect(namesOf([row({ subject: { kind: 'node', id: 'pve/101/vzdump' } })])).toEqual(['101 (pve)'])
+  expect(subjectNamesOf(twins)).toEqual(['test', 'test'])
+  expect(subjectNamesOf([row({ subject: { kind: 'node', id: 'pve/101/vzdump' } })])).toEqual(['101 (pve)'])
 })
 
 test('counts use the right plural, and Chinese lists use their own separator', async () => {
-  const [en, zh] = [await loadTexts('en'), await loadTexts('zh-CN')]
-  await Promise.all([loadRuleTexts('en'), loadRuleTexts('zh-CN')])
-  const expired = (days: number) => sayRule(en, 'certificate-expired', 'detail', { file: 'a.pem', node: 'alder', days })
+  const [en, zh] = [await loadStartupStrings('en'), await loadStartupStrings('zh-CN')]
+  await Promise.all([loadRuleStrings('en'), loadRuleStrings('zh-CN')])
+  const expired = (days: number) =>
+    translateRuleString(en, 'certificate-expired', 'detail', { file: 'a.pem', node: 'alder', days })
   expect(expired(1)).toContain('1 day ago')
   expect(expired(2)).toContain('2 days ago')
-  expect(sayRule(en, 'backup-job-missing', 'detail', { guests: 1 })).toMatch(/ 1 guest\. /)
+  expect(translateRuleString(en, 'backup-job-missing', 'detail', { guests: 1 })).toMatch(/ 1 guest\. /)
   const old = { guest: '101', count: 1, days: 40 }
-  expect(sayRule(en, 'snapshot-old', 'detail', old)).toBe('1 snapshot is older than the rule allows')
-  expect(sayRule(zh, 'backup-job-missing', 'detail', { guests: 4378 })).toContain('4,378')
+  expect(translateRuleString(en, 'snapshot-old', 'detail', old)).toBe('1 snapshot is older than the rule allows')
+  expect(translateRuleString(zh, 'backup-job-missing', 'detail', { guests: 4378 })).toContain('4,378')
   expect(zh('overview:moreGuests', { count: 4378 })).toContain('4,378')
   const split = { inside: 'alder, birch', outside: 'cedar' }
-  expect(sayRule(zh, 'quorum-split', 'detail', split)).toBe('有仲裁的一方是 alder、birch')
+  expect(translateRuleString(zh, 'quorum-split', 'detail', split)).toBe('有仲裁的一方是 alder、birch')
 })

@@ -1,8 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
-import { type Locale, separateNames } from '@steward/messages'
+import { type Locale, localizeListSeparators } from '@steward/messages'
 import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
-import { shortened } from '../ui/index.ts'
+import { truncateAtWord } from '../ui/index.ts'
 
 type RuleStringKind = 'title' | 'says' | 'detail' | 'cost'
 /** Translates a key that is built from data. The rules' tests check that every such key exists. */
@@ -11,7 +11,12 @@ type Saying = (key: string, params: Record<string, string | number>) => string
 /**
  * One of a rule's strings with the finding's values. Names and PVE messages in them are untrusted, and are sanitised.
  */
-export function sayRule(t: T, rule: string, part: RuleStringKind, params: FindingRow['params'] = {}): string {
+export function translateRuleString(
+  t: T,
+  rule: string,
+  part: RuleStringKind,
+  params: FindingRow['params'] = {},
+): string {
   return sayer(t)(`rules:${rule}.${part}`, clean(params, localeOf(t)))
 }
 
@@ -52,19 +57,22 @@ const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
     Object.entries(params).map(([name, value]) => [
       name,
       typeof value === 'string'
-        ? separateNames(shortened(value, name === 'error' || name === 'names' ? longestError : 80), locale)
+        ? localizeListSeparators(
+            truncateAtWord(value, name === 'error' || name === 'names' ? longestError : 80),
+            locale,
+          )
         : grouped(name, value),
     ]),
   )
 
 /** The display name of a rule input. */
-export const sayRuleInput = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
-export const sayThreshold = (t: T, name: string): string => sayer(t)(`rules:threshold.${name}`, {})
+export const ruleInputLabel = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
+export const thresholdLabel = (t: T, name: string): string => sayer(t)(`rules:threshold.${name}`, {})
 
-export type ShownState = FindingRow['state'] | 'snoozed' | 'on-purpose'
+export type FindingDisplayState = FindingRow['state'] | 'snoozed' | 'on-purpose'
 
 /** The state as users see it: for the rules, a snoozed finding is still open. */
-export function shownState(row: FindingRow, now: number): ShownState {
+export function findingDisplayState(row: FindingRow, now: number): FindingDisplayState {
   if (row.state === 'resolved') return 'resolved'
   if (row.onPurpose) return 'on-purpose'
   if (row.snooze && row.snooze.until > now) return 'snoozed'
@@ -74,16 +82,19 @@ export function shownState(row: FindingRow, now: number): ShownState {
 const weight = { critical: 0, warning: 1, notice: 2 } as const
 
 /** Worst first, then the oldest. */
-export const worstFirst = (a: FindingRow, b: FindingRow) =>
+export const compareFindingsBySeverity = (a: FindingRow, b: FindingRow) =>
   weight[a.severity] - weight[b.severity] || a.firstSeenAt - b.firstSeenAt || (a.id < b.id ? -1 : 1)
-export const flagOf = { critical: 'critical', warning: 'warn', notice: 'notice' } as const
+export const badgeKindBySeverity = { critical: 'critical', warning: 'warn', notice: 'notice' } as const
 
 /** Translates a string of the "Why is it stuck?" diagnosis. */
-export const sayStuck = (t: T, key: string, params: FindingRow['params'] = {}): string =>
+export const translateStuckString = (t: T, key: string, params: FindingRow['params'] = {}): string =>
   sayer(t)(`stuck:${key}`, clean(params, localeOf(t)))
 
 /** Replaces the server's duration in seconds with a formatted one. */
-export const withAge = ({ seconds, ...params }: FindingRow['params'], locale: Locale): FindingRow['params'] =>
+export const withFormattedDuration = (
+  { seconds, ...params }: FindingRow['params'],
+  locale: Locale,
+): FindingRow['params'] =>
   seconds === undefined ? params : { ...params, age: formatDuration(Number(seconds), locale) }
 export const stuckGuideTitle = (t: T, fix: string) => sayer(t)(`guides:${fix}.title`, {})
 

@@ -18,16 +18,16 @@ export function countGuests(guests: readonly GuestRow[]): GuestCounts {
   const counts = { running: 0, stopped: 0, off: 0, templates: 0, paused: 0, busy: 0, trouble: 0, unknown: 0, all: 0 }
   for (const guest of guests) {
     counts.all += 1
-    counts[bucketOf(guest)] += 1
+    counts[guestCountBucketOf(guest)] += 1
   }
   return counts
 }
 
 /** null: PVE does not report the state of any guest, for example for some seconds after a node has joined. */
-export const runningOf = ({ running, unknown }: GuestCounts): number | null =>
+export const runningCountOf = ({ running, unknown }: GuestCounts): number | null =>
   running === 0 && unknown > 0 ? null : running
 
-export function bucketOf(guest: GuestRow): Exclude<keyof GuestCounts, 'all'> {
+export function guestCountBucketOf(guest: GuestRow): Exclude<keyof GuestCounts, 'all'> {
   if (guest.template) return 'templates'
   if (guest.unknown !== null || guest.state === 'unknown' || guest.state === 'other') return 'unknown'
   if (isInError(guest) || guest.state === 'shutdown') return 'trouble'

@@ -1,16 +1,16 @@
 import type { GuestRow, UnknownReason } from '@steward/contracts'
 import { formatPercent } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
-import type { MarkName, Tone } from '../ui/index.ts'
+import type { StatusIconName, Tone } from '../ui/index.ts'
 
 /** How a state is displayed: icon, colour, label, and the reason if one is known. */
-export type StateWords = { mark: MarkName; tone: Tone; word: string; reason: string | null }
+export type StateDisplay = { mark: StatusIconName; tone: Tone; word: string; reason: string | null }
 
 /** Whether the guest's node is unreachable, so that any request to it would only hang. */
-export const isAway = ({ unknown }: Pick<GuestRow, 'unknown'>): boolean =>
+export const isOnUnreachableNode = ({ unknown }: Pick<GuestRow, 'unknown'>): boolean =>
   unknown === 'node-offline' || unknown === 'node-silent'
 
-export const whyUnknown = (reason: UnknownReason, t: T): string => t(`facts:why-${reason}`)
+export const unknownReasonLabel = (reason: UnknownReason, t: T): string => t(`facts:why-${reason}`)
 
 const drawn = {
   running: { mark: 'run', tone: 'plain' },
@@ -25,7 +25,7 @@ const drawn = {
   'guest-panicked': { mark: 'critical', tone: 'critical' },
   other: { mark: 'unknown', tone: 'unknown' },
   unknown: { mark: 'unknown', tone: 'unknown' },
-} as const satisfies Record<GuestRow['state'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<GuestRow['state'], { mark: StatusIconName; tone: Tone }>
 
 /** PVE itself reports an error, independent of the rules. Lists and the map show such guests separately. */
 export const isInError = (guest: GuestRow): boolean =>
@@ -34,7 +34,7 @@ export const isInError = (guest: GuestRow): boolean =>
   (drawn[guest.state].tone === 'critical' || guest.ha === 'error' || guest.ha === 'fence')
 
 /** Without data from inside the guest, PVE reports the memory of its process, which may be more than the guest has. */
-export function sayMemory(share: number | null, t: T): string {
+export function formatGuestMemory(share: number | null, t: T): string {
   if (share === null) return '?'
   return share > 1 ? t('facts:memoryOfProcess', { percent: formatPercent(share) }) : formatPercent(share)
 }
@@ -46,14 +46,14 @@ function lastOf({ rawState }: Pick<GuestRow, 'rawState'>): 'running' | 'stopped'
 
 type Judged = Pick<GuestRow, 'state' | 'rawState' | 'unknown' | 'template' | 'offOnPurpose' | 'lock'>
 
-export function guestState(guest: Judged, t: T): StateWords {
+export function guestStateDisplay(guest: Judged, t: T): StateDisplay {
   const { mark, tone } = drawn[guest.state]
   const word = guest.state === 'other' && guest.rawState !== '' ? guest.rawState : t(`facts:guest-${guest.state}`)
   if (guest.unknown !== null) {
     // The last known state must not be shown as if it were current.
     const last = guest.state === 'unknown' ? lastOf(guest) : guest.state
     const said = last === null ? word : t('facts:guestWas', { state: t(`facts:guest-${last}`) })
-    return { mark: 'unknown', tone: 'unknown', word: said, reason: whyUnknown(guest.unknown, t) }
+    return { mark: 'unknown', tone: 'unknown', word: said, reason: unknownReasonLabel(guest.unknown, t) }
   }
   if (guest.template) return { mark: 'template', tone: 'plain', word: t('facts:guestTemplate'), reason: null }
   const locked = guest.lock === null ? null : t('facts:guestLocked', { lock: guest.lock })

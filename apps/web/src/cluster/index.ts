@@ -5,51 +5,57 @@ export {
   useClusterId,
   useCurrentClusterId,
 } from './cluster-context.ts'
-export { errorWords } from './error-words.ts'
+export { formatApiError } from './error-words.ts'
 export { ErrorNotice, ClusterFrame, StaleNote } from './ClusterFrame.tsx'
 export {
-  flagOf,
+  badgeKindBySeverity,
   guideLines,
   guideTitle,
-  sayRuleInput,
-  sayRule,
-  sayStuck,
-  withAge,
-  worstFirst,
-  sayThreshold,
-  shownState,
+  ruleInputLabel,
+  translateRuleString,
+  translateStuckString,
+  withFormattedDuration,
+  compareFindingsBySeverity,
+  thresholdLabel,
+  findingDisplayState,
   stuckGuide,
   stuckGuideTitle,
 } from './finding-words.ts'
 export { FormError } from './FormError.tsx'
-export { bucketOf, countGuests, runningOf, type GuestCounts } from './guest-counts.ts'
-export { guestState, isAway, isInError, sayMemory, whyUnknown } from './guest-state.ts'
+export { guestCountBucketOf, countGuests, runningCountOf, type GuestCounts } from './guest-counts.ts'
+export {
+  guestStateDisplay,
+  isOnUnreachableNode,
+  isInError,
+  formatGuestMemory,
+  unknownReasonLabel,
+} from './guest-state.ts'
 export { GuestLinks } from './GuestLinks.tsx'
-export { MissingRight } from './MissingRight.tsx'
-export { nodeState } from './node-state.ts'
-export { type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
+export { MissingPermission } from './MissingRight.tsx'
+export { nodeStateDisplay } from './node-state.ts'
+export { type FindingsBySubject, usageFraction, worstFindingTone, useFindingsBySubject } from './own-findings.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
 export { guestName, mayHideGuests, sectionOf, type ClusterData, seesOwnTasksOnly } from './cluster-data.ts'
 export {
-  nameOf,
+  subjectNameOf,
   openProblems,
   type Problem,
   problemsOf,
-  sayNames,
-  sayProblem,
+  formatNameList,
+  problemTitleOf,
   withGuestNames,
   worstCauseFirst,
 } from './problems.ts'
-export { PveAnswer } from './PveAnswer.tsx'
-export { auditRight, PveSection, rootRight } from './PveSection.tsx'
-export { readAhead } from './read-ahead.ts'
-export { Resting } from './Resting.tsx'
-export { isOverdue, shutdownOf, useGuestState, useOverdueShutdown } from './shutdown.ts'
+export { NodeQueryBoundary } from './PveAnswer.tsx'
+export { guestAuditPermission, PveQueryBoundary, clusterAuditPermission } from './PveSection.tsx'
+export { prefetchClusterLists } from './read-ahead.ts'
+export { SlowCallsPausedNotice } from './Resting.tsx'
+export { isShutdownTaskOverdue, pendingShutdownTaskOf, useGuestState, useOverdueShutdown } from './shutdown.ts'
 export { SignInLink } from './SignInLink.tsx'
-export { GuestStateText, NodeStateText, TaskStateText, UpFor } from './StateOf.tsx'
-export { foldByName, type FoldedStorage, foldStorages } from './storages.ts'
+export { GuestStateText, NodeStateText, TaskStateText, Uptime } from './StateOf.tsx'
+export { groupStoragesByName, type DistinctStorage, mergeSharedStorages } from './storages.ts'
 export { guestNames, type GuestNames, nameInTask } from './task-guests.ts'
-export { taskState } from './task-state.ts'
+export { taskStateDisplay } from './task-state.ts'
 export {
   staleAfterSeconds,
   useCluster,
@@ -61,4 +67,4 @@ export {
   useTasks,
 } from './use-rows.ts'
 export { useSummary } from './use-summary.ts'
-export { VotesFigure } from './VotesFigure.tsx'
+export { VotesDiagram } from './VotesFigure.tsx'

@@ -1,11 +1,11 @@
 import type { NodeRow } from '@steward/contracts'
 import type { T } from '../messages/index.ts'
-import { type StateWords, whyUnknown } from './guest-state.ts'
+import { type StateDisplay, unknownReasonLabel } from './guest-state.ts'
 
 type Judged = Pick<NodeRow, 'state' | 'unknown' | 'ghost' | 'maintenance' | 'stalledSince'>
 
-export function nodeState(node: Judged, t: T): StateWords {
-  const reason = node.unknown === null ? null : whyUnknown(node.unknown, t)
+export function nodeStateDisplay(node: Judged, t: T): StateDisplay {
+  const reason = node.unknown === null ? null : unknownReasonLabel(node.unknown, t)
   if (node.ghost) return { mark: 'warn', tone: 'warn', word: t('facts:nodeGhost'), reason }
   if (node.state === 'offline' && node.unknown === 'node-silent')
     return { mark: 'critical', tone: 'critical', word: t('facts:why-node-silent'), reason: null }

@@ -1,14 +1,19 @@
 import type { FindingRow } from '@steward/contracts'
 import { localeOf, type T } from '../messages/index.ts'
-import { inSentence } from '../ui/index.ts'
-import { sayRule, shownState, type ShownState, worstFirst } from './finding-words.ts'
+import { sanitizeInlineName } from '../ui/index.ts'
+import {
+  translateRuleString,
+  findingDisplayState,
+  type FindingDisplayState,
+  compareFindingsBySeverity,
+} from './finding-words.ts'
 
 /** One row of a list of problems: a finding, or the same finding on several guests or nodes. */
 export type Problem = {
   id: string
   rule: string
   severity: FindingRow['severity']
-  state: ShownState
+  state: FindingDisplayState
   /** At least one; worst first. */
   rows: readonly FindingRow[]
 }
@@ -23,19 +28,20 @@ const groupedFrom = { critical: 4, warning: 4, notice: 2 } as const
 
 /** Findings that are not a consequence of others, grouped by rule, severity and shown state. Worst first. */
 export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] {
-  const roots = rows.filter(({ under }) => under === null).toSorted(worstFirst)
-  const groups = Map.groupBy(roots, (row) => `${row.rule} ${row.severity} ${shownState(row, now)}`)
+  const roots = rows.filter(({ under }) => under === null).toSorted(compareFindingsBySeverity)
+  const groups = Map.groupBy(roots, (row) => `${row.rule} ${row.severity} ${findingDisplayState(row, now)}`)
   // The id stays the same when it is confirmed, so that a problem stays open on the page.
   const toProblem = (first: FindingRow, members: readonly FindingRow[]): Problem => ({
     id: first.id,
     rule: first.rule,
     severity: first.severity,
-    state: shownState(first, now),
+    state: findingDisplayState(first, now),
     rows: members,
   })
   return [...groups.values()].flatMap((members) => {
     const [first] = members
-    const isGroup = first && !neverGrouped.has(first.rule) && namesOf(members).length >= groupedFrom[first.severity]
+    const isGroup =
+      first && !neverGrouped.has(first.rule) && subjectNamesOf(members).length >= groupedFrom[first.severity]
     return isGroup ? [toProblem(first, members)] : members.map((row) => toProblem(row, [row]))
   })
 }
@@ -69,25 +75,28 @@ export function openProblems(rows: readonly FindingRow[], now: number) {
 const namedUpTo = 3
 
 /** "web, db, mail and 4 more". `count`: how many there are, if `names` is only the beginning. */
-export function sayNames(t: T, names: readonly string[], count: number = names.length): string {
-  const shown = names.slice(0, namedUpTo).map((name) => inSentence(name, 40))
+export function formatNameList(t: T, names: readonly string[], count: number = names.length): string {
+  const shown = names.slice(0, namedUpTo).map((name) => sanitizeInlineName(name, 40))
   const params = { names: shown.join(localeOf(t) === 'zh-CN' ? '、' : ', '), count: count - shown.length }
   return params.count > 0 ? t('findings:namesMore', params) : params.names
 }
 
 /** A problem's title: the finding's own sentence, or for a group the rule's name and the affected objects. */
-export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>): string {
+export function problemTitleOf(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>): string {
   const [first] = rows
   if (!first || rows.length > 1)
-    return t('findings:together', { title: sayRule(t, rule, 'title'), names: sayNames(t, namesOf(rows)) })
+    return t('findings:together', {
+      title: translateRuleString(t, rule, 'title'),
+      names: formatNameList(t, subjectNamesOf(rows)),
+    })
   const { names, count } = first.params
   const isList = typeof names === 'string' && typeof count === 'number'
   // Every node has a storage named "local".
   const lacksNode = first.subject.kind === 'storage' && !('nodes' in first.params)
-  return sayRule(t, rule, 'says', {
+  return translateRuleString(t, rule, 'says', {
     ...first.params,
-    ...(isList && { names: sayNames(t, names.split(', '), count) }),
-    ...(lacksNode && { storage: nameOf(first) }),
+    ...(isList && { names: formatNameList(t, names.split(', '), count) }),
+    ...(lacksNode && { storage: subjectNameOf(first) }),
   })
 }
 
@@ -96,12 +105,12 @@ type Named = Pick<FindingRow, 'subject' | 'params'>
  * The distinct subject names of some findings. Two dead services on one node give one name, but two guests with the
  * same name give two.
  */
-export const namesOf = (rows: readonly Named[]): string[] => [
-  ...new Map(rows.map((row) => [`${row.subject.id.split('/')[0]} ${nameOf(row)}`, nameOf(row)])).values(),
+export const subjectNamesOf = (rows: readonly Named[]): string[] => [
+  ...new Map(rows.map((row) => [`${row.subject.id.split('/')[0]} ${subjectNameOf(row)}`, subjectNameOf(row)])).values(),
 ]
 
 /** The shortest distinct name of a finding's subject. It is untrusted and has to be cleaned where it is shown. */
-export function nameOf({ subject: { kind, id }, params }: Named): string {
+export function subjectNameOf({ subject: { kind, id }, params }: Named): string {
   const [first = '', second = '', third] = id.split('/')
   // A failed backup is a problem of its node, also if it was of a single guest.
   if (third === 'vzdump' && /^\d+$/.test(second)) return `${params['about'] ?? second} (${first})`

@@ -1,10 +1,10 @@
 import type { TaskRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { loadTexts } from '../messages/index.ts'
+import { loadStartupStrings } from '../messages/index.ts'
 import { stateDuringShutdown } from './shutdown.ts'
 
-const t = await loadTexts('en')
+const t = await loadStartupStrings('en')
 const guest = guestRow(101, { state: 'running', startedAt: 1000 })
 const shutdown = { type: 'qmshutdown', startedAt: 5000 } as TaskRow
 

@@ -1,33 +1,33 @@
 import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
-import { useAsTimeGoes } from '../api/index.ts'
+import { useTimeDerivedValue } from '../api/index.ts'
 import { type T, useT } from '../messages/index.ts'
-import { guestState, type StateWords } from './guest-state.ts'
-import { useOwnFindings } from './own-findings.ts'
+import { guestStateDisplay, type StateDisplay } from './guest-state.ts'
+import { useFindingsBySubject } from './own-findings.ts'
 import { useTasks } from './use-rows.ts'
 
 const waits = /^(qm|vz)(shutdown|reboot)$/
 
 /** The shutdown or reboot that waits for the guest. */
-export const shutdownOf = (tasks: readonly TaskRow[], id: string): TaskRow | undefined =>
+export const pendingShutdownTaskOf = (tasks: readonly TaskRow[], id: string): TaskRow | undefined =>
   tasks.find(({ subject, state, type }) => subject === id && state === 'running' && waits.test(type))
 
 /** Whether a shutdown has taken longer than most guests need. */
-export const isOverdue = (task: TaskRow | undefined, now: number): boolean =>
+export const isShutdownTaskOverdue = (task: TaskRow | undefined, now: number): boolean =>
   task !== undefined && now - task.startedAt >= forceStopOfferSec
 
 /** The guest's shutdown, once it has waited long enough to offer a forced stop. */
 export function useOverdueShutdown(id: string): TaskRow | null {
-  const task = shutdownOf(useTasks().rows, id)
-  return useAsTimeGoes((now) => isOverdue(task, now)) && task ? task : null
+  const task = pendingShutdownTaskOf(useTasks().rows, id)
+  return useTimeDerivedValue((now) => isShutdownTaskOverdue(task, now)) && task ? task : null
 }
 
 /** `since`: when the state began; null if that is not known. */
-type TimedState = StateWords & { since: number | null }
+type TimedState = StateDisplay & { since: number | null }
 
 export function useGuestState(guest: GuestRow): TimedState {
   const t = useT()
-  const task = shutdownOf(useTasks().rows, guest.id)
-  const isStuck = useOwnFindings()
+  const task = pendingShutdownTaskOf(useTasks().rows, guest.id)
+  const isStuck = useFindingsBySubject()
     .guest(guest)
     .some(({ rule }) => rule === 'shutdown-stuck')
   return stateDuringShutdown(guest, { task, isStuck }, t)
@@ -39,7 +39,7 @@ export function stateDuringShutdown(
   { task, isStuck }: { task: TaskRow | undefined; isStuck: boolean },
   t: T,
 ): TimedState {
-  const display = guestState(guest, t)
+  const display = guestStateDisplay(guest, t)
   if (guest.unknown !== null || guest.state !== 'running') return { ...display, since: null }
   const since = task?.startedAt ?? null
   if (isStuck)

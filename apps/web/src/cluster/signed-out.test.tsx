@@ -4,8 +4,8 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, render, screen } from '@testing-library/react'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
-import { ApiError, q, queryClient, useLiveStream, useSession } from '../api/index.ts'
-import { loadTexts, LocaleProvider } from '../messages/index.ts'
+import { ApiError, apiQuery, queryClient, useLiveStream, useSession } from '../api/index.ts'
+import { loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { ErrorNotice } from './ClusterFrame.tsx'
 import { FormError } from './FormError.tsx'
 
@@ -22,11 +22,11 @@ const signedOut = new ApiError('signed-out', 'GET /x')
 async function show(mode: string, component: () => ReactNode) {
   // Steward has restarted.
   vi.stubGlobal('fetch', async () => Response.json({ session: { mode: 'known' } }))
-  queryClient.setQueryData(q('readSession').queryKey, { session: { mode } } as never)
+  queryClient.setQueryData(apiQuery('readSession').queryKey, { session: { mode } } as never)
   const history = createMemoryHistory({ initialEntries: [page] })
   const router = createRouter({ routeTree: createRootRoute({ component }), history })
   render(
-    <LocaleProvider first={{ locale: 'en', t: await loadTexts('en') }}>
+    <LocaleProvider first={{ locale: 'en', t: await loadStartupStrings('en') }}>
       <QueryClientProvider client={queryClient}>
         <RouterProvider router={router} />
       </QueryClientProvider>

@@ -1,14 +1,14 @@
 import type { Locale } from '@steward/messages'
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
-import { loadTexts } from '../messages/load-texts.ts'
-import { guestState, sayMemory } from './guest-state.ts'
-import { nodeState } from './node-state.ts'
-import { taskState } from './task-state.ts'
+import { loadStartupStrings } from '../messages/load-texts.ts'
+import { guestStateDisplay, formatGuestMemory } from './guest-state.ts'
+import { nodeStateDisplay } from './node-state.ts'
+import { taskStateDisplay } from './task-state.ts'
 
 const speak = new Map<Locale, T>()
 beforeAll(async () => {
-  for (const locale of ['en', 'zh-CN'] as const) speak.set(locale, await loadTexts(locale))
+  for (const locale of ['en', 'zh-CN'] as const) speak.set(locale, await loadStartupStrings(locale))
 })
 const t = (locale: Locale) => {
   const strings = speak.get(locale)
@@ -32,51 +32,53 @@ const guest = {
 const node = { state: 'online', unknown: null, ghost: false, maintenance: false, stalledSince: null } as const
 
 test('a guest runs, is stopped, or is off on purpose with its reason', () => {
-  expect(guestState(guest, t('en'))).toEqual({ mark: 'run', tone: 'plain', word: 'running', reason: null })
-  expect(guestState({ ...guest, state: 'stopped' }, t('zh-CN'))).toMatchObject({ mark: 'stop', word: '已停止' })
-  expect(guestState({ ...guest, state: 'stopped', offOnPurpose: 'not-started-at-boot' }, t('en'))).toMatchObject({
-    mark: 'off',
-    reason: 'start at boot is off',
-  })
-  expect(guestState({ ...guest, lock: 'backup' }, t('en')).reason).toBe('locked: backup')
+  expect(guestStateDisplay(guest, t('en'))).toEqual({ mark: 'run', tone: 'plain', word: 'running', reason: null })
+  expect(guestStateDisplay({ ...guest, state: 'stopped' }, t('zh-CN'))).toMatchObject({ mark: 'stop', word: '已停止' })
+  expect(guestStateDisplay({ ...guest, state: 'stopped', offOnPurpose: 'not-started-at-boot' }, t('en'))).toMatchObject(
+    {
+      mark: 'off',
+      reason: 'start at boot is off',
+    },
+  )
+  expect(guestStateDisplay({ ...guest, lock: 'backup' }, t('en')).reason).toBe('locked: backup')
 })
 
 test('memory above what the guest was given is said to be that of its process', () => {
-  expect(sayMemory(0.5, t('en'))).toBe('50\u00a0%')
-  expect(sayMemory(1.58, t('en'))).toBe('158\u00a0% (QEMU process)')
-  expect(sayMemory(null, t('en'))).toBe('?')
+  expect(formatGuestMemory(0.5, t('en'))).toBe('50\u00a0%')
+  expect(formatGuestMemory(1.58, t('en'))).toBe('158\u00a0% (QEMU process)')
+  expect(formatGuestMemory(null, t('en'))).toBe('?')
 })
 
 test('a node that has lost the others and answers is not offline', () => {
-  expect(nodeState({ ...node, state: 'cut-off' }, t('en'))).toMatchObject({
+  expect(nodeStateDisplay({ ...node, state: 'cut-off' }, t('en'))).toMatchObject({
     mark: 'critical',
     word: 'disconnected from cluster',
   })
 })
 
 test('what is not known is never shown as fine', () => {
-  expect(guestState({ ...guest, unknown: 'node-offline' }, t('en'))).toMatchObject({
+  expect(guestStateDisplay({ ...guest, unknown: 'node-offline' }, t('en'))).toMatchObject({
     mark: 'unknown',
     word: 'state unknown, was running',
   })
   // For a guest on a lost node, only PVE's last state is known.
   const lost = { ...guest, state: 'unknown', unknown: 'node-silent' } as const
-  expect(guestState(lost, t('zh-CN'))).toMatchObject({ word: '状态未知，之前运行中', reason: '节点无响应' })
-  expect(guestState({ ...lost, rawState: 'unknown' }, t('en')).word).toBe('unknown')
-  expect(nodeState({ ...node, unknown: 'statistics-stalled' }, t('en')).tone).toBe('warn')
-  expect(nodeState({ ...node, state: 'unknown', unknown: 'not-read-yet' }, t('en')).mark).toBe('unknown')
+  expect(guestStateDisplay(lost, t('zh-CN'))).toMatchObject({ word: '状态未知，之前运行中', reason: '节点无响应' })
+  expect(guestStateDisplay({ ...lost, rawState: 'unknown' }, t('en')).word).toBe('unknown')
+  expect(nodeStateDisplay({ ...node, unknown: 'statistics-stalled' }, t('en')).tone).toBe('warn')
+  expect(nodeStateDisplay({ ...node, state: 'unknown', unknown: 'not-read-yet' }, t('en')).mark).toBe('unknown')
 })
 
 test('an unknown state is shown with PVE’s name for it', () => {
-  expect(guestState({ ...guest, state: 'other', rawState: 'watchdog' }, t('en'))).toMatchObject({
+  expect(guestStateDisplay({ ...guest, state: 'other', rawState: 'watchdog' }, t('en'))).toMatchObject({
     mark: 'unknown',
     word: 'watchdog',
   })
 })
 
 test('a task that cannot be confirmed is not called running', () => {
-  expect(taskState({ state: 'running', exit: null, unconfirmed: true }, t('zh-CN')).mark).toBe('unknown')
-  expect(taskState({ state: 'failed', exit: 'got timeout', unconfirmed: false }, t('en'))).toMatchObject({
+  expect(taskStateDisplay({ state: 'running', exit: null, unconfirmed: true }, t('zh-CN')).mark).toBe('unknown')
+  expect(taskStateDisplay({ state: 'failed', exit: 'got timeout', unconfirmed: false }, t('en'))).toMatchObject({
     mark: 'critical',
     reason: 'got timeout',
   })

@@ -1,9 +1,9 @@
 import type { StorageRow, UnknownReason } from '@steward/contracts'
-import { capacityOf, usageRatio } from '@steward/pve-format'
+import { usableCapacityOf, usageRatio } from '@steward/pve-format'
 import { sortRows } from '../ui/index.ts'
 
 /** A storage as users count them: a shared one is one storage, however many nodes see it. */
-export type FoldedStorage = {
+export type DistinctStorage = {
   id: string
   storage: string
   node: string
@@ -20,7 +20,7 @@ export type FoldedStorage = {
   unknown: UnknownReason | null
 }
 
-export function foldStorages(rows: readonly StorageRow[]): FoldedStorage[] {
+export function mergeSharedStorages(rows: readonly StorageRow[]): DistinctStorage[] {
   const groups = Map.groupBy(rows, (row) => (row.shared ? row.storage : row.id))
   const folded = [...groups].map(([id, views]) => {
     // Any node's values will do, because all nodes see the same disks.
@@ -36,7 +36,7 @@ export function foldStorages(rows: readonly StorageRow[]): FoldedStorage[] {
   )
 }
 
-function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): FoldedStorage {
+function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): DistinctStorage {
   const known = seen.used !== null && seen.max !== null && seen.max > 0
   return {
     id,
@@ -46,8 +46,8 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
     shared: seen.shared,
     kind: seen.kind,
     used: seen.used,
-    max: capacityOf(seen),
-    reserved: (seen.max ?? 0) - (capacityOf(seen) ?? 0),
+    max: usableCapacityOf(seen),
+    reserved: (seen.max ?? 0) - (usableCapacityOf(seen) ?? 0),
     isExact: seen.free !== null || !known,
     fraction: known ? usageRatio(seen) : null,
     unknown: seen.unknown ?? (known ? null : 'not-read-yet'),
@@ -55,9 +55,9 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
 }
 
 /** Local storages that have the same name on every node, merged into one line with the usage of the fullest. */
-export type StorageLine = FoldedStorage & { members: readonly FoldedStorage[] }
+export type StorageNameGroup = DistinctStorage & { members: readonly DistinctStorage[] }
 
-export function foldByName(storages: readonly FoldedStorage[]): StorageLine[] {
+export function groupStoragesByName(storages: readonly DistinctStorage[]): StorageNameGroup[] {
   const groups = Map.groupBy(storages, ({ id, shared, storage, kind }) => (shared ? id : `${storage} ${kind ?? ''}`))
   return [...groups.values()].flatMap((members) => {
     const [fullest] = members.toSorted((a, b) => (b.fraction ?? -1) - (a.fraction ?? -1))

@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import type { T } from '../messages/index.ts'
-import type { StateWords } from './guest-state.ts'
+import type { StateDisplay } from './guest-state.ts'
 
 const drawn = {
   running: { mark: 'busy', tone: 'plain' },
@@ -10,8 +10,8 @@ const drawn = {
   unknown: { mark: 'unknown', tone: 'unknown' },
 } as const
 
-/** How a task's state is displayed. `reason` is PVE's exit message, which is untrusted: show it with `<Quote>`. */
-export function taskState(task: Pick<TaskRow, 'state' | 'exit' | 'unconfirmed'>, t: T): StateWords {
+/** How a task's state is displayed. `reason` is PVE's exit message, which is untrusted: show it with `<UntrustedText>`. */
+export function taskStateDisplay(task: Pick<TaskRow, 'state' | 'exit' | 'unconfirmed'>, t: T): StateDisplay {
   if (task.unconfirmed) return { mark: 'unknown', tone: 'unknown', word: t('facts:taskUnconfirmed'), reason: null }
   return { ...drawn[task.state], word: t(`facts:task-${task.state}`), reason: task.state === 'ok' ? null : task.exit }
 }

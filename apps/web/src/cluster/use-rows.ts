@@ -8,7 +8,7 @@ import type {
   TaskRow,
 } from '@steward/contracts'
 import { useQuery, type UseQueryResult } from '@tanstack/react-query'
-import { type ApiError, lastReadOf, q, toApiError, useAsTimeGoes } from '../api/index.ts'
+import { type ApiError, lastReadOf, apiQuery, toApiError, useTimeDerivedValue } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
 /** Data counts as stale after three missed polls, which come every 5 to 10 s. */
@@ -37,12 +37,12 @@ const whenRead = ({ parts: sections }: ClusterStatus): number =>
 
 function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<Row> {
   const cluster = useClusterId()
-  const { data: lastReading = 0 } = useQuery({ ...q('readCluster', params(cluster)), select: whenRead })
-  const { data: connecting = false } = useQuery({ ...q('readCluster', params(cluster)), select: isConnecting })
+  const { data: lastReading = 0 } = useQuery({ ...apiQuery('readCluster', params(cluster)), select: whenRead })
+  const { data: connecting = false } = useQuery({ ...apiQuery('readCluster', params(cluster)), select: isConnecting })
   const own = query.data?.readAt ?? null
   // An unchanged list brings no patch, so the age of the last reading counts, not that of the last change.
   const readAt = () => (own === null ? null : Math.max(own, lastReading, lastReadOf(cluster)))
-  const isStale = useAsTimeGoes((now) => now - (readAt() ?? now) > staleAfterSeconds)
+  const isStale = useTimeDerivedValue((now) => now - (readAt() ?? now) > staleAfterSeconds)
   return {
     rows: query.data?.rows ?? none,
     readAt: readAt(),
@@ -53,12 +53,14 @@ function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<
   }
 }
 
-export const useGuests = (): ClusterRows<GuestRow> => useRows(useQuery(q('listGuests', params(useClusterId()))))
-export const useNodes = (): ClusterRows<NodeRow> => useRows(useQuery(q('listNodes', params(useClusterId()))))
-export const useStorages = (): ClusterRows<StorageRow> => useRows(useQuery(q('listStorages', params(useClusterId()))))
-export const useTasks = (): ClusterRows<TaskRow> => useRows(useQuery(q('listTasks', params(useClusterId()))))
+export const useGuests = (): ClusterRows<GuestRow> => useRows(useQuery(apiQuery('listGuests', params(useClusterId()))))
+export const useNodes = (): ClusterRows<NodeRow> => useRows(useQuery(apiQuery('listNodes', params(useClusterId()))))
+export const useStorages = (): ClusterRows<StorageRow> =>
+  useRows(useQuery(apiQuery('listStorages', params(useClusterId()))))
+export const useTasks = (): ClusterRows<TaskRow> => useRows(useQuery(apiQuery('listTasks', params(useClusterId()))))
 
-export const useFindings = (): ClusterRows<FindingRow> => useRows(useQuery(q('listFindings', params(useClusterId()))))
+export const useFindings = (): ClusterRows<FindingRow> =>
+  useRows(useQuery(apiQuery('listFindings', params(useClusterId()))))
 
 /** When anything of this cluster was read last (Unix seconds). */
 export function useLastRead(): number | null {
@@ -76,7 +78,7 @@ export function useCluster({ againMs = false }: { againMs?: number | false } = {
   isLoading: boolean
   again: () => void
 } {
-  const query = useQuery({ ...q('readCluster', params(useClusterId())), refetchInterval: againMs })
+  const query = useQuery({ ...apiQuery('readCluster', params(useClusterId())), refetchInterval: againMs })
   return {
     clusterStatus: query.data ?? null,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,

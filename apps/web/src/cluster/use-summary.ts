@@ -1,6 +1,6 @@
 import type { ClusterSummary, RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q } from '../api/index.ts'
+import { apiQuery } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 
 const changesSummary = /^(node-update|cluster-update|packages-refresh|backup-job-)/
@@ -14,10 +14,10 @@ const againMs = (summary: ClusterSummary | undefined, count: number): number =>
 /** Updates, backup jobs and the forecast for storages. undefined until they have arrived. */
 export function useSummary(): { summary: ClusterSummary | undefined; hasFailed: boolean } {
   const params = { cluster: useClusterId() }
-  const runs = useQuery({ ...q('listRuns', { params }), staleTime: 60_000, select: lastChangeOf })
+  const runs = useQuery({ ...apiQuery('listRuns', { params }), staleTime: 60_000, select: lastChangeOf })
   const updatedAt = runs.data ?? 0
   const { data, isError } = useQuery({
-    ...q('readSummary', { params, query: { updatedAt } }),
+    ...apiQuery('readSummary', { params, query: { updatedAt } }),
     enabled: !runs.isPending,
     staleTime: 30_000,
     refetchInterval: ({ state }) => againMs(state.data, state.dataUpdateCount),

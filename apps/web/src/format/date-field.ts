@@ -8,4 +8,4 @@ export const fromDateField = (text: string): number | null =>
   text === '' ? null : Math.floor(new Date(text).getTime() / 1000)
 
 /** The IANA name of the time zone in which all times are shown. */
-export const ownZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone
+export const browserTimeZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { formatCount, formatPercent, formatSize, rateFigure, significant } from './numbers.ts'
-import { formatAge, formatClock, formatDay, formatDuration, formatMoment } from './times.ts'
+import { formatCount, formatPercent, formatSize, rateQuantity, toThreeDigits } from './numbers.ts'
+import { formatAge, formatClock, formatDay, formatDuration, formatDateTime } from './times.ts'
 
 const plain = (text: string) => text.replaceAll('\u00a0', ' ')
 
@@ -10,9 +10,9 @@ test('sizes have three significant metrics in units of 1024', () => {
   expect(plain(formatSize(1.81 * 1024 ** 4))).toBe('1.81 TiB')
   expect(plain(formatSize(1010 * 1024 ** 3))).toBe('0.99 TiB')
   expect(plain(formatSize(16 * 1024 ** 3))).toBe('16 GiB')
-  expect(rateFigure(1536)).toEqual({ value: '1.5', unit: 'KiB/s' })
-  expect(significant(94.44)).toBe('94.4')
-  expect(significant(10.9)).toBe('10.9')
+  expect(rateQuantity(1536)).toEqual({ value: '1.5', unit: 'KiB/s' })
+  expect(toThreeDigits(94.44)).toBe('94.4')
+  expect(toThreeDigits(10.9)).toBe('10.9')
 })
 
 test('per cent never rounds something to nothing or not full to full', () => {
@@ -41,12 +41,12 @@ test('a moment of today has no day', () => {
   const noon = new Date(2026, 10, 22, 14, 32, 6).getTime() / 1000
   expect(formatClock(noon)).toBe('14:32')
   expect(formatClock(noon, true)).toBe('14:32:06')
-  expect(formatMoment(noon, 'en', noon + 60)).toBe('14:32')
-  expect(formatMoment(noon, 'en', noon + 3 * 86_400)).toBe('22 Nov 14:32')
+  expect(formatDateTime(noon, 'en', noon + 60)).toBe('14:32')
+  expect(formatDateTime(noon, 'en', noon + 3 * 86_400)).toBe('22 Nov 14:32')
   expect(formatDay(noon, 'zh-CN', noon)).toBe('11 月 22 日')
   expect(formatDay(noon, 'en', noon + 400 * 86_400)).toBe('22 Nov 2026')
   expect(formatDay(noon, 'zh-CN', noon + 400 * 86_400)).toBe('2026 年 11 月 22 日')
   const september = new Date(2026, 8, 3, 0, 5).getTime() / 1000
-  expect(formatMoment(september, 'en', noon)).toBe('3 Sep 00:05')
-  expect(formatMoment(1e20, 'en', noon)).toBe('? ?')
+  expect(formatDateTime(september, 'en', noon)).toBe('3 Sep 00:05')
+  expect(formatDateTime(1e20, 'en', noon)).toBe('? ?')
 })

@@ -1,3 +1,11 @@
-export { fromDateField, ownZone, toDateField } from './date-field.ts'
-export { formatCount, formatPercent, formatSize, join, percentFigure, rateFigure, sizeFigure } from './numbers.ts'
-export { daysBetween, formatAge, formatClock, formatDay, formatDuration, formatMoment } from './times.ts'
+export { fromDateField, browserTimeZone, toDateField } from './date-field.ts'
+export {
+  formatCount,
+  formatPercent,
+  formatSize,
+  formatQuantity,
+  percentQuantity,
+  rateQuantity,
+  sizeQuantity,
+} from './numbers.ts'
+export { daysBetween, formatAge, formatClock, formatDay, formatDuration, formatDateTime } from './times.ts'

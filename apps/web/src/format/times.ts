@@ -70,7 +70,7 @@ export function formatDay(unixSeconds: number, locale: Locale, now: number = Dat
 const isValid = (date: Date) => !Number.isNaN(date.getTime())
 
 /** Today only the clock, otherwise day and clock. */
-export function formatMoment(unixSeconds: number, locale: Locale, now: number = Date.now() / 1000): string {
+export function formatDateTime(unixSeconds: number, locale: Locale, now: number = Date.now() / 1000): string {
   const sameDay = new Date(unixSeconds * 1000).toDateString() === new Date(now * 1000).toDateString()
   return sameDay ? formatClock(unixSeconds) : `${formatDay(unixSeconds, locale, now)} ${formatClock(unixSeconds)}`
 }

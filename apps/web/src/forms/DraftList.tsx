@@ -1,19 +1,19 @@
 import type { DraftRow, RunbookId } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { api, invalidate, q } from '../api/index.ts'
+import { api, invalidate, apiQuery } from '../api/index.ts'
 import { useClusterId, useGuests } from '../cluster/index.ts'
-import { formatMoment } from '../format/index.ts'
-import { useSpeech } from '../messages/index.ts'
-import { Button, Notice, Quote } from '../ui/index.ts'
+import { formatDateTime } from '../format/index.ts'
+import { useLocale } from '../messages/index.ts'
+import { Button, Notice, UntrustedText } from '../ui/index.ts'
 
 type Props = { runbook: RunbookId; guest: string | undefined; onOpen: (id: string) => void }
 
 /** Unfinished drafts of this form, from all of the user's devices. */
 export function DraftList({ runbook, guest, onOpen }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const names = new Map(useGuests().rows.map(({ id, name }) => [id, name]))
-  const { data = [] } = useQuery({ ...q('listDrafts', { params: { cluster } }), retry: false })
+  const { data = [] } = useQuery({ ...apiQuery('listDrafts', { params: { cluster } }), retry: false })
   const own = data.filter((draft) => draft.runbook === runbook && (guest === undefined || draft.guest === guest))
   const remove = async ({ id }: DraftRow) => {
     await api.removeDraft({ params: { cluster, draft: id } })
@@ -30,17 +30,17 @@ export function DraftList({ runbook, guest, onOpen }: Props) {
               {draft.name !== null && (
                 <>
                   <b className="font-medium">
-                    <Quote text={draft.name} max={63} />
+                    <UntrustedText text={draft.name} max={63} />
                   </b>
                   {' · '}
                 </>
               )}
               {draft.guest !== null && guest === undefined && (
                 <>
-                  <Quote text={names.get(draft.guest) ?? draft.guest} max={63} />{' '}
+                  <UntrustedText text={names.get(draft.guest) ?? draft.guest} max={63} />{' '}
                 </>
               )}
-              {formatMoment(draft.savedAt, locale)}
+              {formatDateTime(draft.savedAt, locale)}
             </span>
             <Button size="small" onClick={() => onOpen(draft.id)}>
               {t('run:draftOpen')}

@@ -1,20 +1,20 @@
-import { fillIn, type FormField as FormFieldOf } from '@steward/runbooks/forms'
+import { parseForm, type FormField as FormFieldOf } from '@steward/runbooks/forms'
 import { type ComponentType, useId, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { FormError, Resting } from '../cluster/index.ts'
+import { FormError, SlowCallsPausedNotice } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { sayRun, useRunNavItem, type RunRequest } from '../runs/index.ts'
-import { Button, ButtonLink, cx, FormBar, Icon, inSentence, Loading, PageHead } from '../ui/index.ts'
+import { translateRunMessage, useRunNavItem, type RunRequest } from '../runs/index.ts'
+import { Button, ButtonLink, cx, FormBar, Icon, sanitizeInlineName, Loading, PageHead } from '../ui/index.ts'
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
-import { LiveResult } from './LiveResult.tsx'
-import { makesGuests } from './new-guests.ts'
-import { isRare, sayFolded } from './say-values.ts'
+import { NewGuestsPreview } from './LiveResult.tsx'
+import { guestCreatingRunbooks } from './new-guests.ts'
+import { isAdvancedField, summarizeCollapsedFields } from './say-values.ts'
 import { StepList } from './StepList.tsx'
 import type { DraftState } from './use-draft.ts'
 import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
-import { planStep, useWay } from './use-way.ts'
+import { planStep, useStepNavigation } from './use-way.ts'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
@@ -28,7 +28,7 @@ type Props = FormStart & {
 export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const t = useT()
   const { form, vmid, draft } = start
-  const way = useWay(form)
+  const way = useStepNavigation(form)
   const state = useRunForm(start, way.named)
   const { about, keeper } = state
   const steps = useFormSteps({ form, vmid, way, state })
@@ -38,7 +38,11 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const { step, submit, runRequest } = steps
   const resting = submit.error?.body?.node
   const failed =
-    resting === undefined ? <FormError error={submit.error} /> : <Resting node={resting} onAgain={() => submit.run()} />
+    resting === undefined ? (
+      <FormError error={submit.error} />
+    ) : (
+      <SlowCallsPausedNotice node={resting} onAgain={() => submit.run()} />
+    )
   if (way.at === planStep)
     return runRequest ? (
       <Plan runRequest={runRequest} onStarted={() => void keeper.drop()} onBack={() => way.go(form.steps.length - 1)} />
@@ -51,16 +55,16 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
 
   if (!step) return null
   const { before, fields, isLast } = steps
-  const { problems } = fillIn(form, about)
+  const { problems } = parseForm(form, about)
   const whole = isLast ? problems[''] : undefined
   const mayFinish = !isLast && Object.keys(problems).length === 0
   const isWizard = form.steps.length > 1
-  const hasResult = makesGuests.has(form.runbook)
-  const name = inSentence(about.guest?.name ?? vmid ?? '', 63)
+  const hasResult = guestCreatingRunbooks.has(form.runbook)
+  const name = sanitizeInlineName(about.guest?.name ?? vmid ?? '', 63)
   return (
     <>
       <PageHead
-        title={sayRun(t, { key: form.title, params: { name } })}
+        title={translateRunMessage(t, { key: form.title, params: { name } })}
         keepsAside
         lead={lead ?? (isWizard ? undefined : t('run:askLead'))}
         aside={
@@ -108,19 +112,19 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
               isWizard ? 'max-md:sr-only' : 'sr-only',
             )}
           >
-            {sayRun(t, { key: step.title })}
+            {translateRunMessage(t, { key: step.title })}
           </h2>
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
         </section>
         <LaterDefaults steps={steps.list} state={state} />
-        {hasResult && <LiveResult form={form} about={about} isPaused={isTypingText} />}
+        {hasResult && <NewGuestsPreview form={form} about={about} isPaused={isTypingText} />}
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
           <Button
             variant={mayFinish ? 'plain' : 'primary'}
             type="submit"
             busy={steps.isBusy}
-            off={whole ? sayRun(t, whole) : null}
+            off={whole ? translateRunMessage(t, whole) : null}
           >
             {isLast ? t('run:askPlan') : t('next')}
           </Button>
@@ -182,7 +186,7 @@ type FieldsProps = {
 function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   const t = useT()
   const { about, control, fill, formState } = state
-  const rare = fields.filter((field) => isRare(field, about))
+  const rare = fields.filter((field) => isAdvancedField(field, about))
   // An error is never hidden.
   const isOpen = showsAll || rare.some((field) => formState.errors[field.name] !== undefined)
   const toField = (field: FormFieldOf) => (
@@ -202,7 +206,9 @@ function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
           <summary className="flex min-h-control cursor-pointer items-center gap-2 text-sm group-open:*:[svg]:rotate-90">
             <Icon name="right" size={14} />
             <span className="flex-none font-medium">{t('run:askAll')}</span>{' '}
-            <span className="w-0 flex-1 truncate text-ink-3 group-open:hidden">{sayFolded(rare, about, t)}</span>
+            <span className="w-0 flex-1 truncate text-ink-3 group-open:hidden">
+              {summarizeCollapsedFields(rare, about, t)}
+            </span>
           </summary>
           <div className="grid gap-x-4 gap-y-5 pt-3 sm:grid-cols-2">{rare.map(toField)}</div>
         </details>

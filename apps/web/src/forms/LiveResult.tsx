@@ -1,18 +1,18 @@
 import type { NodeRow } from '@steward/contracts'
-import type { About, RunForm } from '@steward/runbooks/forms'
+import type { FormContext, RunForm } from '@steward/runbooks/forms'
 import { useId } from 'react'
-import { errorWords } from '../cluster/index.ts'
+import { formatApiError } from '../cluster/index.ts'
 import { formatSize } from '../format/index.ts'
 import { useT } from '../messages/index.ts'
 import { Checks } from '../runs/index.ts'
-import { cx, inSentence, Loading, Quote, State } from '../ui/index.ts'
+import { cx, sanitizeInlineName, Loading, UntrustedText, StatusLabel } from '../ui/index.ts'
 import { type NewGuest, newGuestsOf } from './new-guests.ts'
 import { useLivePlan } from './use-live-plan.ts'
 
 const shownAtMost = 5
 
 /** Shows the guests that a wizard would create, and its plan's checks, while the form is being filled in. */
-export function LiveResult({ form, about, isPaused }: { form: RunForm; about: About; isPaused: boolean }) {
+export function NewGuestsPreview({ form, about, isPaused }: { form: RunForm; about: FormContext; isPaused: boolean }) {
   const t = useT()
   const id = useId()
   const { plan, error, isOutdated, isComplete } = useLivePlan(form, about, isPaused)
@@ -36,9 +36,9 @@ export function LiveResult({ form, about, isPaused }: { form: RunForm; about: Ab
           <li key={guest.name} className="grid gap-1 border-b border-line py-2.5">
             <p className="flex items-baseline gap-2 wrap-anywhere">
               <b className="text-base font-medium">
-                <Quote text={guest.name} max={63} />
+                <UntrustedText text={guest.name} max={63} />
               </b>
-              <span className="text-xs text-ink-3">{inSentence(String(vmidOf(index) ?? ''), 12)}</span>
+              <span className="text-xs text-ink-3">{sanitizeInlineName(String(vmidOf(index) ?? ''), 12)}</span>
               <span className="ms-auto flex-none tabular-nums">{guest.address}</span>
             </p>
             <Place guest={guest} count={index + 1} node={about.nodes.find(({ name }) => name === guest.node)} />
@@ -52,9 +52,9 @@ export function LiveResult({ form, about, isPaused }: { form: RunForm; about: Ab
       </ul>
       <div className={cx('pt-3.5', isOutdated && 'grayscale')} aria-busy={isComplete && isOutdated}>
         {error ? (
-          <State mark="warn" tone="warn" wrap>
-            {errorWords(error, t)}
-          </State>
+          <StatusLabel mark="warn" tone="warn" wrap>
+            {formatApiError(error, t)}
+          </StatusLabel>
         ) : plan ? (
           <Checks checks={plan.checks} small />
         ) : isComplete && !isPaused ? (
@@ -71,7 +71,7 @@ export function LiveResult({ form, about, isPaused }: { form: RunForm; about: Ab
 function Place({ guest, count, node }: { guest: NewGuest; count: number; node: NodeRow | undefined }) {
   const t = useT()
   if (!node) return null
-  const on = <span className="flex-none">{t('run:askOn', { node: inSentence(node.name, 24) })}</span>
+  const on = <span className="flex-none">{t('run:askOn', { node: sanitizeInlineName(node.name, 24) })}</span>
   const { memory: used, memoryMax: max } = node
   if (guest.memory === null || used === null || !max) return <p className="text-xs text-ink-3">{on}</p>
   const added = guest.memory * count

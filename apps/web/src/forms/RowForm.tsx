@@ -1,21 +1,27 @@
 import type { RunbookId } from '@steward/contracts'
 import {
-  type About,
+  type FormContext,
   fieldsOf,
-  fillIn,
+  parseForm,
   findRowForm,
-  firstTyped,
+  initialFieldValues,
   isShown,
   type RunForm,
-  type Suggested,
+  type Suggestion,
 } from '@steward/runbooks/forms'
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useForm } from 'react-hook-form'
 import { useT } from '../messages/index.ts'
 import { Disclosure } from '../ui/index.ts'
 import { FormField } from './fields/FormField.tsx'
-import { aboutOf, judge, type Known, useKnown, type Values } from './known.ts'
-import { suggestAll } from './use-run-form.ts'
+import {
+  buildFormContext,
+  createFormResolver,
+  type FormClusterData,
+  useFormClusterData,
+  type FormValues,
+} from './known.ts'
+import { computeFieldSuggestions } from './use-run-form.ts'
 
 export type RowFormState = {
   fields: ReactNode
@@ -29,10 +35,10 @@ type Props = {
   runbook: RunbookId
   /** The fields to show; by default all, with the rare ones collapsed. */
   names: readonly string[] | undefined
-  config: About['config']
+  config: FormContext['config']
   /** Fixed values that have no field. */
-  given: Values
-  first: Values
+  given: FormValues
+  first: FormValues
   children: (state: RowFormState) => ReactNode
 }
 
@@ -50,23 +56,23 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
   // Freeze the initial configuration. Only fields that differ from it are sent, and comparing with a newer one would
   // revert other users' changes.
   const [config] = useState(start.config)
-  const known = useKnown(t, { config, inside: null })
+  const known = useFormClusterData(t, { config, inside: null })
   const [written] = useState(() => new Set(Object.keys({ ...given, ...start.first })))
-  const suggested = useRef<ReadonlyMap<string, Suggested>>(new Map())
+  const suggested = useRef<ReadonlyMap<string, Suggestion>>(new Map())
   const suggest = useCallback(
-    (typed: Values): Values => {
-      suggested.current = suggestAll({ form, typed, known, written, before: suggested.current })
+    (typed: FormValues): FormValues => {
+      suggested.current = computeFieldSuggestions({ form, typed, known, written, before: suggested.current })
       const changed = [...suggested.current].filter(([name, { value }]) => value !== typed[name])
       return Object.fromEntries(changed.map(([name, { value }]) => [name, value]))
     },
     [form, known, written],
   )
   const [defaultValues] = useState(() => {
-    const typed = { ...firstTyped(form, { config }, Date.now()), ...start.first, ...given }
+    const typed = { ...initialFieldValues(form, { config }, Date.now()), ...start.first, ...given }
     return { ...typed, ...suggest(typed) }
   })
-  const resolver = useMemo(() => judge(form), [form])
-  const { control, getValues, setValue, setValues, watch } = useForm<Values, Known>({
+  const resolver = useMemo(() => createFormResolver(form), [form])
+  const { control, getValues, setValue, setValues, watch } = useForm<FormValues, FormClusterData>({
     defaultValues,
     context: known,
     resolver,
@@ -86,8 +92,8 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
   }, [watch, written, suggest, getValues, setValues])
   const fill = useCallback((name: string, value: string) => setValue(name, value), [setValue])
 
-  const about = aboutOf(form, watch(), known)
-  const { input, problems } = fillIn(form, about)
+  const about = buildFormContext(form, watch(), known)
+  const { input, problems } = parseForm(form, about)
   const asked = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
   const rare = asked.filter((field) => !names && field.rare === true)
   const toField = (field: (typeof asked)[number]) => (

@@ -1,18 +1,18 @@
 import { findForm, needsConfig, type RunForm as Form } from '@steward/runbooks/forms'
 import type { GuestRow, RunbookId } from '@steward/contracts'
-import { readInterface } from '@steward/pve-format'
+import { parseNodeInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { type ComponentProps, useMemo, useState } from 'react'
-import { type ApiError, currentAppPath, pve, q, toApiError, signInHere } from '../api/index.ts'
-import { auditRight, ErrorNotice, PveSection, useClusterId, useGuests } from '../cluster/index.ts'
+import { type ApiError, currentAppPath, pveQuery, apiQuery, toApiError, openSignInDialog } from '../api/index.ts'
+import { guestAuditPermission, ErrorNotice, PveQueryBoundary, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { inSentence, Loading, Notice, PageHead, Section, SelectField } from '../ui/index.ts'
+import { sanitizeInlineName, Loading, Notice, PageHead, Section, SelectField } from '../ui/index.ts'
 import { useNetwork } from './fields/NetworkFields.tsx'
 import { FormPage } from './FormPage.tsx'
-import { guestField } from './known.ts'
-import { useGiven } from './use-way.ts'
+import { guestFieldName } from './known.ts'
+import { useUrlFieldValues } from './use-way.ts'
 
 type Props = {
   runbook: RunbookId
@@ -30,7 +30,7 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
   // The first save puts the draft into the URL. Only a draft that was there before is read.
   const [opened, setOpened] = useState(draft)
   const kept = useQuery({
-    ...q('readDraft', { params: { cluster, draft: opened ?? '' } }),
+    ...apiQuery('readDraft', { params: { cluster, draft: opened ?? '' } }),
     enabled: opened !== undefined,
     staleTime: 0,
     gcTime: 0,
@@ -55,7 +55,7 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
   return (
     <>
       {gone && <Notice tone="warn">{t('run:draftGone')}</Notice>}
-      {needsConfig(form) && guestField(form) === null ? (
+      {needsConfig(form) && guestFieldName(form) === null ? (
         <WithInterface {...shared} />
       ) : needsConfig(form) ? (
         guest ? (
@@ -78,7 +78,11 @@ function DraftWaits({ error, onAgain }: { error: ApiError; onAgain: () => void }
   return (
     <Notice tone="warn">
       {t('run:draftSignIn')}{' '}
-      <Link {...paths.signIn({ from: `${currentAppPath()}${location.search}` })} onClick={signInHere} className="link">
+      <Link
+        {...paths.signIn({ from: `${currentAppPath()}${location.search}` })}
+        onClick={openSignInDialog}
+        className="link"
+      >
         {t('run:signIn')}
       </Link>
     </Notice>
@@ -89,28 +93,30 @@ type Shared = Omit<ComponentProps<typeof FormPage>, 'config' | 'like' | 'lead'>
 
 function WithConfig({ guest, ...rest }: Shared & { guest: GuestRow }) {
   const { node, kind, vmid } = guest
-  const query = useQuery(pve(useClusterId(), 'guestConfig', { node, kind, vmid }))
+  const query = useQuery(pveQuery(useClusterId(), 'guestConfig', { node, kind, vmid }))
   return (
-    <PveSection query={query} right={auditRight(guest.id)}>
+    <PveQueryBoundary query={query} right={guestAuditPermission(guest.id)}>
       {(config) => <FormPage {...rest} config={config} />}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }
 
 /** A form about a node's interface, which is given by the link to it. */
 function WithInterface(props: Shared) {
   const t = useT()
-  const { node = '', name = '' } = useGiven()
+  const { node = '', name = '' } = useUrlFieldValues()
   const query = useNetwork(node === '' ? null : node)
   if (node === '') return <PageHead title={t('run:planGone')} lead={t('run:planGoneWhy')} />
   return (
-    <PveSection query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node}` }}>
+    <PveQueryBoundary query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node}` }}>
       {(rows) => {
         const found = rows.find(({ iface }) => iface === name)
-        const config = found ? { ...readInterface(found).settings, type: found.type } : null
-        return <FormPage {...props} config={config} lead={`${inSentence(name, 40)} · ${inSentence(node)}`} />
+        const config = found ? { ...parseNodeInterface(found).settings, type: found.type } : null
+        return (
+          <FormPage {...props} config={config} lead={`${sanitizeInlineName(name, 40)} · ${sanitizeInlineName(node)}`} />
+        )
       }}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }
 
@@ -119,18 +125,18 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
   const t = useT()
   const { node, kind, vmid } = source
   const guests = useGuests().rows
-  const query = useQuery(pve(useClusterId(), 'guestConfig', { node, kind, vmid }))
+  const query = useQuery(pveQuery(useClusterId(), 'guestConfig', { node, kind, vmid }))
   return (
-    <PveSection query={query} right={auditRight(source.id)}>
+    <PveQueryBoundary query={query} right={guestAuditPermission(source.id)}>
       {(config) => (
         <FormPage
           {...rest}
           config={null}
           like={rest.form.like?.({ guest: source, config, guests }) ?? {}}
-          lead={t('run:askLike', { name: inSentence(source.name ?? source.id, 63) })}
+          lead={t('run:askLike', { name: sanitizeInlineName(source.name ?? source.id, 63) })}
         />
       )}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }
 
@@ -141,7 +147,9 @@ function ChooseGuest({ form, missing }: { form: Form; missing: string | undefine
   const guests = useGuests().rows
   return (
     <Section label={t('run:askGuest')} heavy>
-      {missing !== undefined && <Notice tone="warn">{t('run:askGuestGone', { name: inSentence(missing, 80) })}</Notice>}
+      {missing !== undefined && (
+        <Notice tone="warn">{t('run:askGuestGone', { name: sanitizeInlineName(missing, 80) })}</Notice>
+      )}
       <SelectField
         label={t('run:askGuest')}
         value=""
@@ -150,7 +158,7 @@ function ChooseGuest({ form, missing }: { form: Form; missing: string | undefine
         <option value="">{t('run:choose')}</option>
         {guests.map(({ id, name }) => (
           <option key={id} value={id}>
-            {`${inSentence(name ?? id, 63)} (${id})`}
+            {`${sanitizeInlineName(name ?? id, 63)} (${id})`}
           </option>
         ))}
       </SelectField>

@@ -1,12 +1,12 @@
-import type { About } from '@steward/runbooks/forms'
+import type { FormContext } from '@steward/runbooks/forms'
 import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
-import { sayRun } from '../runs/index.ts'
+import { translateRunMessage } from '../runs/index.ts'
 import { cx, Icon } from '../ui/index.ts'
-import { isRare, sayValue } from './say-values.ts'
+import { isAdvancedField, summarizeFieldValue } from './say-values.ts'
 import type { ListedStep } from './use-form-steps.ts'
 
-type Props = { steps: readonly ListedStep[]; about: About; onGo: (index: number) => void }
+type Props = { steps: readonly ListedStep[]; about: FormContext; onGo: (index: number) => void }
 
 const valuesAtMost = 4
 
@@ -16,8 +16,10 @@ export function StepList({ steps, about, onGo }: Props) {
   return (
     <ol aria-label={t('run:askSteps')} className="max-md:flex max-md:items-center max-md:gap-x-5 max-md:pb-4">
       {steps.map(({ index, title, fields, state }, place) => {
-        const values = fields.flatMap((field) => (isRare(field, about) ? [] : (sayValue(field, about, t) ?? [])))
-        const name = <Title isNow={state === 'now'}>{sayRun(t, { key: title })}</Title>
+        const values = fields.flatMap((field) =>
+          isAdvancedField(field, about) ? [] : (summarizeFieldValue(field, about, t) ?? []),
+        )
+        const name = <Title isNow={state === 'now'}>{translateRunMessage(t, { key: title })}</Title>
         return (
           <Item
             key={index}

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { useState } from 'react'
 import { afterEach, expect, test } from 'vitest'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { KeysField } from './fields/KeysField.tsx'
 
 afterEach(cleanup)
@@ -16,8 +16,8 @@ function Form() {
 }
 
 test('public keys come out of a file, and a private one stays where it is', async () => {
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
   render(
     <LocaleProvider first={{ locale: 'en', t }}>
       <Form />

@@ -1,17 +1,20 @@
-import { type About, fieldsOf, fillIn, type RunForm, type Typed } from '@steward/runbooks/forms'
+import { type FormContext, fieldsOf, parseForm, type RunForm, type FieldValue } from '@steward/runbooks/forms'
 import { useMemo } from 'react'
 import type { Resolver } from 'react-hook-form'
 import { useSession } from '../api/index.ts'
 import { useNodes, useGuests, useStorages } from '../cluster/index.ts'
 import type { T } from '../messages/index.ts'
-import { sayRun } from '../runs/index.ts'
+import { translateRunMessage } from '../runs/index.ts'
 
-export type Values = Record<string, Typed>
+export type FormValues = Record<string, FieldValue>
 /** The cluster data that fields are validated against, and the page's language. */
-export type Known = Pick<About, 'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts'> & { t: T }
+export type FormClusterData = Pick<
+  FormContext,
+  'guests' | 'nodes' | 'storages' | 'config' | 'inside' | 'privateHosts'
+> & { t: T }
 
 /** The cluster data for a form. Returns the same object until something in it changes. */
-export function useKnown(t: T, { config, inside }: Pick<About, 'config' | 'inside'>): Known {
+export function useFormClusterData(t: T, { config, inside }: Pick<FormContext, 'config' | 'inside'>): FormClusterData {
   const guests = useGuests().rows
   const nodes = useNodes().rows
   const storages = useStorages().rows
@@ -23,28 +26,30 @@ export function useKnown(t: T, { config, inside }: Pick<About, 'config' | 'insid
 }
 
 /** The field by which a form names its guest. */
-export const guestField = (form: RunForm): string | null =>
+export const guestFieldName = (form: RunForm): string | null =>
   fieldsOf(form).find(({ kind }) => kind === 'guest')?.name ?? null
 
 /** The field by which a form names several guests. */
-export const guestsField = (form: RunForm): string | null =>
+export const guestsFieldName = (form: RunForm): string | null =>
   fieldsOf(form).find(({ kind }) => kind === 'guests')?.name ?? null
 
-export function aboutOf(form: RunForm, typed: Values, known: Known): About {
+export function buildFormContext(form: RunForm, typed: FormValues, known: FormClusterData): FormContext {
   const { guests, nodes, storages, config, inside, privateHosts = [] } = known
-  const name = guestField(form)
+  const name = guestFieldName(form)
   const guest = name === null ? null : (guests.find(({ id }) => id === typed[name]) ?? null)
   return { guests, nodes, storages, config, inside, privateHosts, typed, guest }
 }
 
 /** Validates input with the server's own schema, so that both report the same errors. */
-export const judge =
-  (form: RunForm): Resolver<Values, Known> =>
+export const createFormResolver =
+  (form: RunForm): Resolver<FormValues, FormClusterData> =>
   (typed, known) => {
     if (!known) throw new Error('the form context is missing')
-    const { problems } = fillIn(form, aboutOf(form, typed, known))
+    const { problems } = parseForm(form, buildFormContext(form, typed, known))
     const wrong = Object.entries(problems).filter(([name]) => name !== '')
     if (wrong.length === 0) return { values: typed, errors: {} }
-    const errors = wrong.map(([name, says]) => [name, { type: 'rule', message: sayRun(known.t, says) }] as const)
+    const errors = wrong.map(
+      ([name, says]) => [name, { type: 'rule', message: translateRunMessage(known.t, says) }] as const,
+    )
     return { values: {}, errors: Object.fromEntries(errors) }
   }

@@ -1,9 +1,9 @@
 import type { RunbookId } from '@steward/contracts'
-import { addressAfter } from '@steward/pve-format'
-import { type About, cloneName } from '@steward/runbooks/forms'
+import { offsetAddress } from '@steward/pve-format'
+import { type FormContext, cloneName } from '@steward/runbooks/forms'
 
 /** The wizards that create guests, and so show a preview while they are filled in. */
-export const makesGuests: ReadonlySet<string> = new Set([
+export const guestCreatingRunbooks: ReadonlySet<string> = new Set([
   'guest-clones',
   'vm-create',
   'container-create',
@@ -16,7 +16,10 @@ export type NewGuest = { name: string; node: string | null; address: string | nu
 const countAtMost = 50
 
 /** The guests that the entered values would create, even while other fields are still invalid. */
-export function newGuestsOf(runbook: RunbookId, { typed, guest: source }: Pick<About, 'typed' | 'guest'>): NewGuest[] {
+export function newGuestsOf(
+  runbook: RunbookId,
+  { typed, guest: source }: Pick<FormContext, 'typed' | 'guest'>,
+): NewGuest[] {
   const text = (name: string) => {
     const value = typed[name]
     return typeof value === 'string' && value.trim() !== '' ? value.trim() : null
@@ -30,7 +33,7 @@ export function newGuestsOf(runbook: RunbookId, { typed, guest: source }: Pick<A
   return Array.from({ length: count }, (_, index) => ({
     name: cloneName({ name, count }, index),
     node: text('target') ?? text('node') ?? source?.node ?? null,
-    address: first === null || !/\/\d+$/.test(first) ? null : (addressAfter(first, index)?.split('/')[0] ?? null),
+    address: first === null || !/\/\d+$/.test(first) ? null : (offsetAddress(first, index)?.split('/')[0] ?? null),
     // A template never runs.
     memory: runbook === 'template-create' ? null : memory,
   }))

@@ -8,9 +8,9 @@ import { afterEach, expect, test, vi } from 'vitest'
 import * as z from 'zod'
 import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { FormField } from './fields/FormField.tsx'
-import type { Values } from './known.ts'
+import type { FormValues } from './known.ts'
 
 afterEach(() => {
   cleanup()
@@ -27,7 +27,7 @@ const form = formOf({
 const about = { guests: [], nodes: [], storages: [], config: null, typed: {} }
 
 function Form() {
-  const { control } = useForm<Values>({ defaultValues: { link0: '' } })
+  const { control } = useForm<FormValues>({ defaultValues: { link0: '' } })
   const field = form?.steps[0]?.fields[0]
   return field ? <FormField field={field} control={control} about={about as never} onFill={() => {}} /> : null
 }
@@ -39,8 +39,8 @@ test('a node that did not respond is not said to have no address, and is asked a
       ? Response.json({ data: [{ iface: 'vmbr0', type: 'bridge', cidr: '10.0.0.1/24' }], readAt: 1, via: 'ash' })
       : Response.json({ code: 'pve-timeout', message: 'no answer', requestId: 'r' }, { status: 504 }),
   )
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
   render(
     <LocaleProvider first={{ locale: 'en', t }}>
       <QueryClientProvider client={queryClient}>

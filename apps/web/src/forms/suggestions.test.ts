@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { node, storage } from '../../../../packages/runbooks/src/form/fields.ts'
 import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
-import type { Known } from './known.ts'
-import { suggestAll } from './use-run-form.ts'
+import type { FormClusterData } from './known.ts'
+import { computeFieldSuggestions } from './use-run-form.ts'
 
 const form = formOf({
   id: 'toy' as never,
@@ -22,11 +22,11 @@ const storages = ['fast-1', 'fast-2', 'slow-1', 'slow-2'].map((name) => ({
   storage: name,
   state: 'available',
 })) as StorageRow[]
-const known = { nodes, storages, guests: [], config: null, inside: null } as unknown as Known
+const known = { nodes, storages, guests: [], config: null, inside: null } as unknown as FormClusterData
 
 const suggested = (typed: Record<string, string>, ...written: string[]) => {
   if (!form) throw new Error('the toy has no form')
-  const all = suggestAll({ form, typed, known, written: new Set(written), before: new Map() })
+  const all = computeFieldSuggestions({ form, typed, known, written: new Set(written), before: new Map() })
   return Object.fromEntries([...all].map(([name, { value }]) => [name, value]))
 }
 

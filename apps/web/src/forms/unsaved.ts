@@ -1,9 +1,9 @@
-import type { Values } from './known.ts'
+import type { FormValues } from './known.ts'
 
 /** Input that is not in the draft yet. The tab keeps it, so that a reload right after typing loses nothing. */
-type Unsaved = { draft: string | null; typed: Values }
+type Unsaved = { draft: string | null; typed: FormValues }
 
-export function keepUnsaved(key: string, unsaved: Unsaved | null): void {
+export function storeUnsavedInput(key: string, unsaved: Unsaved | null): void {
   try {
     if (unsaved) sessionStorage.setItem(key, JSON.stringify(unsaved))
     else sessionStorage.removeItem(key)
@@ -13,7 +13,7 @@ export function keepUnsaved(key: string, unsaved: Unsaved | null): void {
 }
 
 /** Input that was typed into another draft of the same form is ignored. */
-export function readUnsaved(key: string, draft: string | null): Values | null {
+export function readUnsavedInput(key: string, draft: string | null): FormValues | null {
   try {
     const unsaved: Unsaved | null = JSON.parse(sessionStorage.getItem(key) ?? 'null')
     return unsaved?.draft === draft ? unsaved.typed : null

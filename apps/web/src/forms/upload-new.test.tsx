@@ -4,8 +4,8 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
-import { UploadNew } from './upload/UploadNew.tsx'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
+import { FileUploader } from './upload/UploadNew.tsx'
 
 afterEach(() => {
   cleanup()
@@ -15,13 +15,13 @@ afterEach(() => {
 })
 
 async function show(content: 'iso' | 'import') {
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
   render(
     <LocaleProvider first={{ locale: 'en', t }}>
       <QueryClientProvider client={queryClient}>
         <ClusterContext value="home">
-          <UploadNew place={{ node: 'ash', storage: 'local', content }} onDone={() => {}} isListed />
+          <FileUploader place={{ node: 'ash', storage: 'local', content }} onDone={() => {}} isListed />
         </ClusterContext>
       </QueryClientProvider>
     </LocaleProvider>,

@@ -2,9 +2,9 @@ import { type RunForm, withoutSecrets } from '@steward/runbooks/forms'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { api, invalidate, toApiError } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { newKey } from '../runs/index.ts'
-import type { Values } from './known.ts'
-import { keepUnsaved } from './unsaved.ts'
+import { newIdempotencyKey } from '../runs/index.ts'
+import type { FormValues } from './known.ts'
+import { storeUnsavedInput } from './unsaved.ts'
 
 /** A pause in typing after which the draft is saved. */
 const quietMs = 700
@@ -24,24 +24,24 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   const cluster = useClusterId()
   const [state, setState] = useState<DraftState>(id === undefined ? 'none' : 'saved')
   const kept = useRef({ id, version })
-  const waiting = useRef<{ typed: Values; timer: ReturnType<typeof setTimeout> } | null>(null)
+  const waiting = useRef<{ typed: FormValues; timer: ReturnType<typeof setTimeout> } | null>(null)
   const saving = useRef<Promise<void>>(Promise.resolve())
   const made = useRef(onMade)
   made.current = onMade
 
-  const newest = useRef<Values | null>(null)
+  const newest = useRef<FormValues | null>(null)
   const noteUnsaved = useCallback(
-    (typed: Values | null) => {
+    (typed: FormValues | null) => {
       newest.current = typed
       const draft = kept.current.version === 0 ? null : (kept.current.id ?? null)
-      keepUnsaved(unsavedKey, typed && { draft, typed: withoutSecrets(form, typed) })
+      storeUnsavedInput(unsavedKey, typed && { draft, typed: withoutSecrets(form, typed) })
     },
     [unsavedKey, form],
   )
 
   const put = useCallback(
-    async (typed: Values) => {
-      const draft = (kept.current.id ??= newKey())
+    async (typed: FormValues) => {
+      const draft = (kept.current.id ??= newIdempotencyKey())
       const isNew = kept.current.version === 0
       const body = { runbook: form.runbook, version: kept.current.version, typed: plain(withoutSecrets(form, typed)) }
       try {
@@ -73,7 +73,7 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   }, [put])
 
   const keep = useCallback(
-    (typed: Values) => {
+    (typed: FormValues) => {
       if (waiting.current) clearTimeout(waiting.current.timer)
       noteUnsaved(typed)
       waiting.current = { typed, timer: setTimeout(() => void flush(), quietMs) }
@@ -105,7 +105,7 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   return { state, keep, flush, drop }
 }
 
-const plain = (typed: Values) =>
+const plain = (typed: FormValues) =>
   Object.fromEntries(
     Object.entries(typed).map(([name, value]) => [name, typeof value === 'object' ? [...value] : value]),
   )

@@ -1,15 +1,15 @@
 import { uncheckedRequest } from '@steward/contracts'
-import { fieldsOf, fillIn, isShown, type FormField, type RunForm } from '@steward/runbooks/forms'
+import { fieldsOf, parseForm, isShown, type FormField, type RunForm } from '@steward/runbooks/forms'
 import { useEffect, useEffectEvent, useState } from 'react'
-import { api, q, queryClient, toApiError, useSubmit } from '../api/index.ts'
+import { api, apiQuery, queryClient, toApiError, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { sayRun, type RunRequest } from '../runs/index.ts'
-import { aboutOf, guestField } from './known.ts'
-import { usePatience } from './use-patience.ts'
+import { translateRunMessage, type RunRequest } from '../runs/index.ts'
+import { buildFormContext, guestFieldName } from './known.ts'
+import { useDeferredPress } from './use-patience.ts'
 import type { RunFormState } from './use-run-form.ts'
-import { planStep, type Way } from './use-way.ts'
+import { planStep, type StepNavigation } from './use-way.ts'
 
-type Options = { form: RunForm; vmid: string | undefined; way: Way; state: RunFormState }
+type Options = { form: RunForm; vmid: string | undefined; way: StepNavigation; state: RunFormState }
 
 export type ListedStep = {
   index: number
@@ -23,7 +23,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   const { about, fromAddress, keeper, trigger } = state
   const { runRequest, submit } = useAskedPlan({ form, way, state })
   const at = way.at === planStep ? form.steps.length : way.at
-  const guestName = guestField(form)
+  const guestName = guestFieldName(form)
   const askedIn = (index: number) =>
     (form.steps[index]?.fields ?? []).filter(
       (field) =>
@@ -40,13 +40,13 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
       fields.map(({ name }) => name),
       { shouldFocus: true },
     )
-  const next = usePatience(async () => {
+  const next = useDeferredPress(async () => {
     if (!(await isRight())) return
     if (after === undefined) return submit.run()
     await keeper.flush()
     way.go(after)
   })
-  const finish = usePatience(async () => {
+  const finish = useDeferredPress(async () => {
     if (await isRight()) submit.run()
   })
   const list = form.steps.flatMap(({ title }, index): ListedStep[] =>
@@ -92,14 +92,14 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   const submit = useSubmit(async () => {
     const all = fieldsOf(form).filter((field) => isShown(field, about))
     const isRight = await trigger(all.map(({ name }) => name))
-    const { input, problems } = fillIn(form, aboutOf(form, getValues(), known))
+    const { input, problems } = parseForm(form, buildFormContext(form, getValues(), known))
     if (!isRight) return way.go(Math.max(0, stepOf(Object.keys(problems).find((name) => name !== '') ?? '')))
     try {
       const made = await api.planRun({ params: { cluster }, body: { runbook: form.runbook, input } })
       // From here on, use the plan's own input, in which secrets are replaced by references, so that they are sent only
       // once.
       const next = uncheckedRequest(made)
-      queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, made)
+      queryClient.setQueryData(apiQuery('planRun', { params: { cluster }, body: next }).queryKey, made)
       await keeper.flush()
       setRunRequest(next)
       way.go(planStep)
@@ -110,7 +110,7 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
       const own = says.filter(([name]) => stepOf(name) >= 0)
       if (own.length === 0) throw error
       way.go(Math.min(...own.map(([name]) => stepOf(name))))
-      for (const [name, said] of own) setError(name, { type: 'server', message: sayRun(known.t, said) })
+      for (const [name, said] of own) setError(name, { type: 'server', message: translateRunMessage(known.t, said) })
     }
   })
   // The page was opened directly at the plan step, on another day or device, so the plan must be requested again.

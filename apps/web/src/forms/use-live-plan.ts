@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
-import { type About, fieldsOf, fillIn, type RunForm } from '@steward/runbooks/forms'
+import { type FormContext, fieldsOf, parseForm, type RunForm } from '@steward/runbooks/forms'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { type ApiError, api, toApiError } from '../api/index.ts'
@@ -12,9 +12,9 @@ const anyPassword = 'not-the-password'
 type LivePlan = { plan: RunPlan | null; error: ApiError | null; isOutdated: boolean; isComplete: boolean }
 
 /** The plan of what is typed so far. `isPaused`: a URL or an account is being typed, which a plan would look up. */
-export function useLivePlan(form: RunForm, about: About, isPaused: boolean): LivePlan {
+export function useLivePlan(form: RunForm, about: FormContext, isPaused: boolean): LivePlan {
   const cluster = useClusterId()
-  const { input, problems } = fillIn(form, about)
+  const { input, problems } = parseForm(form, about)
   for (const { name, kind } of fieldsOf(form)) if (kind === 'secret' && name in input) input[name] = anyPassword
   const latest = Object.keys(problems).length === 0 ? JSON.stringify(input) : null
   const [asked, setAsked] = useState<string | null>(null)

@@ -2,7 +2,7 @@
 import { QueryClient, QueryClientProvider, useQuery } from '@tanstack/react-query'
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
-import { usePatience } from './use-patience.ts'
+import { useDeferredPress } from './use-patience.ts'
 
 afterEach(cleanup)
 
@@ -11,7 +11,7 @@ test('a press while a node is asked counts once, when it has answered', async ()
   const seen: (string | undefined)[] = []
   function Form() {
     const { data } = useQuery({ queryKey: ['pve', 'home', 'nodeNetwork'], queryFn: () => answer.promise })
-    const { press, waits } = usePatience(() => void seen.push(data?.[0]))
+    const { press, waits } = useDeferredPress(() => void seen.push(data?.[0]))
     return (
       <button type="button" onClick={press}>
         {waits ? 'waits' : 'Next'}

@@ -2,7 +2,7 @@ import { useIsFetching } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 
 /** Defers a button press until pending replies from a node, which may still fill in fields, have arrived. */
-export function usePatience(go: () => Promise<void> | void): { press: () => void; waits: boolean } {
+export function useDeferredPress(go: () => Promise<void> | void): { press: () => void; waits: boolean } {
   const asks =
     useIsFetching({ queryKey: ['pve'], type: 'active', predicate: ({ state }) => state.data === undefined }) > 0
   const [pressed, setPressed] = useState(false)

@@ -1,47 +1,55 @@
 import type { Draft } from '@steward/contracts'
 import {
-  type About,
+  type FormContext,
   fieldsOf,
-  firstTyped,
+  initialFieldValues,
   type RunForm,
-  suggestIn,
-  type Suggested,
-  type Typed,
+  updateSuggestions,
+  type Suggestion,
+  type FieldValue,
 } from '@steward/runbooks/forms'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useForm } from 'react-hook-form'
 import { useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { aboutOf, guestField, guestsField, judge, type Known, useKnown, type Values } from './known.ts'
-import { readUnsaved } from './unsaved.ts'
-import { imageIn, type NamedImage, useInside } from './upload/image-contents.ts'
+import {
+  buildFormContext,
+  guestFieldName,
+  guestsFieldName,
+  createFormResolver,
+  type FormClusterData,
+  useFormClusterData,
+  type FormValues,
+} from './known.ts'
+import { readUnsavedInput } from './unsaved.ts'
+import { imageNamedByForm, type NamedImage, useImageContents } from './upload/image-contents.ts'
 import { useDraft } from './use-draft.ts'
-import { useGiven } from './use-way.ts'
+import { useUrlFieldValues } from './use-way.ts'
 
 export type FormStart = {
   form: RunForm
   /** The guest that the form is about, where that was chosen before; several are separated by commas. */
   vmid: string | undefined
   draft: Draft | null
-  config: About['config']
+  config: FormContext['config']
   /** Settings copied from another guest. They count as user input, so no suggestion replaces them. */
-  like?: Readonly<Record<string, Typed>>
+  like?: Readonly<Record<string, FieldValue>>
 }
 
 /** Manages a form's values: the initial ones, the suggestions that follow from other fields, and the saved draft. */
 export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, onDraftMade: (id: string) => void) {
   const t = useT()
   const [image, setImage] = useState<NamedImage | null>(null)
-  const known = useKnown(t, { config, inside: useInside(image) })
-  const [fromAddress] = useState(useGiven())
-  const guestName = guestField(form)
-  const guestsName = guestsField(form)
+  const known = useFormClusterData(t, { config, inside: useImageContents(image) })
+  const [fromAddress] = useState(useUrlFieldValues())
+  const guestName = guestFieldName(form)
+  const guestsName = guestsFieldName(form)
   const owner = [useSession()?.session?.user, useClusterId()]
   const [unsavedKey] = useState(JSON.stringify(['unsaved', ...owner, form.runbook, vmid]))
-  const [unsaved] = useState(() => readUnsaved(unsavedKey, draft?.id ?? null))
-  const [first] = useState<Values>(() => ({
-    ...firstTyped(form, { config }, Date.now()),
+  const [unsaved] = useState(() => readUnsavedInput(unsavedKey, draft?.id ?? null))
+  const [first] = useState<FormValues>(() => ({
+    ...initialFieldValues(form, { config }, Date.now()),
     ...like,
     ...(guestsName !== null && vmid !== undefined && { [guestsName]: vmid.split(',') }),
     ...fromAddress,
@@ -49,8 +57,8 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
     ...unsaved,
     ...(guestName !== null && vmid !== undefined && { [guestName]: vmid }),
   }))
-  const resolver = useMemo(() => judge(form), [form])
-  const methods = useForm<Values, Known>({
+  const resolver = useMemo(() => createFormResolver(form), [form])
+  const methods = useForm<FormValues, FormClusterData>({
     defaultValues: first,
     context: known,
     resolver,
@@ -58,16 +66,22 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
     delayError: 300,
   })
   const { getFieldState, getValues, setValue, setValues, trigger, watch } = methods
-  const about = aboutOf(form, watch(), known)
-  const named = imageIn(form, about)
+  const about = buildFormContext(form, watch(), known)
+  const named = imageNamedByForm(form, about)
   if (named?.volid !== image?.volid || named?.node !== image?.node) setImage(named)
 
   /** Fields that the user has filled in; the others follow what is chosen before them. */
   const written = useRef(new Set(Object.keys({ ...like, ...fromAddress, ...draft?.typed, ...unsaved })))
-  const suggested = useRef<ReadonlyMap<string, Suggested>>(new Map())
+  const suggested = useRef<ReadonlyMap<string, Suggestion>>(new Map())
   const suggest = useEffectEvent(() => {
     const typed = getValues()
-    suggested.current = suggestAll({ form, typed, known, written: written.current, before: suggested.current })
+    suggested.current = computeFieldSuggestions({
+      form,
+      typed,
+      known,
+      written: written.current,
+      before: suggested.current,
+    })
     const changed = [...suggested.current].filter(([name, { value }]) => value !== typed[name])
     if (changed.length > 0) setValues(toValues(changed))
   })
@@ -109,18 +123,24 @@ export type RunFormState = ReturnType<typeof useRunForm>
 
 type Suggesting = {
   form: RunForm
-  typed: Values
-  known: Known
+  typed: FormValues
+  known: FormClusterData
   written: ReadonlySet<string>
-  before: ReadonlyMap<string, Suggested>
+  before: ReadonlyMap<string, Suggestion>
 }
 
 /** One suggestion may lead to the next: the node that is suggested decides on the storage. */
-export function suggestAll({ form, typed, known, written, before }: Suggesting): ReadonlyMap<string, Suggested> {
+export function computeFieldSuggestions({
+  form,
+  typed,
+  known,
+  written,
+  before,
+}: Suggesting): ReadonlyMap<string, Suggestion> {
   let suggested = before
   let now = typed
   for (const _ of fieldsOf(form)) {
-    suggested = suggestIn(form, aboutOf(form, now, known), { written, before: suggested })
+    suggested = updateSuggestions(form, buildFormContext(form, now, known), { written, before: suggested })
     const next = { ...now, ...toValues([...suggested]) }
     if (Object.keys(next).every((name) => next[name] === now[name])) break
     now = next
@@ -128,10 +148,10 @@ export function suggestAll({ form, typed, known, written, before }: Suggesting):
   return suggested
 }
 
-const toValues = (suggested: readonly (readonly [string, Suggested])[]): Values =>
+const toValues = (suggested: readonly (readonly [string, Suggestion])[]): FormValues =>
   Object.fromEntries(suggested.map(([name, { value }]) => [name, value]))
 
-const defined = (values: object): Values =>
+const defined = (values: object): FormValues =>
   Object.fromEntries(
-    Object.entries(values).filter((entry): entry is [string, Values[string]] => entry[1] !== undefined),
+    Object.entries(values).filter((entry): entry is [string, FormValues[string]] => entry[1] !== undefined),
   )

@@ -3,7 +3,7 @@ import { useGuests, useNodes, useStorages } from '../cluster/index.ts'
 import type { ChoiceProps } from './fields/ChoiceField.tsx'
 
 /** Whether the list that a field takes its options from has not arrived, which is not the same as an empty one. */
-export function useUnreadList(kind: FormField['kind']): ChoiceProps['unread'] {
+export function useOptionsLoadState(kind: FormField['kind']): ChoiceProps['unread'] {
   const [guests, nodes, storages] = [useGuests(), useNodes(), useStorages()]
   const lists =
     kind === 'storage'

@@ -4,7 +4,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 export const planStep = 'plan'
 
 /** The current step of a form is part of the URL, so that the browser's Back button goes back one step. */
-export function useWay(form: Form) {
+export function useStepNavigation(form: Form) {
   const navigate = useNavigate()
   const search = useSearch({ strict: false })
   const step = Number(search.step ?? 1) - 1
@@ -19,13 +19,13 @@ export function useWay(form: Form) {
   } as const
 }
 
-export type Way = ReturnType<typeof useWay>
+export type StepNavigation = ReturnType<typeof useStepNavigation>
 
 /**
  * Field values passed in the URL. Anyone can craft such a link, so only strings are accepted, and the form validates
  * them like typed input.
  */
-export function useGiven(): Record<string, string> {
+export function useUrlFieldValues(): Record<string, string> {
   const { given = '{}' } = useSearch({ strict: false })
   try {
     const texts = Object.entries(Object(JSON.parse(given)))

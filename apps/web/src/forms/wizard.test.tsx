@@ -10,8 +10,8 @@ import { choice, file, guestName, secret, storage, toggle } from '../../../../pa
 import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
 import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
-import { loadPageTexts } from '../messages/load-texts.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
+import { loadPageStrings } from '../messages/load-texts.ts'
 import { usePlan, type RunRequest } from '../runs/index.ts'
 import { RunForm } from './RunForm.tsx'
 
@@ -129,9 +129,9 @@ function Plan({ runRequest }: { runRequest: RunRequest }) {
 async function open(address = '/') {
   cleanup()
   queryClient.clear()
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
-  await loadPageTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
+  await loadPageStrings('en')
   const root = createRootRoute()
   const page = createRoute({
     getParentRoute: () => root,

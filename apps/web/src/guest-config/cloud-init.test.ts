@@ -1,12 +1,12 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
-import { loadPageTexts, loadTexts } from '../messages/load-texts.ts'
+import { loadPageStrings, loadStartupStrings } from '../messages/load-texts.ts'
 import { cloudInitGroup } from './cloud-init.ts'
 
 let t: T
 beforeAll(async () => {
-  t = await loadTexts('en')
-  await loadPageTexts('en')
+  t = await loadStartupStrings('en')
+  await loadPageStrings('en')
 })
 
 const drive = { scsi1: 'local-lvm:vm-101-cloudinit,media=cdrom' }

@@ -1,7 +1,7 @@
-import { type ConfigValues, isEnabled, numbered, parseDisks, parseProperty } from '@steward/pve-format'
+import { type ConfigValues, isSettingEnabled, sortedNumberedKeys, parseDisks, parseProperty } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import { addSystemDrive } from './disk-rows.ts'
-import { joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
+import { joinPhrases, type RowGroup, type RowSource, type SettingRow } from './row.ts'
 
 export const hasCloudInit = (config: ConfigValues): boolean =>
   parseDisks(config).some(({ role }) => role === 'cloudinit')
@@ -38,8 +38,11 @@ function rowsOf({ t, guest, config }: RowSource): SettingRow[] {
   const [host = name] = name.split('.')
   const full = name.includes('.') || !searchdomain ? name : `${name}.${searchdomain}`
   const count = (config['sshkeys'] ?? '').split(/%0A|\n/i).filter((key) => key.trim() !== '').length
-  const access = joined([count > 0 && t('guest:ciKeys', { count }), 'cipassword' in config && t('guest:ciPassword')], t)
-  const cards = numbered(config, /^net\d+$/).map((card) => {
+  const access = joinPhrases(
+    [count > 0 && t('guest:ciKeys', { count }), 'cipassword' in config && t('guest:ciPassword')],
+    t,
+  )
+  const cards = sortedNumberedKeys(config, /^net\d+$/).map((card) => {
     const key = card.replace('net', 'ipconfig')
     const value = config[key] === undefined ? t('guest:ciNoNetwork') : addressesIn(config[key], t)
     const shown = row(key, card, value, [key], ['ip', 'gateway'])
@@ -51,7 +54,7 @@ function rowsOf({ t, guest, config }: RowSource): SettingRow[] {
     const value = t(part === 'vendor' ? 'guest:ciAdds' : 'guest:ciReplaces', { part, volume })
     return row(`cicustom-${part}`, t('guest:ciCustom'), value, ['cicustom'])
   })
-  const upgrade = t(isEnabled(config, 'ciupgrade') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade')
+  const upgrade = t(isSettingEnabled(config, 'ciupgrade') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade')
   return [
     row('ci-host', t('guest:ciHost'), full === host ? host : `${host} (${full})`, ['searchdomain'], ['searchdomain']),
     row('cloud-init', t('guest:ciUser'), ciuser ?? t('guest:ciImageUser'), ['ciuser'], ['user']),

@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
-import { loadPageTexts, loadTexts } from '../messages/load-texts.ts'
+import { loadPageStrings, loadStartupStrings } from '../messages/load-texts.ts'
 import { describeConfig, otherKeys } from './describe.ts'
 import { readDisks } from './disks.ts'
 import { readNetworks } from './networks.ts'
 import { findEdit } from './row.ts'
-import { sayChange } from './say-change.ts'
+import { describeConfigChange } from './say-change.ts'
 import { guestSettings } from './settings.ts'
 import { fieldsOf, findRowForm } from '@steward/runbooks/forms'
 import { parseProperty, parseSize } from '@steward/pve-format'
@@ -13,9 +13,9 @@ import { parseProperty, parseSize } from '@steward/pve-format'
 let en: T
 let zh: T
 beforeAll(async () => {
-  en = await loadTexts('en')
-  zh = await loadTexts('zh-CN')
-  await Promise.all([loadPageTexts('en'), loadPageTexts('zh-CN')])
+  en = await loadStartupStrings('en')
+  zh = await loadStartupStrings('zh-CN')
+  await Promise.all([loadPageStrings('en'), loadPageStrings('zh-CN')])
 })
 const plain = (text: string | undefined) => text?.replaceAll('\u00a0', ' ')
 
@@ -101,7 +101,7 @@ test.each([
 
 test('a change is described with the labels of its rows', () => {
   const say = (key: string, from: string | null, to: string | null) =>
-    plain(sayChange([{ key, from, to }], sourceOf(windows, en)))
+    plain(describeConfigChange([{ key, from, to }], sourceOf(windows, en)))
   expect(say('memory', '6144', '8192')).toBe('Memory 6 GiB → 8 GiB')
   expect(say('cpu', null, 'host')).toBe('CPU kvm64 → host')
   expect(say('usb0', 'host=1a86:55d4', null)).toBe('usb0 1a86:55d4 → none')

@@ -1,4 +1,4 @@
-import { hiddenLine, keptLine } from '@steward/pve-format'
+import { maskedValue, redactSetting } from '@steward/pve-format'
 import { cloudInitGroup } from './cloud-init.ts'
 import { devicesGroup, networkGroup } from './device-rows.ts'
 import { disksGroup } from './disk-rows.ts'
@@ -38,6 +38,6 @@ function rawLines(pairs: unknown): OtherKey[] {
   if (!Array.isArray(pairs)) return []
   return pairs.filter(Array.isArray).map(([key, line]: unknown[]) => ({
     key: String(key),
-    value: keptLine(String(key), String(line)) ?? hiddenLine,
+    value: redactSetting(String(key), String(line)) ?? maskedValue,
   }))
 }

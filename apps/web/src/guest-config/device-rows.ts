@@ -1,10 +1,10 @@
 import type { RunbookId } from '@steward/contracts'
-import { numbered, parseProperty } from '@steward/pve-format'
+import { sortedNumberedKeys, parseProperty } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import { type Network, readNetworks } from './networks.ts'
-import { type Edit, joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
+import { type SettingEdit, joinPhrases, type RowGroup, type RowSource, type SettingRow } from './row.ts'
 
-const remove = (t: T, slot: string, runbook: RunbookId, part: 'nic' | 'key'): Edit => ({
+const remove = (t: T, slot: string, runbook: RunbookId, part: 'nic' | 'key'): SettingEdit => ({
   id: `${slot}-remove`,
   verb: t('guestSettings:remove'),
   button: t('guestSettings:remove'),
@@ -13,7 +13,7 @@ const remove = (t: T, slot: string, runbook: RunbookId, part: 'nic' | 'key'): Ed
   given: { [part]: slot },
 })
 
-const add = (t: T, id: 'add-network' | 'add-device', runbook: RunbookId): Edit => ({
+const add = (t: T, id: 'add-network' | 'add-device', runbook: RunbookId): SettingEdit => ({
   id,
   verb: t('guestSettings:addDevice'),
   button: t(id === 'add-network' ? 'guestSettings:add-network' : 'guestSettings:addDevice'),
@@ -21,13 +21,16 @@ const add = (t: T, id: 'add-network' | 'add-device', runbook: RunbookId): Edit =
   adds: true,
 })
 
-export const sayNetwork = ({ bridge, vlan }: Network, t: T): string =>
-  joined([bridge ?? t('guest:noBridge'), vlan === null ? t('guestSettings:noVlan') : t('guest:vlan', { tag: vlan })], t)
+export const describeNetworkCard = ({ bridge, vlan }: Network, t: T): string =>
+  joinPhrases(
+    [bridge ?? t('guest:noBridge'), vlan === null ? t('guestSettings:noVlan') : t('guest:vlan', { tag: vlan })],
+    t,
+  )
 
 export function networkGroup({ t, guest, config }: RowSource): RowGroup {
   const rows = readNetworks(config, guest.kind).map((card): SettingRow => {
     const { slot, name, model, firewall, linkDown, rate, mtu, addresses } = card
-    const edit: Edit = {
+    const edit: SettingEdit = {
       id: slot,
       alias: 'network',
       verb: t('guestSettings:edit'),
@@ -45,8 +48,8 @@ export function networkGroup({ t, guest, config }: RowSource): RowGroup {
     return {
       id: slot,
       label: slot,
-      value: sayNetwork(card, t),
-      detail: joined(details, t),
+      value: describeNetworkCard(card, t),
+      detail: joinPhrases(details, t),
       keys: [slot],
       edits: guest.template ? [] : [edit, remove(t, slot, 'guest-network-remove', 'nic')],
     }
@@ -58,11 +61,11 @@ export function networkGroup({ t, guest, config }: RowSource): RowGroup {
 /** Devices of the node that the guest uses. */
 export function devicesGroup({ t, guest, config }: RowSource): RowGroup {
   const isVm = guest.kind === 'qemu'
-  const rows = numbered(config, isVm ? /^(usb|hostpci)\d+$/ : /^dev\d+$/).map((slot): SettingRow => {
+  const rows = sortedNumberedKeys(config, isVm ? /^(usb|hostpci)\d+$/ : /^dev\d+$/).map((slot): SettingRow => {
     const { first, options } = parseProperty(config[slot] ?? '')
     const { mapping, host, path, gid } = options
     const device = mapping ?? host ?? path ?? first ?? '?'
-    const edit: Edit = {
+    const edit: SettingEdit = {
       id: slot,
       verb: t('guestSettings:edit'),
       runbook: 'guest-container-device',
@@ -79,12 +82,12 @@ export function devicesGroup({ t, guest, config }: RowSource): RowGroup {
       id: slot,
       label: slot,
       value: device,
-      detail: joined(details, t),
+      detail: joinPhrases(details, t),
       keys: [slot],
       edits: guest.template ? [] : [...(isVm ? [] : [edit]), remove(t, slot, 'guest-device-remove', 'key')],
     }
   })
-  const adding: Edit = isVm
+  const adding: SettingEdit = isVm
     ? { ...add(t, 'add-device', 'guest-device-add'), mayWait: true }
     : add(t, 'add-device', 'guest-container-device')
   return {

@@ -1,16 +1,16 @@
 import type { RunbookId } from '@steward/contracts'
-import { isOn, parseProperty } from '@steward/pve-format'
+import { isPveTrue, parseProperty } from '@steward/pve-format'
 import { formatSize } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import { type Disk, readDisks } from './disks.ts'
-import { type Edit, joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
+import { type SettingEdit, joinPhrases, type RowGroup, type RowSource, type SettingRow } from './row.ts'
 
 const cdRoles = new Set<Disk['role']>(['cdrom', 'emptyCdrom', 'hostCdrom'])
 
 export function disksGroup(source: RowSource): RowGroup {
   const { t, guest, config } = source
   const disks = readDisks(config, guest.kind).filter(({ role }) => role !== 'efi' && role !== 'tpm')
-  const add = (id: 'add-disk' | 'add-folder', runbook: RunbookId): Edit => ({
+  const add = (id: 'add-disk' | 'add-folder', runbook: RunbookId): SettingEdit => ({
     id,
     verb: t(`guestSettings:${id}`),
     button: t(`guestSettings:${id}`),
@@ -30,7 +30,7 @@ export function disksGroup(source: RowSource): RowGroup {
   }
 }
 
-export const sayDisk = ({ size, storage, volume }: Disk, t: T): string =>
+export const describeDisk = ({ size, storage, volume }: Disk, t: T): string =>
   storage === null ? volume : size === null ? storage : t('guestSettings:sizeOn', { size: formatSize(size), storage })
 
 function diskRow(disk: Disk, source: RowSource): SettingRow {
@@ -42,8 +42,12 @@ function diskRow(disk: Disk, source: RowSource): SettingRow {
   return {
     id: slot,
     label: slot,
-    value: isData ? sayDisk(disk, t) : role === 'cdrom' ? (volume.split('/').at(-1) ?? '') : t(`guest:role-${role}`),
-    detail: joined(isData ? [path && t('guestSettings:mountedAt', { path }), ...labels] : [disk.storage], t),
+    value: isData
+      ? describeDisk(disk, t)
+      : role === 'cdrom'
+        ? (volume.split('/').at(-1) ?? '')
+        : t(`guest:role-${role}`),
+    detail: joinPhrases(isData ? [path && t('guestSettings:mountedAt', { path }), ...labels] : [disk.storage], t),
     isRisky: options.includes('unsafeCache'),
     keys: [slot],
     // A template's disks are the base of its linked clones.
@@ -51,7 +55,7 @@ function diskRow(disk: Disk, source: RowSource): SettingRow {
   }
 }
 
-const insert = (t: T, id: string, drive?: string): Edit => ({
+const insert = (t: T, id: string, drive?: string): SettingEdit => ({
   id,
   alias: 'cd',
   verb: t('guestSettings:insertIso'),
@@ -64,7 +68,13 @@ const insert = (t: T, id: string, drive?: string): Edit => ({
 type Verb = 'detach' | 'attach' | 'remove' | 'eject' | 'regenerate'
 
 /** A disk action that needs no input fields. */
-const direct = (t: T, slot: string, verb: Verb, runbook: RunbookId, given: Edit['given'] = { disk: slot }): Edit => ({
+const direct = (
+  t: T,
+  slot: string,
+  verb: Verb,
+  runbook: RunbookId,
+  given: SettingEdit['given'] = { disk: slot },
+): SettingEdit => ({
   id: `${slot}-${verb}`,
   verb: t(`guestSettings:${verb}`),
   button: t(`guestSettings:${verb}`),
@@ -73,7 +83,7 @@ const direct = (t: T, slot: string, verb: Verb, runbook: RunbookId, given: Edit[
   given,
 })
 
-const move = (t: T, slot: string): Edit => ({
+const move = (t: T, slot: string): SettingEdit => ({
   id: `${slot}-move`,
   alias: 'disk-move',
   verb: t('guestSettings:disk-move'),
@@ -83,7 +93,7 @@ const move = (t: T, slot: string): Edit => ({
   adds: true,
 })
 
-function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowSource): Edit[] {
+function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowSource): SettingEdit[] {
   const detach = direct(t, slot, 'detach', 'guest-disk-detach')
   const given = { disk: slot }
   if (role === 'unused') {
@@ -98,9 +108,9 @@ function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowS
   const edit = { verb: t('guestSettings:edit'), mayWait: true } as const
   if (role === 'mount' && storage === null && !volume.startsWith('/dev/'))
     return [{ ...edit, id: slot, runbook: 'guest-folder', given: { key: slot } }, detach]
-  const options: Edit = { ...edit, id: `${slot}-options`, runbook: 'guest-disk-options', given }
+  const options: SettingEdit = { ...edit, id: `${slot}-options`, runbook: 'guest-disk-options', given }
   if (storage === null) return role === 'root' ? [] : [options, detach]
-  const resize: Edit = {
+  const resize: SettingEdit = {
     id: slot,
     alias: 'disk',
     verb: t('guestSettings:resize'),
@@ -112,7 +122,7 @@ function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowS
   return role === 'root' ? [resize, move(t, slot)] : [resize, options, move(t, slot), detach]
 }
 
-export const addSystemDrive = (t: T, drive: 'efi' | 'tpm' | 'cloudinit', id: string): Edit => ({
+export const addSystemDrive = (t: T, drive: 'efi' | 'tpm' | 'cloudinit', id: string): SettingEdit => ({
   id,
   verb: t('guestSettings:add'),
   button: t('guestSettings:add'),
@@ -141,7 +151,7 @@ export function systemDriveRow({ t, guest, config }: RowSource, id: 'efi' | 'tpm
     detail:
       id === 'tpm'
         ? t('guestSettings:version', { version: (options['version'] ?? 'v1.2').slice(1) })
-        : joined([isOn(options['pre-enrolled-keys']) && t('guest:secureBoot')], t),
+        : joinPhrases([isPveTrue(options['pre-enrolled-keys']) && t('guest:secureBoot')], t),
     keys: [disk.slot],
     edits: [{ ...moves, id }, ...(guest.template ? [] : [direct(t, disk.slot, 'detach', 'guest-disk-detach')])],
   }

@@ -1,5 +1,11 @@
 import type { GuestKind } from '@steward/contracts'
-import { isOff, isOn, parseDisks, type Disk as ConfigDisk, type DiskRole as ConfigDiskRole } from '@steward/pve-format'
+import {
+  isPveFalse,
+  isPveTrue,
+  parseDisks,
+  type Disk as ConfigDisk,
+  type DiskRole as ConfigDiskRole,
+} from '@steward/pve-format'
 
 export type DiskRole = ConfigDiskRole | 'emptyCdrom' | 'hostCdrom'
 
@@ -61,14 +67,14 @@ const describeDisk = (disk: ConfigDisk, raw: string, kind: GuestKind): Disk => (
 function notableOptions(options: Readonly<Record<string, string>>): DiskOption[] {
   const found: DiskOption[] = []
   if (options['discard'] === 'on') found.push('discard')
-  if (isOn(options['ssd'])) found.push('ssd')
-  if (isOn(options['iothread'])) found.push('iothread')
+  if (isPveTrue(options['ssd'])) found.push('ssd')
+  if (isPveTrue(options['iothread'])) found.push('iothread')
   if (options['cache'] === 'unsafe') found.push('unsafeCache')
   if (options['cache'] === 'writeback') found.push('writeBack')
-  if (isOn(options['ro'])) found.push('readOnly')
-  if (isOn(options['shared'])) found.push('shared')
-  if (isOff(options['backup'])) found.push('noBackup')
-  if (isOff(options['replicate'])) found.push('noReplica')
+  if (isPveTrue(options['ro'])) found.push('readOnly')
+  if (isPveTrue(options['shared'])) found.push('shared')
+  if (isPveFalse(options['backup'])) found.push('noBackup')
+  if (isPveFalse(options['replicate'])) found.push('noReplica')
   if (Object.keys(options).some((key) => /^(?:mbps|iops)/.test(key))) found.push('limited')
   return found
 }

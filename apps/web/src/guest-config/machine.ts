@@ -1,12 +1,19 @@
-import { isOn, memoryIn, numbered, parseCpuType, settingOf, withDefaultKey } from '@steward/pve-format'
+import {
+  isPveTrue,
+  configuredMemoryMib,
+  sortedNumberedKeys,
+  parseCpuType,
+  settingOrDefault,
+  parseWithDefaultKey,
+} from '@steward/pve-format'
 import { formatSize } from '../format/index.ts'
-import { joined, mebi, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
 import { systemDriveRow } from './disk-rows.ts'
+import { joinPhrases, bytesPerMib, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
 
 export function computeGroup(source: RowSource): RowGroup {
   const { t, guest, config } = source
   const isVm = guest.kind === 'qemu'
-  const limit = Number(settingOf(config, 'cpulimit'))
+  const limit = Number(settingOrDefault(config, 'cpulimit'))
   const rows = [
     isVm ? vmCpu(source) : containerCpu(source),
     settingRow(t, 'cpu-limit', {
@@ -16,7 +23,7 @@ export function computeGroup(source: RowSource): RowGroup {
       fields: ['cpuLimit', 'cpuUnits'],
     }),
     settingRow(t, 'memory', {
-      value: formatSize(Number(memoryIn(config)) * mebi),
+      value: formatSize(Number(configuredMemoryMib(config)) * bytesPerMib),
       detail: config['hugepages'] ? t('guest:hugepages') : '',
       keys: ['memory'],
       fields: ['memory'],
@@ -29,10 +36,10 @@ export function computeGroup(source: RowSource): RowGroup {
 
 function vmCpu({ t, config }: RowSource): SettingRow {
   const cores = Number(config['cores'] ?? 1)
-  const sockets = Number(settingOf(config, 'sockets'))
+  const sockets = Number(settingOrDefault(config, 'sockets'))
   return settingRow(t, 'cpu', {
     value: sockets > 1 ? t('guest:cpuSockets', { sockets, cores }) : t('guest:cpuCores', { count: cores }),
-    detail: joined([parseCpuType(config['cpu']) ?? 'kvm64', isOn(config['numa']) && 'NUMA'], t),
+    detail: joinPhrases([parseCpuType(config['cpu']) ?? 'kvm64', isPveTrue(config['numa']) && 'NUMA'], t),
     keys: ['cores', 'sockets', 'cpu', 'numa'],
     fields: ['cores', 'cpuType', 'sockets', 'numa'],
     mayWait: true,
@@ -47,8 +54,8 @@ const containerCpu = ({ t, config: { cores } }: RowSource): SettingRow =>
   })
 
 function ballooning({ t, config }: RowSource): SettingRow {
-  const least = Number(config['balloon'] ?? memoryIn(config))
-  const isFixed = least >= Number(memoryIn(config))
+  const least = Number(config['balloon'] ?? configuredMemoryMib(config))
+  const isFixed = least >= Number(configuredMemoryMib(config))
   return settingRow(t, 'ballooning', {
     value: t(least === 0 ? 'guestSettings:off' : 'guestSettings:on'),
     detail:
@@ -56,7 +63,7 @@ function ballooning({ t, config }: RowSource): SettingRow {
         ? ''
         : isFixed
           ? t('guestSettings:balloonReports')
-          : t('guestSettings:balloonLeast', { least: formatSize(least * mebi) }),
+          : t('guestSettings:balloonLeast', { least: formatSize(least * bytesPerMib) }),
     keys: ['balloon'],
     fields: ['ballooning', 'minMemory'],
     mayWait: true,
@@ -64,9 +71,9 @@ function ballooning({ t, config }: RowSource): SettingRow {
 }
 
 function swap({ t, config }: RowSource): SettingRow {
-  const size = Number(settingOf(config, 'swap'))
+  const size = Number(settingOrDefault(config, 'swap'))
   return settingRow(t, 'swap', {
-    value: size > 0 ? formatSize(size * mebi) : t('guestSettings:none'),
+    value: size > 0 ? formatSize(size * bytesPerMib) : t('guestSettings:none'),
     keys: ['swap'],
     fields: ['swap'],
   })
@@ -82,7 +89,7 @@ const controllers = new Map([
 
 export function machineGroup(source: RowSource): RowGroup {
   const { t, config } = source
-  const { value: type = 'pc' } = withDefaultKey(config['machine'] ?? '', 'type')
+  const { value: type = 'pc' } = parseWithDefaultKey(config['machine'] ?? '', 'type')
   const controller = config['scsihw'] ?? 'lsi'
   const version = /-(\d.*)$/.exec(type)?.[1]
   const rows = [
@@ -121,12 +128,12 @@ const cards = new Map([
 ])
 
 function display({ t, config }: RowSource): SettingRow {
-  const ports = numbered(config, /^serial\d+$/).length
-  const { value: type = 'std', options } = withDefaultKey(config['vga'] ?? '', 'type')
+  const ports = sortedNumberedKeys(config, /^serial\d+$/).length
+  const { value: type = 'std', options } = parseWithDefaultKey(config['vga'] ?? '', 'type')
   const other = type.startsWith('serial') ? t('guest:displaySerial', { port: type }) : type
   return settingRow(t, 'display', {
     value: type === 'none' ? t('guestSettings:none') : (cards.get(type) ?? other),
-    detail: joined(
+    detail: joinPhrases(
       [options['memory'] && `${options['memory']} MiB`, ports > 0 && t('guest:serialPorts', { count: ports })],
       t,
     ),

@@ -1,5 +1,5 @@
 import type { GuestKind } from '@steward/contracts'
-import { isOn, parseNetworks, parseProperty } from '@steward/pve-format'
+import { isPveTrue, parseNetworks, parseProperty } from '@steward/pve-format'
 
 export type Network = {
   slot: string
@@ -29,8 +29,8 @@ export function readNetworks(config: Readonly<Record<string, string>>, kind: Gue
       mac,
       bridge,
       vlan: options['tag'] ?? null,
-      firewall: isOn(options['firewall']),
-      linkDown: isOn(options['link_down']),
+      firewall: isPveTrue(options['firewall']),
+      linkDown: isPveTrue(options['link_down']),
       rate: options['rate'] ?? null,
       mtu: options['mtu'] ?? null,
       addresses: [cloud['ip'] ?? '', cloud['ip6'] ?? ''].filter((address) => address !== ''),

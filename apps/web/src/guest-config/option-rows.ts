@@ -1,16 +1,16 @@
 import {
   bootDevices,
   type ConfigValues,
-  isEnabled,
-  isOff,
-  isOn,
+  isSettingEnabled,
+  isPveFalse,
+  isPveTrue,
   parseAgent,
   parseProperty,
   parseStartup,
-  settingOf,
+  settingOrDefault,
 } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
-import { type Edit, joined, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
+import { type SettingEdit, joinPhrases, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
 
 const onOff = (t: T, isSet: boolean) => t(isSet ? 'guestSettings:on' : 'guestSettings:off')
 
@@ -19,10 +19,10 @@ export function generalGroup({ t, guest, config }: RowSource): RowGroup {
   const tags = (config['tags'] ?? '').split(/[;,\s]+/)
   const rows = [
     settingRow(t, 'name', { value: config[key] ?? t('guestSettings:none'), keys: [key], fields: ['name'] }),
-    settingRow(t, 'tags', { value: joined(tags, t) || t('guestSettings:none'), keys: ['tags'], fields: ['tags'] }),
+    settingRow(t, 'tags', { value: joinPhrases(tags, t) || t('guestSettings:none'), keys: ['tags'], fields: ['tags'] }),
     settingRow(t, 'pool', { value: guest.pool ?? t('guestSettings:none'), keys: [], runbook: 'guest-pool' }),
     settingRow(t, 'protection', {
-      value: onOff(t, isEnabled(config, 'protection')),
+      value: onOff(t, isSettingEnabled(config, 'protection')),
       keys: ['protection'],
       fields: ['protection'],
     }),
@@ -33,8 +33,8 @@ export function generalGroup({ t, guest, config }: RowSource): RowGroup {
 export function startGroup({ t, guest, config }: RowSource): RowGroup {
   const { order, up, down } = parseStartup(config['startup'])
   const onboot = settingRow(t, 'onboot', {
-    value: t(isEnabled(config, 'onboot') ? 'guest:starts' : 'guest:startsNot'),
-    detail: joined(
+    value: t(isSettingEnabled(config, 'onboot') ? 'guest:starts' : 'guest:startsNot'),
+    detail: joinPhrases(
       [
         order && t('guest:startOrder', { order }),
         up && t('guest:startUp', { seconds: up }),
@@ -79,7 +79,7 @@ const systems = new Map([
   ['opensuse', 'openSUSE'],
 ])
 
-export const saySystem = ({ ostype = 'other' }: ConfigValues, t: T): string =>
+export const osTypeLabel = ({ ostype = 'other' }: ConfigValues, t: T): string =>
   ostype === 'other' || ostype === 'unmanaged'
     ? t('guest:systemOther')
     : (systems.get(ostype) ?? ostype.charAt(0).toUpperCase() + ostype.slice(1))
@@ -94,12 +94,12 @@ function agentRow({ t, guest, config }: RowSource): SettingRow {
   const { enabled, options } = parseAgent(config['agent'])
   const row = settingRow(t, 'agent', {
     value: onOff(t, enabled),
-    detail: isOn(options['fstrim_cloned_disks']) ? t('guest:agentTrim') : '',
+    detail: isPveTrue(options['fstrim_cloned_disks']) ? t('guest:agentTrim') : '',
     keys: ['agent'],
     fields: ['agent', 'agentTrim'],
     mayWait: true,
   })
-  const install: Edit = {
+  const install: SettingEdit = {
     id: 'agent-install',
     verb: t('guestSettings:installAgent'),
     runbook: 'guest-agent',
@@ -111,13 +111,13 @@ function agentRow({ t, guest, config }: RowSource): SettingRow {
 
 function vmRows(source: RowSource): SettingRow[] {
   const { t, config } = source
-  const hotplug = config['hotplug'] === '1' ? settingOf({}, 'hotplug') : settingOf(config, 'hotplug')
-  const usesKvm = isEnabled(config, 'kvm')
+  const hotplug = config['hotplug'] === '1' ? settingOrDefault({}, 'hotplug') : settingOrDefault(config, 'hotplug')
+  const usesKvm = isSettingEnabled(config, 'kvm')
   return [
-    settingRow(t, 'system', { value: saySystem(config, t), keys: ['ostype'], fields: ['system'], mayWait: true }),
+    settingRow(t, 'system', { value: osTypeLabel(config, t), keys: ['ostype'], fields: ['system'], mayWait: true }),
     agentRow(source),
     settingRow(t, 'hotplug', {
-      value: hotplug === '0' ? onOff(t, false) : joined(hotplug.split(','), t),
+      value: hotplug === '0' ? onOff(t, false) : joinPhrases(hotplug.split(','), t),
       keys: ['hotplug'],
       fields: ['plugDisk', 'plugNetwork', 'plugUsb', 'plugMemory', 'plugCpu'],
       mayWait: true,
@@ -134,23 +134,23 @@ function vmRows(source: RowSource): SettingRow[] {
 
 function containerRows({ t, config }: RowSource): SettingRow[] {
   const features = Object.entries(parseProperty(config['features'] ?? '').options)
-    .filter(([, value]) => !isOff(value))
-    .map(([name, value]) => (isOn(value) ? name : `${name} ${value.replaceAll(';', '/')}`))
+    .filter(([, value]) => !isPveFalse(value))
+    .map(([name, value]) => (isPveTrue(value) ? name : `${name} ${value.replaceAll(';', '/')}`))
   return [
     // Both come with the container's files, so they cannot be changed afterwards.
     {
       id: 'system',
       label: t('guestSettings:system'),
-      value: saySystem(config, t),
-      detail: joined(
-        [config['arch'], t(isEnabled(config, 'unprivileged') ? 'guest:unprivileged' : 'guest:privileged')],
+      value: osTypeLabel(config, t),
+      detail: joinPhrases(
+        [config['arch'], t(isSettingEnabled(config, 'unprivileged') ? 'guest:unprivileged' : 'guest:privileged')],
         t,
       ),
       keys: ['ostype', 'arch', 'unprivileged'],
       edits: [],
     },
     settingRow(t, 'features', {
-      value: joined(features, t) || t('guestSettings:none'),
+      value: joinPhrases(features, t) || t('guestSettings:none'),
       keys: ['features'],
       runbook: 'guest-features',
       mayWait: true,

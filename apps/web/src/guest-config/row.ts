@@ -11,7 +11,7 @@ export type RowSource = {
 }
 
 /** A change that is made in an open row. */
-export type Edit = {
+export type SettingEdit = {
   /** The value of `?edit=`. */
   id: string
   /** A second `?edit=` value that opens this edit, if it is the first of its kind. */
@@ -48,14 +48,14 @@ export type SettingRow = {
   /** The configuration keys that this row represents. */
   keys: readonly string[]
   /** The row's edits. The first is shown as a link, and the others in the row's menu. */
-  edits: readonly Edit[]
+  edits: readonly SettingEdit[]
 }
 
 /** `adds`: links below its label, which open a new row. */
-export type RowGroup = { id: string; label: string; rows: readonly SettingRow[]; adds?: readonly Edit[] }
+export type RowGroup = { id: string; label: string; rows: readonly SettingRow[]; adds?: readonly SettingEdit[] }
 
 type Plain = Pick<SettingRow, 'value' | 'detail' | 'keys'> &
-  Partial<Pick<Edit, 'runbook' | 'fields'>> & { mayWait?: boolean }
+  Partial<Pick<SettingEdit, 'runbook' | 'fields'>> & { mayWait?: boolean }
 
 /** A row with one change, by default of fields of `guest-config`. */
 export function settingRow(t: T, id: SettingId, plain: Plain): SettingRow {
@@ -65,13 +65,13 @@ export function settingRow(t: T, id: SettingId, plain: Plain): SettingRow {
 }
 
 /** Joins phrases with the language's list separator. */
-export const joined = (phrases: readonly (string | null | undefined | false)[], t: T): string =>
+export const joinPhrases = (phrases: readonly (string | null | undefined | false)[], t: T): string =>
   phrases.filter(Boolean).join(t('comma'))
 
-export const mebi = 1024 ** 2
+export const bytesPerMib = 1024 ** 2
 
 /** The row and the change that `?edit=` names. */
-export function findEdit(groups: readonly RowGroup[], id: string | undefined): Edit | undefined {
+export function findEdit(groups: readonly RowGroup[], id: string | undefined): SettingEdit | undefined {
   const edits = groups.flatMap(({ rows, adds = [] }) => [...rows.flatMap((row) => row.edits), ...adds])
   return id === undefined
     ? undefined

@@ -1,10 +1,10 @@
 import type { SettingChange } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { describeConfig } from './describe.ts'
-import { joined, type RowSource, type SettingRow } from './row.ts'
+import { joinPhrases, type RowSource, type SettingRow } from './row.ts'
 
 /** Describes a change using its rows' labels: "Memory 6 GiB → 8 GiB". Other keys are only named. */
-export function sayChange(changes: readonly SettingChange[], source: RowSource): string {
+export function describeConfigChange(changes: readonly SettingChange[], source: RowSource): string {
   const { t } = source
   const rowsWith = (side: 'from' | 'to'): SettingRow[] => {
     const lines = { ...source.config, ...Object.fromEntries(changes.map((change) => [change.key, change[side]])) }
@@ -23,5 +23,5 @@ export function sayChange(changes: readonly SettingChange[], source: RowSource):
     const [from, to] = [was?.[part] || none, is?.[part] || none]
     return from === to ? t('guestSettings:changed', { label }) : `${label} ${from} → ${to}`
   })
-  return joined([...new Set(said)], t)
+  return joinPhrases([...new Set(said)], t)
 }

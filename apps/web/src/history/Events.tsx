@@ -1,17 +1,17 @@
 import type { ObjectHistory, HistoryProblem, HistoryState } from '@steward/contracts'
 import { useNow } from '../api/index.ts'
-import { formatMoment } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
-import { Disclosure, inSentence } from '../ui/index.ts'
+import { formatDateTime } from '../format/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
+import { Disclosure, sanitizeInlineName } from '../ui/index.ts'
 import { ProblemLine } from './ProblemLine.tsx'
-import { stateWord } from './state-word.ts'
+import { historyStateLabel } from './state-word.ts'
 
 type Event = { key: string; at: number } & ({ state: HistoryState } | { problem: HistoryProblem })
 
 const shownAtOnce = 6
 
 /** States and problems in one list, newest first. */
-export function Events({ past }: { past: ObjectHistory }) {
+export function HistoryEventList({ past }: { past: ObjectHistory }) {
   const t = useT()
   const events: Event[] = [
     ...past.states.map((state) => ({ key: `state ${state.at}`, at: state.at, state })),
@@ -31,20 +31,22 @@ export function Events({ past }: { past: ObjectHistory }) {
 }
 
 function List({ events }: { events: readonly Event[] }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   return (
     <ul className="text-sm">
       {events.map((event) => (
         <li key={event.key} className="grid grid-cols-[8.5rem_minmax(0,1fr)] gap-x-3 py-1 max-sm:grid-cols-1">
-          <time className="text-ink-3">{formatMoment(event.at, locale, now)}</time>
+          <time className="text-ink-3">{formatDateTime(event.at, locale, now)}</time>
           {'problem' in event ? (
             <ProblemLine problem={event.problem} />
           ) : (
             <span>
-              {stateWord(event.state.state, t)}{' '}
+              {historyStateLabel(event.state.state, t)}{' '}
               {event.state.node !== null && (
-                <span className="text-ink-3">{t('history:onNode', { node: inSentence(event.state.node) })}</span>
+                <span className="text-ink-3">
+                  {t('history:onNode', { node: sanitizeInlineName(event.state.node) })}
+                </span>
               )}
             </span>
           )}

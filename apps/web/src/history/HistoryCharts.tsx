@@ -2,14 +2,14 @@ import type { HistorySeries } from '@steward/contracts'
 import { useCallback, useMemo } from 'react'
 import { Chart, ChartGrid } from '../charts/index.ts'
 import { formatClock, formatDay, formatSize } from '../format/index.ts'
-import { type T, useSpeech } from '../messages/index.ts'
+import { type T, useLocale } from '../messages/index.ts'
 import { cleanText } from '../ui/index.ts'
 
 type Props = { series: readonly HistorySeries[]; days: number }
 
 /** Charts of disk usage and temperature over time. */
 export function HistoryCharts({ series, days }: Props) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const formatTime = useCallback(
     (time: number) => (days <= 7 ? `${formatDay(time, locale)} ${formatClock(time)}` : formatDay(time, locale)),
     [days, locale],
@@ -30,7 +30,7 @@ const bytes = (value: number) => formatSize(value)
 const hot = 100
 
 function OneChart({ series, formatTime }: { series: HistorySeries; formatTime: (time: number) => string }) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const { unit, from, step, values, max, full } = series
   const table = useMemo(
     () => ({ times: values.map((_, index) => from + index * step), values: [values] }),

@@ -1,15 +1,15 @@
 import type { HistoryKind, ObjectHistory } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { q, toApiError, useNow } from '../api/index.ts'
+import { apiQuery, toApiError, useNow } from '../api/index.ts'
 import { ErrorNotice, useClusterId } from '../cluster/index.ts'
-import { formatMoment } from '../format/index.ts'
-import { loadHistoryTexts, useSpeech, useT } from '../messages/index.ts'
-import { useAddress } from '../routes/index.ts'
-import { inSentence, LateTexts, Loading, RuleTexts, Section, Segmented } from '../ui/index.ts'
-import { Events } from './Events.tsx'
+import { formatDateTime } from '../format/index.ts'
+import { loadHistoryStrings, useLocale, useT } from '../messages/index.ts'
+import { useUrlSearch } from '../routes/index.ts'
+import { sanitizeInlineName, WithLazyStrings, Loading, WithRuleStrings, Section, Segmented } from '../ui/index.ts'
+import { HistoryEventList } from './Events.tsx'
 import { HistoryCharts } from './HistoryCharts.tsx'
-import { Strip } from './Strip.tsx'
-import { uptimeWords } from './uptime-words.ts'
+import { UptimeStrip } from './Strip.tsx'
+import { describeUptime } from './uptime-words.ts'
 
 type Props = { kind: HistoryKind; id: string }
 
@@ -19,21 +19,21 @@ const halfAnHour = 1_800_000
 /** Steward's own history of a guest, node or storage, also after its removal. */
 export function HistorySection(props: Props) {
   return (
-    <LateTexts load={loadHistoryTexts} fallback={<Loading rows={4} />}>
-      <RuleTexts rows={4}>
+    <WithLazyStrings load={loadHistoryStrings} fallback={<Loading rows={4} />}>
+      <WithRuleStrings rows={4}>
         <OnePast {...props} />
-      </RuleTexts>
-    </LateTexts>
+      </WithRuleStrings>
+    </WithLazyStrings>
   )
 }
 
 function OnePast({ kind, id }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const period = periods.find((one) => one === search.days) ?? '30'
   const past = useQuery({
-    ...q('readHistory', { params: { cluster, kind }, query: { id, days: Number(period) } }),
+    ...apiQuery('readHistory', { params: { cluster, kind }, query: { id, days: Number(period) } }),
     // New events are stored within seconds.
     refetchInterval: ({ state }) => (state.data === null ? 3_000 : halfAnHour),
     placeholderData: keepPreviousData,
@@ -55,7 +55,7 @@ function OnePast({ kind, id }: Props) {
           <Removed past={past.data} />
           <Uptime kind={kind} past={past.data} />
           <HistoryCharts series={past.data.series} days={Number(period)} />
-          <Events past={past.data} />
+          <HistoryEventList past={past.data} />
         </div>
       )}
     </Section>
@@ -63,26 +63,28 @@ function OnePast({ kind, id }: Props) {
 }
 
 function Removed({ past: { name, goneAt } }: { past: ObjectHistory }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   if (goneAt === null) return null
-  return <p>{t('history:removed', { name: inSentence(name, 63), time: formatMoment(goneAt, locale, now) })}</p>
+  return (
+    <p>{t('history:removed', { name: sanitizeInlineName(name, 63), time: formatDateTime(goneAt, locale, now) })}</p>
+  )
 }
 
 function Uptime({ kind, past }: { kind: HistoryKind; past: ObjectHistory }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { spans } = past.availability
-  const said = uptimeWords(past.availability, { kind, t, locale, now })
+  const said = describeUptime(past.availability, { kind, t, locale, now })
   const [first] = spans
   return (
     <div className="grid gap-1.5">
       <p className="text-sm first-letter:uppercase">{said.join(' · ')}</p>
-      {first && <Strip spans={spans} label={said.join(', ')} />}
+      {first && <UptimeStrip spans={spans} label={said.join(', ')} />}
       {first && (
         <p className="flex justify-between text-xs text-ink-3">
-          <time>{formatMoment(first.from, locale, now)}</time>
-          <time>{formatMoment(spans.at(-1)?.to ?? now, locale, now)}</time>
+          <time>{formatDateTime(first.from, locale, now)}</time>
+          <time>{formatDateTime(spans.at(-1)?.to ?? now, locale, now)}</time>
         </p>
       )}
     </div>

@@ -7,7 +7,7 @@ const height = 14
 const least = 0.25
 
 /** Uptime as a bar with gaps, hatched where it is unknown. Without colour, since a stop may be intended. */
-export function Strip({ spans, label }: Props) {
+export function UptimeStrip({ spans, label }: Props) {
   const from = spans[0]?.from ?? 0
   const length = Math.max(1, (spans.at(-1)?.to ?? 1) - from)
   const place = (span: Availability['spans'][number]) => {

@@ -1,18 +1,18 @@
 import type { HistoryEvent } from '@steward/contracts'
 import type { T } from '../messages/index.ts'
-import { inSentence } from '../ui/index.ts'
-import { stateWord } from './state-word.ts'
+import { sanitizeInlineName } from '../ui/index.ts'
+import { historyStateLabel } from './state-word.ts'
 
 /** Describes a change, without the name of its object. */
-export function sayChange({ what, from, to, times }: HistoryEvent, t: T): string {
-  const statusText = (state: string | null) => stateWord(state ?? 'unknown', t)
+export function describeHistoryEvent({ what, from, to, times }: HistoryEvent, t: T): string {
+  const statusText = (state: string | null) => historyStateLabel(state ?? 'unknown', t)
   switch (what) {
     case 'new':
       return t('history:what-new')
     case 'gone':
       return t('history:what-gone')
     case 'moved':
-      return t('history:what-moved', { from: inSentence(from ?? '?'), to: inSentence(to ?? '?') })
+      return t('history:what-moved', { from: sanitizeInlineName(from ?? '?'), to: sanitizeInlineName(to ?? '?') })
     case 'state':
       return t('history:what-state', { from: statusText(from), to: statusText(to) })
     case 'restarted':

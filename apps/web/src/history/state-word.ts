@@ -17,7 +17,7 @@ const ofGuests = [
 ] as const
 
 /** The label of a stored state. An unknown state is shown as PVE's raw value. */
-export function stateWord(state: string, t: T): string {
+export function historyStateLabel(state: string, t: T): string {
   const mine = own.find((one) => one === state)
   if (mine) return t(`history:state-${mine}`)
   const guests = ofGuests.find((one) => one === state)

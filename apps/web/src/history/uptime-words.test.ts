@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { loadHistoryTexts } from '../messages/index.ts'
-import { loadTexts } from '../messages/load-texts.ts'
-import { uptimeWords } from './uptime-words.ts'
+import { loadHistoryStrings } from '../messages/index.ts'
+import { loadStartupStrings } from '../messages/load-texts.ts'
+import { describeUptime } from './uptime-words.ts'
 
 const now = 1_800_000_000
 
 test('availability is shown as a percentage after an hour, and as a start time before that', async () => {
-  const t = await loadTexts('en')
-  await loadHistoryTexts('en')
+  const t = await loadStartupStrings('en')
+  await loadHistoryStrings('en')
   const say = (upSec: number, downSec: number) =>
-    uptimeWords(
+    describeUptime(
       {
         spans: [{ from: now - upSec - downSec, to: now, is: 'up' }],
         upSec,

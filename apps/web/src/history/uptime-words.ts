@@ -1,6 +1,6 @@
 import type { Availability, HistoryKind } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { formatDuration, formatMoment } from '../format/index.ts'
+import { formatDuration, formatDateTime } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 
 /** The shortest period for which an uptime percentage is meaningful. */
@@ -12,7 +12,7 @@ const exactly = (fraction: number) => `${Math.floor(fraction * 10_000) / 100}\u0
 type Speech = { kind: HistoryKind; t: T; locale: Locale; now: number }
 
 /** Describes an object's uptime, as the phrases of one sentence. */
-export function uptimeWords(
+export function describeUptime(
   { spans, upSec, downSec, unknownSec, stops, pauses }: Availability,
   { kind, t, locale, now }: Speech,
 ): string[] {
@@ -22,7 +22,7 @@ export function uptimeWords(
     known === 0 || !first
       ? t('history:noState')
       : known < tellsSec
-        ? t('history:recordedSince', { time: formatMoment(first.from, locale, now) })
+        ? t('history:recordedSince', { time: formatDateTime(first.from, locale, now) })
         : t(`history:up-${kind}`, { percent: exactly(upSec / known) }),
     stops > 0 && t('history:stops', { count: stops }),
     pauses > 0 && t('history:pauses', { count: pauses }),

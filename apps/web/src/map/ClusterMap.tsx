@@ -4,12 +4,12 @@ import { type ClusterData, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cx } from '../ui/index.ts'
-import { FrameDrawing } from './FrameDrawing.tsx'
-import { layOut } from './layout.ts'
+import { NodeFrameDrawing } from './FrameDrawing.tsx'
+import { layOutMap } from './layout.ts'
 import { drawCells } from './paths.ts'
-import { sayCell, sayFrame } from './say.ts'
-import { cellOrigin, type MapShape, type Spot, spotAt } from './shape.ts'
-import { Tank } from './Tank.tsx'
+import { describeMapCell, describeNodeFrame } from './say.ts'
+import { cellOrigin, type MapLayout, type MapPosition, mapPositionAt } from './shape.ts'
+import { StorageGauge } from './Tank.tsx'
 
 type Props = { clusterData: ClusterData; busy: ReadonlySet<string>; width: number }
 
@@ -18,7 +18,7 @@ export function ClusterMap({ clusterData, busy, width }: Props) {
   const { nodes, guests, storages, cluster } = clusterData
   const { quorum } = cluster
   const shape = useMemo(
-    () => layOut({ nodes, guests, storages, quorum, busy, width }),
+    () => layOutMap({ nodes, guests, storages, quorum, busy, width }),
     [nodes, guests, storages, quorum, busy, width],
   )
   const { spot, handlers, onFrameKey, onFrameFocus } = useSpots(shape)
@@ -34,7 +34,7 @@ export function ClusterMap({ clusterData, busy, width }: Props) {
         {...handlers}
       >
         {shape.frames.map((frame, index) => (
-          <FrameDrawing
+          <NodeFrameDrawing
             key={frame.node.id}
             frame={frame}
             detail={shape.detail}
@@ -54,7 +54,7 @@ export function ClusterMap({ clusterData, busy, width }: Props) {
         ))}
         <CellLayer shape={shape} />
         {shape.shared.map((storage, index) => (
-          <Tank key={storage.id} storage={storage} {...sharedPlace(shape, index)} />
+          <StorageGauge key={storage.id} storage={storage} {...sharedPlace(shape, index)} />
         ))}
         <Highlight shape={shape} spot={spot} />
       </svg>
@@ -63,14 +63,14 @@ export function ClusterMap({ clusterData, busy, width }: Props) {
   )
 }
 
-function sharedPlace(shape: MapShape, index: number) {
+function sharedPlace(shape: MapLayout, index: number) {
   const perLine = shape.width > 700 ? 2 : 1
   const gap = 28
   const width = (shape.width - gap * (perLine - 1)) / perLine
   return { x: (index % perLine) * (width + gap), y: shape.sharedTop + Math.floor(index / perLine) * 30, width }
 }
 
-function Highlight({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
+function Highlight({ shape, spot }: { shape: MapLayout; spot: MapPosition | null }) {
   const frame = spot && shape.frames[spot.frame]
   if (!frame || spot.cell === null) return null
   const { x, y } = cellOrigin(frame.grid, spot.cell)
@@ -88,19 +88,19 @@ function Highlight({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
 }
 
 /** Tracks the highlighted cell, for mouse, touch and keyboard. */
-function useSpots(shape: MapShape) {
+function useSpots(shape: MapLayout) {
   const cluster = useClusterId()
   const navigate = useNavigate()
-  const [held, setSpot] = useState<Spot | null>(null)
+  const [held, setSpot] = useState<MapPosition | null>(null)
   const byFinger = useRef(false)
   // Guests come and go between readings, so drop a highlight whose cell no longer exists.
   const frame = held && shape.frames[held.frame]
   const spot = frame && (held.cell === null || held.cell < frame.cells.length) ? held : null
-  const at = (event: MouseEvent<SVGSVGElement>): Spot | null => {
+  const at = (event: MouseEvent<SVGSVGElement>): MapPosition | null => {
     const box = event.currentTarget.getBoundingClientRect()
-    return spotAt(shape, event.clientX - box.left, event.clientY - box.top)
+    return mapPositionAt(shape, event.clientX - box.left, event.clientY - box.top)
   }
-  const guestAt = (of: Spot | null) => {
+  const guestAt = (of: MapPosition | null) => {
     const cell = of && of.cell !== null ? shape.frames[of.frame]?.cells[of.cell] : undefined
     return cell?.guests.length === 1 ? cell.guests[0] : undefined
   }
@@ -170,7 +170,7 @@ const variants = [
 ] as const
 
 /** Draws all guests as about a dozen SVG paths. Pointer events pass through to the frames. */
-const CellLayer = memo(function CellLayer({ shape }: { shape: MapShape }) {
+const CellLayer = memo(function CellLayer({ shape }: { shape: MapLayout }) {
   const drawn = useMemo(() => drawCells(shape), [shape])
   const tiny = (shape.frames[0]?.grid.size ?? 0) < 9
   return (
@@ -183,7 +183,7 @@ const CellLayer = memo(function CellLayer({ shape }: { shape: MapShape }) {
 })
 
 /** The caption that names the highlighted cell. Its space is always reserved, so that the layout does not shift. */
-function MapReadout({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
+function MapReadout({ shape, spot }: { shape: MapLayout; spot: MapPosition | null }) {
   const t = useT()
   const cluster = useClusterId()
   const frame = spot ? shape.frames[spot.frame] : undefined
@@ -197,7 +197,11 @@ function MapReadout({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
       )}
     >
       <p className="max-w-[110ch]" aria-live="polite">
-        {cell && frame ? sayCell(cell, frame.node.name, t) : frame ? sayFrame(frame, t) : t('overview:mapHint')}
+        {cell && frame
+          ? describeMapCell(cell, frame.node.name, t)
+          : frame
+            ? describeNodeFrame(frame, t)
+            : t('overview:mapHint')}
       </p>
       {guest && (
         <Link

@@ -1,18 +1,18 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { KeyboardEvent } from 'react'
-import { guestName, guestState, nodeState, useClusterId, useOwnFindings } from '../cluster/index.ts'
+import { guestName, guestStateDisplay, nodeStateDisplay, useClusterId, useFindingsBySubject } from '../cluster/index.ts'
 import { formatCount, formatPercent } from '../format/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { cx, inSentence, Mark } from '../ui/index.ts'
+import { cx, sanitizeInlineName, StatusIcon } from '../ui/index.ts'
 import { fitText, textWidth } from './fit-text.ts'
-import { isGone } from './ground.ts'
-import { memoryShare, percentOrUnknown, sayFrame, sayNode } from './say.ts'
-import { cellOrigin, type Detail, type Frame } from './shape.ts'
-import { Tank, TankBar } from './Tank.tsx'
+import { isNodeUnreachable } from './ground.ts'
+import { memoryShare, percentOrUnknown, describeNodeFrame, describeNodeState } from './say.ts'
+import { cellOrigin, type MapDetailLevel, type NodeFrame } from './shape.ts'
+import { StorageGauge, StorageGaugeBar } from './Tank.tsx'
 
-type Props = { frame: Frame; detail: Detail; onKey: (event: KeyboardEvent) => void; onFocus: () => void }
+type Props = { frame: NodeFrame; detail: MapDetailLevel; onKey: (event: KeyboardEvent) => void; onFocus: () => void }
 
 const walls = {
   well: 'stroke-line-control',
@@ -21,11 +21,11 @@ const walls = {
   maintained: 'stroke-frozen stroke-[1.5] [stroke-dasharray:1_3]',
 }
 
-export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
+export function NodeFrameDrawing({ frame, detail, onKey, onFocus }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { node, x, y, width, height } = frame
-  const gone = isGone(frame)
+  const gone = isNodeUnreachable(frame)
   const variant = gone ? 'gone' : node.state !== 'online' ? 'away' : node.maintenance ? 'maintained' : 'well'
   return (
     <>
@@ -43,14 +43,14 @@ export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
         {detail === 'named' && <NamedCells frame={frame} />}
         {detail === 'named' &&
           frame.tanks.map((storage, index) => (
-            <Tank key={storage.id} storage={storage} x={x} y={y + height + 10 + index * 30} width={width} />
+            <StorageGauge key={storage.id} storage={storage} x={x} y={y + height + 10 + index * 30} width={width} />
           ))}
       </g>
       {/* The link lies over the drawing and says all of it in a sentence; the drawing's own words would be read twice. */}
       <Link
         {...paths.node(cluster, node.name)}
         className="group outline-0 focus-visible:shadow-none"
-        aria-label={sayFrame(frame, t)}
+        aria-label={describeNodeFrame(frame, t)}
         aria-description={frame.cells.length > 0 ? t('overview:frameArrows') : undefined}
         onKeyDown={onKey}
         onFocus={onFocus}
@@ -77,11 +77,11 @@ function Wall({
   fraction,
 }: {
   x: number
-  frame: Frame
+  frame: NodeFrame
   kind: 'cpu' | 'memory'
   fraction: number | null
 }) {
-  const { tone } = useOwnFindings().meter(kind, fraction)
+  const { tone } = useFindingsBySubject().meter(kind, fraction)
   const { y, height, wall } = frame
   if (fraction === null || frame.node.stalledSince !== null)
     return <rect className="fill-[url(#hatch)]" x={x} y={y} width={wall} height={height} />
@@ -95,7 +95,7 @@ function Wall({
   )
 }
 
-function Votes({ frame }: { frame: Frame }) {
+function Votes({ frame }: { frame: NodeFrame }) {
   if (frame.votes === 0) return null
   const count = Math.min(3, frame.votes)
   const radius = frame.width > 200 ? 4.5 : 3.25
@@ -114,16 +114,16 @@ function Votes({ frame }: { frame: Frame }) {
   ))
 }
 
-function useHeadMark(frame: Frame) {
+function useHeadMark(frame: NodeFrame) {
   const t = useT()
-  const display = nodeState(frame.node, t)
+  const display = nodeStateDisplay(frame.node, t)
   const variants = new Set(frame.cells.map((cell) => cell.variant))
   if (display.mark !== 'ok') return display.mark
   const mark = variants.has('critical') ? ('critical' as const) : variants.has('warn') ? ('warn' as const) : null
   return mark
 }
 
-function NamedHead({ frame }: { frame: Frame }) {
+function NamedHead({ frame }: { frame: NodeFrame }) {
   const t = useT()
   const { node, x, y, width, wall } = frame
   const mark = useHeadMark(frame)
@@ -134,15 +134,15 @@ function NamedHead({ frame }: { frame: Frame }) {
           cpu: percentOrUnknown(node.cpu, t),
           memory: percentOrUnknown(memoryShare(node), t),
         })
-      : sayNode(frame, t)
+      : describeNodeState(frame, t)
   const room = width - wall * 2 - 24
-  const name = fitText(inSentence(node.name, 40), room * 0.45, 15)
+  const name = fitText(sanitizeInlineName(node.name, 40), room * 0.45, 15)
   const roomForCaption = room - (mark ? 18 : 0) - textWidth(name, 15) - 8
   return (
     <>
       {mark && (
         <g transform={`translate(${left} ${y + 15.5})`}>
-          <Mark name={mark} />
+          <StatusIcon name={mark} />
         </g>
       )}
       <text className="text-[15px] font-semibold normal-nums" x={left + (mark ? 18 : 0)} y={y + 26}>
@@ -155,7 +155,7 @@ function NamedHead({ frame }: { frame: Frame }) {
   )
 }
 
-function FootLabel({ frame }: { frame: Frame }) {
+function FootLabel({ frame }: { frame: NodeFrame }) {
   const { node, x, y, width, height } = frame
   const mark = useHeadMark(frame)
   const fullest = frame.tanks[0]
@@ -164,14 +164,14 @@ function FootLabel({ frame }: { frame: Frame }) {
   const count = gone ? '' : frame.hidden ? '?' : formatCount(frame.guests.length)
   return (
     <>
-      {fullest && <TankBar storage={fullest} x={x} y={y + height + 4} width={width} height={3} />}
+      {fullest && <StorageGaugeBar storage={fullest} x={x} y={y + height + 4} width={width} height={3} />}
       {mark && (
         <g transform={`translate(${x} ${line - 10})`}>
-          <Mark name={mark} size={11} />
+          <StatusIcon name={mark} size={11} />
         </g>
       )}
       <text className="font-medium normal-nums" x={x + (mark ? 15 : 0)} y={line}>
-        {fitText(inSentence(node.name, 40), width - (mark ? 15 : 0) - count.length * 7 - 4, 12)}
+        {fitText(sanitizeInlineName(node.name, 40), width - (mark ? 15 : 0) - count.length * 7 - 4, 12)}
       </text>
       {count !== '' && (
         <text className="fill-ink-3" x={x + width} y={line} textAnchor="end">
@@ -185,7 +185,7 @@ function FootLabel({ frame }: { frame: Frame }) {
 const captionClasses = { critical: 'fill-critical', warn: 'fill-warn', other: 'fill-ink-3' }
 
 /** Draws a name and one value beside each cell, where there is room. */
-function NamedCells({ frame }: { frame: Frame }) {
+function NamedCells({ frame }: { frame: NodeFrame }) {
   const t = useT()
   const { grid } = frame
   const room = grid.stepX - grid.size - 16
@@ -216,7 +216,7 @@ function NamedCells({ frame }: { frame: Frame }) {
 }
 
 function factOf(guest: GuestRow, t: T): string {
-  const display = guestState(guest, t)
+  const display = guestStateDisplay(guest, t)
   const runs = guest.state === 'running' && guest.unknown === null && guest.cpu !== null
   return `${guest.id} · ${runs && guest.cpu !== null ? formatPercent(guest.cpu) : display.word}`
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { ClusterData } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { Empty, Section, Segmented } from '../ui/index.ts'
+import { EmptyState, Section, Segmented } from '../ui/index.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { MapTable } from './MapTable.tsx'
 
@@ -27,7 +27,7 @@ export function MapSection({ clusterData }: { clusterData: ClusterData }) {
       action={<Segmented label={t('overview:mapSwitch')} value={view} options={options} onChange={setView} />}
     >
       <div ref={ref} className="min-h-32">
-        {clusterData.nodes.length === 0 && <Empty title={t('overview:mapNone')} />}
+        {clusterData.nodes.length === 0 && <EmptyState title={t('overview:mapNone')} />}
         {clusterData.nodes.length > 0 && view === 'table' && <MapTable clusterData={clusterData} />}
         {clusterData.nodes.length > 0 && view === 'map' && width > 0 && (
           <ClusterMap clusterData={clusterData} busy={busy} width={width} />

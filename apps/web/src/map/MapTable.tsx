@@ -8,11 +8,11 @@ import {
   type ClusterData,
   useClusterId,
 } from '../cluster/index.ts'
-import { formatCount, percentFigure } from '../format/index.ts'
+import { formatCount, percentQuantity } from '../format/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { type Column, cx, DataTable, FigureText, Quote } from '../ui/index.ts'
-import { memoryShare, sayCounts, sayHidden } from './say.ts'
+import { type Column, cx, DataTable, QuantityText, UntrustedText } from '../ui/index.ts'
+import { memoryShare, describeGuestCounts, hiddenGuestsNote } from './say.ts'
 import type { NodeRow } from '@steward/contracts'
 
 /** `hidden`: guests may be there that this user may not see. */
@@ -59,7 +59,7 @@ function toColumns(t: T, cluster: string): Column<Line>[] {
       sortBy: ({ node }) => node.name,
       cell: ({ node }) => (
         <Link {...paths.node(cluster, node.name)}>
-          <Quote text={node.name} max={63} />
+          <UntrustedText text={node.name} max={63} />
         </Link>
       ),
     },
@@ -72,8 +72,8 @@ function toColumns(t: T, cluster: string): Column<Line>[] {
       sortBy: ({ counts }) => counts.all,
       cell: ({ counts, hidden }) => (
         <>
-          <span className="sm:hidden">{hidden ? sayHidden(t) : sayCounts(counts, t)}</span>
-          <span className="max-sm:hidden" title={hidden ? sayHidden(t) : undefined}>
+          <span className="sm:hidden">{hidden ? hiddenGuestsNote(t) : describeGuestCounts(counts, t)}</span>
+          <span className="max-sm:hidden" title={hidden ? hiddenGuestsNote(t) : undefined}>
             {hidden ? '?' : formatCount(counts.all - counts.templates)}
           </span>
         </>
@@ -116,6 +116,6 @@ const load = (id: string, head: string, of: (line: Line) => number | null): Colu
   sortBy: of,
   cell: (line) => {
     const fraction = of(line)
-    return <FigureText quantity={fraction === null ? null : percentFigure(fraction)} />
+    return <QuantityText quantity={fraction === null ? null : percentQuantity(fraction)} />
   },
 })

@@ -2,15 +2,25 @@ import type { GuestRow } from '@steward/contracts'
 import { isInError } from '../cluster/index.ts'
 
 /** How a guest's cell is drawn. Running guests have three shades, by load. */
-export type CellLook = 'low' | 'mid' | 'high' | 'busy' | 'stopped' | 'off' | 'paused' | 'unknown' | 'warn' | 'critical'
+export type CellVariant =
+  | 'low'
+  | 'mid'
+  | 'high'
+  | 'busy'
+  | 'stopped'
+  | 'off'
+  | 'paused'
+  | 'unknown'
+  | 'warn'
+  | 'critical'
 
 /** One guest, or several when there is no room for each. */
-export type Cell = { guests: readonly GuestRow[]; variant: CellLook; lock: boolean; task: boolean }
+export type MapCell = { guests: readonly GuestRow[]; variant: CellVariant; lock: boolean; task: boolean }
 
 const someLoad = 0.12
 const muchLoad = 0.6
 
-export function lookOf(guest: GuestRow): CellLook {
+export function cellVariantOf(guest: GuestRow): CellVariant {
   if (guest.unknown !== null || guest.state === 'unknown') return 'unknown'
   if (isInError(guest)) return 'critical'
   switch (guest.state) {
@@ -32,11 +42,11 @@ export function lookOf(guest: GuestRow): CellLook {
   }
 }
 
-const isTrouble = (variant: CellLook) => variant === 'critical' || variant === 'warn'
+const isTrouble = (variant: CellVariant) => variant === 'critical' || variant === 'warn'
 
-const toCell = (guest: GuestRow, busy: ReadonlySet<string>): Cell => ({
+const toCell = (guest: GuestRow, busy: ReadonlySet<string>): MapCell => ({
   guests: [guest],
-  variant: lookOf(guest),
+  variant: cellVariantOf(guest),
   lock: guest.lock !== null,
   task: busy.has(guest.id),
 })
@@ -45,12 +55,12 @@ const toCell = (guest: GuestRow, busy: ReadonlySet<string>): Cell => ({
  * Turns a node's guests into cells, ordered by VMID so that each keeps its position. When several guests share a cell,
  * the groups stay fixed; a guest with a problem moves to its own cell at the end.
  */
-export function toCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, perCell: number): Cell[] {
+export function toMapCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, perCell: number): MapCell[] {
   if (perCell === 1) return guests.map((guest) => toCell(guest, busy))
-  const cells: Cell[] = []
-  const apart: Cell[] = []
+  const cells: MapCell[] = []
+  const apart: MapCell[] = []
   for (let from = 0; from < guests.length; from += perCell) {
-    const group: Cell[] = []
+    const group: MapCell[] = []
     for (const guest of guests.slice(from, from + perCell)) {
       const cell = toCell(guest, busy)
       ;(isTrouble(cell.variant) ? apart : group).push(cell)
@@ -60,8 +70,8 @@ export function toCells(guests: readonly GuestRow[], busy: ReadonlySet<string>, 
   return [...cells, ...apart]
 }
 
-function together(group: readonly Cell[]): Cell {
-  const counts = new Map<CellLook, number>()
+function together(group: readonly MapCell[]): MapCell {
+  const counts = new Map<CellVariant, number>()
   for (const { variant } of group) counts.set(variant, (counts.get(variant) ?? 0) + 1)
   const variant = [...counts].reduce((most, next) => (next[1] > most[1] ? next : most))[0]
   return {

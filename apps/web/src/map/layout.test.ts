@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { testGuest, testNode, testQuorum, testStorage } from '../cluster/testing/world.ts'
-import { toCells } from './cells.ts'
-import { layOut } from './layout.ts'
+import { toMapCells } from './cells.ts'
+import { layOutMap } from './layout.ts'
 import { drawCells } from './paths.ts'
-import { cellOrigin, type MapInput, spotAt } from './shape.ts'
+import { cellOrigin, type MapInput, mapPositionAt } from './shape.ts'
 
 const nobody = new Set<string>()
 
@@ -30,7 +30,7 @@ test.each([
   [32, 5000, 358],
   [32, 5000, 288],
 ])('%i nodes with %i guests fit into %i px', (nodes, guests, width) => {
-  const shape = layOut(world(nodes, guests, width))
+  const shape = layOutMap(world(nodes, guests, width))
   expect(shape.frames).toHaveLength(nodes)
   expect(shape.height).toBeLessThan(1000)
   let drawn = 0
@@ -45,26 +45,26 @@ test.each([
 })
 
 test('detail falls away by room: names, one cell a guest, several', () => {
-  expect(layOut(world(3, 15, 1166)).detail).toBe('named')
-  expect(layOut(world(32, 5000, 1166))).toMatchObject({ detail: 'cells', perCell: 1 })
-  expect(layOut(world(32, 5000, 358)).perCell).toBeGreaterThan(1)
+  expect(layOutMap(world(3, 15, 1166)).detail).toBe('named')
+  expect(layOutMap(world(32, 5000, 1166))).toMatchObject({ detail: 'cells', perCell: 1 })
+  expect(layOutMap(world(32, 5000, 358)).perCell).toBeGreaterThan(1)
 })
 
 test('every cell is found again by arithmetic', () => {
-  const shape = layOut(world(8, 300, 1166))
+  const shape = layOutMap(world(8, 300, 1166))
   for (const [frameIndex, frame] of shape.frames.entries())
     for (const index of frame.cells.keys()) {
       const { x, y } = cellOrigin(frame.grid, index)
-      expect(spotAt(shape, x + 1, y + 1)).toEqual({ frame: frameIndex, cell: index })
+      expect(mapPositionAt(shape, x + 1, y + 1)).toEqual({ frame: frameIndex, cell: index })
     }
-  expect(spotAt(shape, -50, -50)).toBeNull()
+  expect(mapPositionAt(shape, -50, -50)).toBeNull()
 })
 
 test('a guest keeps its position, and one with a problem gets its own cell', () => {
   const guests = Array.from({ length: 20 }, (_, index) => testGuest(100 + index))
-  const before = toCells(guests, nobody, 5)
+  const before = toMapCells(guests, nobody, 5)
   const sick = guests.map((guest, index) => (index === 7 ? { ...guest, state: 'io-error' as const } : guest))
-  const after = toCells(sick, nobody, 5)
+  const after = toMapCells(sick, nobody, 5)
   expect(before).toHaveLength(4)
   expect(after).toHaveLength(5)
   expect(after.at(-1)).toMatchObject({ variant: 'critical', guests: [{ id: '107' }] })
@@ -73,7 +73,7 @@ test('a guest keeps its position, and one with a problem gets its own cell', () 
 })
 
 test('thousands of guests are a handful of paths', () => {
-  const paths = drawCells(layOut(world(32, 5000, 1166)))
+  const paths = drawCells(layOutMap(world(32, 5000, 1166)))
   expect(Object.values(paths).filter((path) => path !== '')).toHaveLength(1)
 })
 
@@ -83,11 +83,11 @@ test('a split is a gap in the ground, and a node that is gone breaks it', () => 
     { node: 'node01', quorate: true, online: ['node01', 'node02'], readAt: 1, notAsked: null },
     { node: 'node03', quorate: false, online: ['node03'], readAt: 1, notAsked: null },
   ]
-  const { grounds } = layOut({ ...input, quorum: testQuorum({ state: 'split', views }) })
+  const { grounds } = layOutMap({ ...input, quorum: testQuorum({ state: 'split', views }) })
   const [first, second, third] = grounds
   expect(first?.to).toBe(second?.from)
   expect(third?.from).toBeGreaterThan((second?.to ?? 0) + 10)
-  const dead = layOut({
+  const dead = layOutMap({
     ...input,
     nodes: [testNode('node01'), testNode('node02', { state: 'offline' }), testNode('node03')],
   })
@@ -96,7 +96,10 @@ test('a split is a gap in the ground, and a node that is gone breaks it', () => 
 
 test('templates are not cells', () => {
   const input = world(1, 3, 800)
-  const { frames } = layOut({ ...input, guests: [...input.guests, testGuest(900, { node: 'node01', template: true })] })
+  const { frames } = layOutMap({
+    ...input,
+    guests: [...input.guests, testGuest(900, { node: 'node01', template: true })],
+  })
   expect(frames[0]?.cells).toHaveLength(3)
 })
 
@@ -104,7 +107,7 @@ test('a node without the permission to see it is not said to have no guests', ()
   const input = world(3, 3, 1166)
   const blind = input.nodes.map((node) => ({ ...node, unknown: 'no-right' as const }))
   const [first, ...others] = input.guests
-  const hidden = (more: Partial<MapInput>) => layOut({ ...input, ...more }).frames.map((frame) => frame.hidden)
+  const hidden = (more: Partial<MapInput>) => layOutMap({ ...input, ...more }).frames.map((frame) => frame.hidden)
   expect(hidden({})).toEqual([false, false, false])
   expect(hidden({ guests: others })).toEqual([false, false, false])
   expect(hidden({ nodes: blind, guests: first ? [first] : [] })).toEqual([false, true, true])

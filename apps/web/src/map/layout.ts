@@ -1,9 +1,9 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { type FoldedStorage, foldStorages, mayHideGuests } from '../cluster/index.ts'
+import { type DistinctStorage, mergeSharedStorages, mayHideGuests } from '../cluster/index.ts'
 import { sortRows } from '../ui/index.ts'
-import { toCells } from './cells.ts'
-import { drawGround } from './ground.ts'
-import type { Frame, Grid, MapInput, MapShape } from './shape.ts'
+import { toMapCells } from './cells.ts'
+import { layOutMembershipLine } from './ground.ts'
+import type { NodeFrame, CellGrid, MapInput, MapLayout } from './shape.ts'
 
 /** The dimensions of a map layout, chosen for the available width. */
 type Plan = {
@@ -23,18 +23,18 @@ type Plan = {
   foot: number
 }
 
-type Homed = { node: NodeRow; guests: readonly GuestRow[]; tanks: readonly FoldedStorage[] }
+type Homed = { node: NodeRow; guests: readonly GuestRow[]; tanks: readonly DistinctStorage[] }
 
 const above = 12
-export const tankHeight = 30
+export const storageGaugeHeight = 30
 
 /** Computes the map's layout from the cluster data and the measured width. Detail is dropped only for lack of room. */
-export function layOut(input: MapInput): MapShape {
+export function layOutMap(input: MapInput): MapLayout {
   const homes = toHomes(input)
-  const plan = choosePlan(homes, input.width)
-  const shared = foldStorages(input.storages).filter((storage) => storage.shared)
+  const plan = chooseMapDimensions(homes, input.width)
+  const shared = mergeSharedStorages(input.storages).filter((storage) => storage.shared)
   const shown = shared.length <= 6 ? shared : []
-  const frames: Frame[] = []
+  const frames: NodeFrame[] = []
   let y = 0
   for (let from = 0; from < homes.length; from += plan.perRow) {
     const row = homes.slice(from, from + plan.perRow)
@@ -47,10 +47,10 @@ export function layOut(input: MapInput): MapShape {
   return {
     detail: plan.detail,
     width: input.width,
-    height: y + Math.ceil(shown.length / perLine) * tankHeight + (shown.length > 0 ? 8 : 0),
+    height: y + Math.ceil(shown.length / perLine) * storageGaugeHeight + (shown.length > 0 ? 8 : 0),
     perCell: plan.perCell,
     frames,
-    grounds: drawGround(frames, input.quorum, { gap: plan.gap, width: input.width }),
+    grounds: layOutMembershipLine(frames, input.quorum, { gap: plan.gap, width: input.width }),
     shared: shown,
     sharedTop: y + 8,
   }
@@ -62,7 +62,7 @@ function toHomes({ nodes, guests, storages }: MapInput): Homed[] {
     (guest) => guest.node,
   )
   const local = Map.groupBy(
-    foldStorages(storages).filter((storage) => !storage.shared),
+    mergeSharedStorages(storages).filter((storage) => !storage.shared),
     (storage) => storage.node,
   )
   return sortRows(nodes, (node) => node.name, false).map((node) => ({
@@ -76,12 +76,12 @@ const rowsOf = (home: Homed, plan: Plan) => Math.max(2, Math.ceil(cellCount(home
 
 /** Slightly more than needed for the groups, as guests with problems get cells of their own. */
 const cellCount = (home: Homed, perCell: number) =>
-  perCell === 1 ? home.guests.length : toCells(home.guests, nobody, perCell).length
+  perCell === 1 ? home.guests.length : toMapCells(home.guests, nobody, perCell).length
 const nobody: ReadonlySet<string> = new Set()
 
 const bodyHeight = (home: Homed, plan: Plan) => plan.head + rowsOf(home, plan) * plan.stepY + plan.pad
 
-export function choosePlan(homes: readonly Homed[], width: number): Plan {
+export function chooseMapDimensions(homes: readonly Homed[], width: number): Plan {
   const named = namedPlan(homes, width)
   if (named) return named
   const budget = width < 640 ? 680 : width < 1000 ? 740 : 640
@@ -129,7 +129,7 @@ function namedPlan(homes: readonly Homed[], width: number): Plan | null {
     stepX: inner / cols,
     stepY: 36,
     size: 15,
-    foot: 12 + tanks * tankHeight + (stacked ? 12 : 4),
+    foot: 12 + tanks * storageGaugeHeight + (stacked ? 12 : 4),
   }
   return Math.ceil(most / cols) * plan.stepY <= 520 ? plan : null
 }
@@ -166,13 +166,13 @@ function cellsPlan(nodes: number, width: number, perCell: number, step: number):
 
 type At = { plan: Plan; input: MapInput; x: number; base: number }
 
-function toFrame(home: Homed, { plan, input, x, base }: At): Frame {
+function toFrame(home: Homed, { plan, input, x, base }: At): NodeFrame {
   const height = bodyHeight(home, plan)
   const y = base - height
   const vote = input.quorum.votes.find((one) => one.node === home.node.name)
   const used =
     plan.detail === 'named' ? plan.width - plan.wall * 2 - 24 : plan.cols * plan.stepX - (plan.stepX - plan.size)
-  const grid: Grid = {
+  const grid: CellGrid = {
     left: plan.detail === 'named' ? x + plan.wall + 12 : x + (plan.width - used) / 2,
     top: y + plan.head,
     cols: Math.max(1, plan.cols),
@@ -189,7 +189,7 @@ function toFrame(home: Homed, { plan, input, x, base }: At): Frame {
     height,
     wall: plan.wall,
     grid,
-    cells: toCells(home.guests, input.busy, plan.perCell),
+    cells: toMapCells(home.guests, input.busy, plan.perCell),
     guests: home.guests,
     hidden: mayHideGuests(home.node, input),
     votes: vote?.votes ?? 0,

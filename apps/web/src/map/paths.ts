@@ -1,8 +1,8 @@
-import type { CellLook } from './cells.ts'
-import { cellOrigin, type MapShape } from './shape.ts'
+import type { CellVariant } from './cells.ts'
+import { cellOrigin, type MapLayout } from './shape.ts'
 
 /** One SVG path per cell style for the whole map, whatever the number of guests. */
-export type CellPaths = Record<CellLook | 'half' | 'slit' | 'lock' | 'task', string>
+export type CellPaths = Record<CellVariant | 'half' | 'slit' | 'lock' | 'task', string>
 
 const empty = (): CellPaths => ({
   low: '',
@@ -23,7 +23,7 @@ const empty = (): CellPaths => ({
 
 const r = (value: number) => Math.round(value * 10) / 10
 
-export function drawCells(shape: MapShape): CellPaths {
+export function drawCells(shape: MapLayout): CellPaths {
   const paths = empty()
   for (const frame of shape.frames) {
     const { size } = frame.grid
@@ -42,7 +42,7 @@ export function drawCells(shape: MapShape): CellPaths {
 
 const box = (x: number, y: number, size: number) => `M${r(x)} ${r(y)}h${r(size)}v${r(size)}h${r(-size)}z`
 
-function outlineOf(variant: CellLook, x: number, y: number, size: number): string {
+function outlineOf(variant: CellVariant, x: number, y: number, size: number): string {
   switch (variant) {
     case 'off':
       return `M${r(x + size * 0.15)} ${r(y + size / 2)}h${r(size * 0.7)}`

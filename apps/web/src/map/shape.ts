@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, QuorumStatus, StorageRow } from '@steward/contracts'
-import type { FoldedStorage } from '../cluster/index.ts'
-import type { Cell } from './cells.ts'
+import type { DistinctStorage } from '../cluster/index.ts'
+import type { MapCell } from './cells.ts'
 
 export type MapInput = {
   nodes: readonly NodeRow[]
@@ -13,46 +13,46 @@ export type MapInput = {
 }
 
 /** `named`: each guest with its name; `cells`: cells only, as large as there is room. */
-export type Detail = 'named' | 'cells'
+export type MapDetailLevel = 'named' | 'cells'
 
 /** Where a frame's cells lie: cell i is in column i % cols and row i / cols. */
-export type Grid = { left: number; top: number; cols: number; stepX: number; stepY: number; size: number }
+export type CellGrid = { left: number; top: number; cols: number; stepX: number; stepY: number; size: number }
 
-export type Frame = {
+export type NodeFrame = {
   node: NodeRow
   x: number
   y: number
   width: number
   height: number
   wall: number
-  grid: Grid
-  cells: readonly Cell[]
+  grid: CellGrid
+  cells: readonly MapCell[]
   /** The node's guests without templates, for its description. */
   guests: readonly GuestRow[]
   /** Whether the node may have guests that this user cannot see. */
   hidden: boolean
   votes: number
   present: boolean | null
-  tanks: readonly FoldedStorage[]
+  tanks: readonly DistinctStorage[]
 }
 
-export type Ground = { from: number; to: number; y: number; gone: boolean }
+export type MembershipSegment = { from: number; to: number; y: number; gone: boolean }
 
-export type MapShape = {
-  detail: Detail
+export type MapLayout = {
+  detail: MapDetailLevel
   width: number
   height: number
   perCell: number
-  frames: readonly Frame[]
-  grounds: readonly Ground[]
-  shared: readonly FoldedStorage[]
+  frames: readonly NodeFrame[]
+  grounds: readonly MembershipSegment[]
+  shared: readonly DistinctStorage[]
   sharedTop: number
 }
 
-export type Spot = { frame: number; cell: number | null }
+export type MapPosition = { frame: number; cell: number | null }
 
 /** Finds the guest at a point by arithmetic, instead of using thousands of elements with listeners. */
-export function spotAt(shape: MapShape, x: number, y: number): Spot | null {
+export function mapPositionAt(shape: MapLayout, x: number, y: number): MapPosition | null {
   const frame = shape.frames.findIndex(
     (one) => x >= one.x - 4 && x < one.x + one.width + 4 && y >= one.y - 6 && y < one.y + one.height + 40,
   )
@@ -66,6 +66,6 @@ export function spotAt(shape: MapShape, x: number, y: number): Spot | null {
   return { frame, cell: inside ? cell : null }
 }
 
-export function cellOrigin({ left, top, cols, stepX, stepY }: Grid, cell: number): { x: number; y: number } {
+export function cellOrigin({ left, top, cols, stepX, stepY }: CellGrid, cell: number): { x: number; y: number } {
   return { x: left + (cell % cols) * stepX, y: top + Math.floor(cell / cols) * stepY }
 }

@@ -1,12 +1,12 @@
 import { chooseLocale, isLocale, type Locale } from '@steward/messages'
 import { createContext, type ReactNode, use, useCallback, useMemo, useState } from 'react'
 import type { T } from './i18n.ts'
-import { loadPageTexts, loadTexts } from './load-texts.ts'
+import { loadPageStrings, loadStartupStrings } from './load-texts.ts'
 
 const storageKey = 'steward.locale'
 
 /** The initial language: the user's stored choice, or else the browser's. */
-export function firstLocale(): Locale {
+export function initialLocale(): Locale {
   const chosen = remembered()
   return isLocale(chosen) ? chosen : chooseLocale(navigator.languages)
 }
@@ -27,7 +27,7 @@ export function LocaleProvider({ first, children }: { first: { locale: Locale; t
   const [now, setNow] = useState(first)
   const speak = useCallback((locale: Locale) => {
     // Load the strings of all pages, because any of them may be open.
-    void Promise.all([loadTexts(locale), loadPageTexts(locale)]).then(([t]) => {
+    void Promise.all([loadStartupStrings(locale), loadPageStrings(locale)]).then(([t]) => {
       document.documentElement.lang = locale
       try {
         localStorage.setItem(storageKey, locale)
@@ -41,10 +41,10 @@ export function LocaleProvider({ first, children }: { first: { locale: Locale; t
   return <SpeechContext value={speech}>{children}</SpeechContext>
 }
 
-export function useSpeech(): Speech {
+export function useLocale(): Speech {
   const speech = use(SpeechContext)
   if (!speech) throw new Error('LocaleProvider is missing')
   return speech
 }
 
-export const useT = (): T => useSpeech().t
+export const useT = (): T => useLocale().t

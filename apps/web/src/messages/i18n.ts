@@ -1,5 +1,5 @@
 import type { Locale } from '@steward/messages'
-import { addTexts, createI18n, type TextTree } from '@steward/messages/i18n'
+import { addStrings, createI18n, type StringTree } from '@steward/messages/i18n'
 import type { TFunction } from 'i18next'
 import type { apiReference } from './en/api-reference.ts'
 import type { channel } from './en/channel.ts'
@@ -42,12 +42,12 @@ const instance = createI18n((area, key) => {
 })
 
 /** Registers a language with i18next and returns its translation function. */
-export function teach(locale: Locale, texts: TextTree): T {
-  addTexts(instance, locale, texts)
+export function registerLocale(locale: Locale, texts: StringTree): T {
+  addStrings(instance, locale, texts)
   return instance.getFixedT<readonly ['common', ...Area[]]>(locale, ['common', ...areas])
 }
 
 /** Adds more namespaces to a language that is already registered. */
-export function learn(locale: Locale, texts: TextTree): void {
-  addTexts(instance, locale, texts)
+export function addLocaleStrings(locale: Locale, texts: StringTree): void {
+  addStrings(instance, locale, texts)
 }

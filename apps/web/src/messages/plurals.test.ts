@@ -1,6 +1,6 @@
 import { en as rules } from '@steward/diagnostics/messages/en'
 import { en as runs } from '@steward/runbooks/messages/en'
-import type { TextTree } from '@steward/messages/i18n'
+import type { StringTree } from '@steward/messages/i18n'
 import { pluralParameter } from '@steward/messages/plurals'
 import { expect, test } from 'vitest'
 import { channel } from './en/channel.ts'
@@ -11,7 +11,7 @@ import { run } from './en/run.ts'
 import { en } from './en/texts.ts'
 import { versions } from './en/versions.ts'
 
-const texts: TextTree = { ...en, ...pages, channel, history, quorum, run, versions, ...rules, ...runs }
+const texts: StringTree = { ...en, ...pages, channel, history, quorum, run, versions, ...rules, ...runs }
 
 /** Between a value and a word that ends in "s", these show that the value is a name: "{{node}} is", "{{name}} as". */
 const afterNames = new Set(

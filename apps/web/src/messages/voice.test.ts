@@ -1,6 +1,6 @@
 import { locales } from '@steward/messages'
-import { bannedIn } from '@steward/messages/banned-words'
-import type { TextTree } from '@steward/messages/i18n'
+import { findBannedWords } from '@steward/messages/banned-words'
+import type { StringTree } from '@steward/messages/i18n'
 import { en as rules } from '@steward/diagnostics/messages/en'
 import { zhCN as chineseRules } from '@steward/diagnostics/messages/zh-CN'
 import { en as runs } from '@steward/runbooks/messages/en'
@@ -21,7 +21,7 @@ import { run as chineseRun } from './zh-CN/run.ts'
 import { zhCN } from './zh-CN/texts.ts'
 import { versions as chineseVersions } from './zh-CN/versions.ts'
 
-const texts: Readonly<Record<(typeof locales)[number], TextTree>> = {
+const texts: Readonly<Record<(typeof locales)[number], StringTree>> = {
   en: { ...en, ...pages, apiReference, channel, quorum, run, versions, ...rules, ...runs },
   'zh-CN': {
     ...zhCN,
@@ -43,7 +43,7 @@ describe.each(locales)('every text in %s', (locale) => {
 
   test('speaks as PVE does', () => {
     expect(all.length).toBeGreaterThan(2000)
-    expect(all.flatMap(([key, text]) => bannedIn(locale, text).map((fault) => `${key} ${fault}`))).toEqual([])
+    expect(all.flatMap(([key, text]) => findBannedWords(locale, text).map((fault) => `${key} ${fault}`))).toEqual([])
   })
 
   // The reason is shown after "Cannot be undone".

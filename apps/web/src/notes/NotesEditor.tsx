@@ -5,11 +5,11 @@ import { api, invalidate, useSubmit } from '../api/index.ts'
 import { FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { isHarmless, isOver, newKey, toSearch } from '../runs/index.ts'
-import { AreaField, Button, Notice, Quote } from '../ui/index.ts'
-import type { NotesOf } from './NotesSection.tsx'
+import { isHarmless, isRunFinished, newIdempotencyKey, toPlanSearch } from '../runs/index.ts'
+import { TextAreaField, Button, Notice, UntrustedText } from '../ui/index.ts'
+import type { NotesOwner } from './NotesSection.tsx'
 
-type Props = { of: NotesOf; notes: string; onClose: () => void; onChanged: () => void }
+type Props = { of: NotesOwner; notes: string; onClose: () => void; onChanged: () => void }
 
 const askAgainMs = 400
 
@@ -32,12 +32,15 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
       setOther(true)
       return onChanged()
     }
-    if (!isHarmless(plan)) return router.navigate(paths.planRun(cluster, toSearch(runRequest)))
-    const { id } = await api.startRun({ params: { cluster }, body: { ...runRequest, hash: plan.hash, key: newKey() } })
+    if (!isHarmless(plan)) return router.navigate(paths.planRun(cluster, toPlanSearch(runRequest)))
+    const { id } = await api.startRun({
+      params: { cluster },
+      body: { ...runRequest, hash: plan.hash, key: newIdempotencyKey() },
+    })
     for (;;) {
       const run = await api.readRun({ params: { cluster, run: String(id) } })
       if (run.state === 'succeeded') break
-      if (isOver(run) || run.state !== 'running') return router.navigate(paths.run(cluster, id))
+      if (isRunFinished(run) || run.state !== 'running') return router.navigate(paths.run(cluster, id))
       await new Promise((done) => setTimeout(done, askAgainMs))
     }
     await invalidate('listRuns')
@@ -57,7 +60,7 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
         if (!submit.busy) submit.run()
       }}
     >
-      <AreaField
+      <TextAreaField
         label={t('guest:notes')}
         hint={t('guest:notesHint')}
         rows={10}
@@ -73,7 +76,7 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
         <Notice tone="warn">
           <p>{t('guest:notesChanged')}</p>
           <p className="max-h-40 overflow-y-auto whitespace-pre-wrap">
-            <Quote text={notes} max={2000} />
+            <UntrustedText text={notes} max={2000} />
           </p>
           <button type="button" className="link" onClick={seen}>
             {t('guest:notesOver')}

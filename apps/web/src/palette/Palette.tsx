@@ -1,15 +1,15 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
-import { usePerform } from '../actions/index.ts'
+import { usePerformAction } from '../actions/index.ts'
 import { useT } from '../messages/index.ts'
-import { Icon, IconButton, searchInput } from '../ui/index.ts'
-import { wordsOf } from './rank.ts'
-import type { Result } from './result.ts'
+import { Icon, IconButton, searchInputClass } from '../ui/index.ts'
+import { splitSearchTerms } from './rank.ts'
+import type { SearchResult } from './result.ts'
 import { ResultRow } from './ResultRow.tsx'
 import { useSearch } from './use-search.ts'
 
 export function Palette({ onClose }: { onClose: () => void }) {
   const t = useT()
-  const { perform } = usePerform()
+  const { perform } = usePerformAction()
   const [typed, setTyped] = useState('')
   const [verb, setVerb] = useState<{ id: string; label: string } | null>(null)
   const [at, setAt] = useState(0)
@@ -33,7 +33,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
     setAt(0)
     input.current?.focus()
   }
-  const go = (result: Result | undefined) => {
+  const go = (result: SearchResult | undefined) => {
     if (!result || result.off) return
     const { name, also, target } = result
     if ('verb' in target) return restart({ id: target.verb, label: also[0] ?? name })
@@ -75,7 +75,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
         )}
         <input
           ref={input}
-          className={searchInput}
+          className={searchInputClass}
           role="combobox"
           aria-expanded="true"
           aria-controls={`${id}list`}
@@ -115,7 +115,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
                   key={result.key}
                   id={`${id}${index}`}
                   result={result}
-                  terms={wordsOf(typed)}
+                  terms={splitSearchTerms(typed)}
                   isChosen={index === chosen}
                   onPoint={() => setAt(index)}
                   onGo={() => go(result)}

@@ -1,9 +1,9 @@
 import { cleanText, cx, Icon } from '../ui/index.ts'
-import type { Result } from './result.ts'
+import type { SearchResult } from './result.ts'
 
 type Props = {
   id: string
-  result: Result
+  result: SearchResult
   terms: readonly string[]
   isChosen: boolean
   onPoint: () => void

@@ -1,6 +1,6 @@
 import { lazy } from 'react'
-import { withPageTexts } from '../messages/index.ts'
+import { withPageStrings } from '../messages/index.ts'
 
-export const loadPalette = withPageTexts(() => import('./Palette.tsx'))
+export const loadPalette = withPageStrings(() => import('./Palette.tsx'))
 /** Loaded on demand, to keep it out of the initial bundle. */
 export const Palette = lazy(() => loadPalette().then((module) => ({ default: module.Palette })))

@@ -1,18 +1,18 @@
 import type { RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
-import { createActions } from '../actions/index.ts'
+import { guestCreationActions } from '../actions/index.ts'
 import type { T } from '../messages/index.ts'
-import { paths, placesOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
-import { toSearch } from '../runs/index.ts'
+import { paths, navItemGroupsOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
+import { toPlanSearch } from '../runs/index.ts'
 import type { IconName, PageTab } from '../ui/index.ts'
-import type { Result } from './result.ts'
-import type { Source } from './things.ts'
+import type { SearchResult } from './result.ts'
+import type { SearchSource } from './things.ts'
 
-export type User = { administers: boolean; isFrozen: boolean }
+export type PaletteUser = { administers: boolean; isFrozen: boolean }
 
-function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Result[] {
+function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: PaletteUser): SearchResult[] {
   const { cluster, hasOwnGuests, offered } = context
-  const page = (name: string, icon: IconName, link: LinkOptions, kind: Result['kind'] = 'page') => ({
+  const page = (name: string, icon: IconName, link: LinkOptions, kind: SearchResult['kind'] = 'page') => ({
     kind,
     name,
     icon,
@@ -24,7 +24,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
   const run = (runbook: RunbookId, name: string, link: LinkOptions) =>
     offered.has(runbook) ? [page(name, 'plus', link, 'action')] : []
   const own = [
-    ...placesOf(cluster, hasOwnGuests)
+    ...navItemGroupsOf(cluster, hasOwnGuests)
       .flat()
       .map(({ key, icon, link }) => page(t(`shell:${key}`), icon, link)),
     setting(t('shell:language'), paths.settings()),
@@ -44,7 +44,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
     setting(t('palette:audit'), paths.audit()),
     page(t('palette:allClusters'), 'cluster', paths.clusters()),
     page(t('palette:boards'), 'board', paths.boards()),
-    ...createActions({ ...context, t }).map(({ label, icon, off, target }) => ({
+    ...guestCreationActions({ ...context, t }).map(({ label, icon, off, target }) => ({
       kind: 'action' as const,
       name: label,
       icon,
@@ -59,7 +59,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
     ...run(
       'cluster-update',
       t('updates:all'),
-      paths.planRun(cluster, toSearch({ runbook: 'cluster-update', input: {} })),
+      paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-update', input: {} })),
     ),
     ...(administers
       ? [
@@ -78,7 +78,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
 }
 
 /** The search results for pages, tabs, settings, and the actions that need no object. */
-export function pagesOf(source: Source, user: User): Result[] {
+export function pageResultsOf(source: SearchSource, user: PaletteUser): SearchResult[] {
   const translated = listIn(source.other, source, user)
   return listIn(source.context.t, source, user).map((result, index) => ({
     ...result,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Searchable, rank } from './rank.ts'
+import { type Searchable, rankSearchResults } from './rank.ts'
 
 const guest = (name: string, vmid: string, ...also: string[]): Searchable => ({
   key: vmid,
@@ -14,7 +14,7 @@ const items: Searchable[] = [
   guest('office-printer', '107', 'birch'),
   guest('nextcloud', '110', 'alder'),
 ]
-const names = (typed: string) => rank(items, typed).map(({ name }) => name)
+const names = (typed: string) => rankSearchResults(items, typed).map(({ name }) => name)
 
 test('beginning beats word beats middle', () => {
   expect(names('office')).toEqual(['office-printer', 'win11-office'])

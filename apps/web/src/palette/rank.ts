@@ -10,7 +10,7 @@ export type Searchable = {
 const kindBonus = { page: 3, node: 2, guest: 1, storage: 0, action: 4 } as const
 
 /** Splits the query into terms. Chinese needs no space between a verb and a name. */
-export const wordsOf = (typed: string): string[] =>
+export const splitSearchTerms = (typed: string): string[] =>
   typed
     .normalize('NFKC')
     .toLowerCase()
@@ -30,7 +30,7 @@ function score(text: string, word: string): number {
  * Scores an item against one term. Its id, tags, node and name in the other language count too; a complete match on
  * those counts almost as much as the name.
  */
-export function match({ name, subject = '', also }: Searchable, word: string): number {
+export function scoreSearchTerm({ name, subject = '', also }: Searchable, word: string): number {
   let best = Math.max(score(name, word), score(subject, word))
   for (const text of also) {
     const points = score(text, word)
@@ -40,11 +40,11 @@ export function match({ name, subject = '', also }: Searchable, word: string): n
 }
 
 /** The best results for all search terms: each must match the name or a secondary field. */
-export function rank<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
-  const terms = wordsOf(typed)
+export function rankSearchResults<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
+  const terms = splitSearchTerms(typed)
   if (terms.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)
   const scored = items.flatMap((item) => {
-    const points = terms.map((word) => match(item, word))
+    const points = terms.map((word) => scoreSearchTerm(item, word))
     if (points.includes(0)) return []
     return [{ item, points: points.reduce((sum, one) => sum + one) + kindBonus[item.kind] - item.name.length / 100 }]
   })

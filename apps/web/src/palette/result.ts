@@ -1,8 +1,8 @@
-import type { Target } from '../actions/index.ts'
+import type { ActionTarget } from '../actions/index.ts'
 import type { IconName } from '../ui/index.ts'
 import type { Searchable } from './rank.ts'
 
-export type Result = Searchable & {
+export type SearchResult = Searchable & {
   icon: IconName
   /** Shown directly after the name. */
   about?: string
@@ -11,8 +11,8 @@ export type Result = Searchable & {
   /** Why the action is disabled. */
   off?: string | null
   /** `verb`: the search goes on with the guests that have this action, tab or setting. */
-  target: Target | { verb: string }
+  target: ActionTarget | { verb: string }
 }
 
 /** A guest, node or storage as a search result. `more` builds its actions and tabs, lazily, for the few that match. */
-export type Thing = Result & { more?: () => (Result & { verb: string })[] }
+export type ObjectResult = SearchResult & { more?: () => (SearchResult & { verb: string })[] }

@@ -3,14 +3,14 @@ import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { guestActions } from '../actions/index.ts'
 import { testContext } from '../actions/testing/context.ts'
-import { loadPageTexts, loadTexts } from '../messages/index.ts'
-import { pagesOf } from './pages.ts'
+import { loadPageStrings, loadStartupStrings } from '../messages/index.ts'
+import { pageResultsOf } from './pages.ts'
 import { search, searchGuestsFor } from './search.ts'
-import { thingsOf, verbsOf } from './things.ts'
+import { objectResultsOf, actionResultsOf } from './things.ts'
 
-await Promise.all([loadPageTexts('en'), loadPageTexts('zh-CN')])
+await Promise.all([loadPageStrings('en'), loadPageStrings('zh-CN')])
 const nodes = ['alder', 'birch'].map((name) => ({ name, state: 'online' }) as NodeRow)
-const source = { context: { ...(await testContext('en')), nodes }, other: await loadTexts('zh-CN') }
+const source = { context: { ...(await testContext('en')), nodes }, other: await loadStartupStrings('zh-CN') }
 const jellyfin: GuestRow = {
   ...guestRow(103),
   name: 'jellyfin',
@@ -23,11 +23,11 @@ const jellyfin: GuestRow = {
   ],
   webPage: 'https://films.home.arpa/',
 }
-const things = thingsOf(
+const things = objectResultsOf(
   [jellyfin, { ...jellyfin, id: '111', vmid: 111, name: 'taxes', state: 'stopped', addresses: [], webPage: null }],
   source,
 )
-const others = [...pagesOf(source, { administers: true, isFrozen: false }), ...verbsOf(source)]
+const others = [...pageResultsOf(source, { administers: true, isFrozen: false }), ...actionResultsOf(source)]
 const first = (typed: string) => search(typed, things, others)[0]
 
 test.each([

@@ -1,5 +1,5 @@
-import { match, rank, wordsOf } from './rank.ts'
-import type { Result, Thing } from './result.ts'
+import { scoreSearchTerm, rankSearchResults, splitSearchTerms } from './rank.ts'
+import type { SearchResult, ObjectResult } from './result.ts'
 
 const shownAtMost = 14
 const expandedAtMost = 5
@@ -7,27 +7,33 @@ const expandedAtMost = 5
 const namesThing = 40
 
 /** Searches for an action, an object or both, and groups the results by kind, best first. */
-export function search(typed: string, things: readonly Thing[], others: readonly Result[]): Result[] {
-  const terms = wordsOf(typed)
+export function search(
+  typed: string,
+  things: readonly ObjectResult[],
+  others: readonly SearchResult[],
+): SearchResult[] {
+  const terms = splitSearchTerms(typed)
   const named = (terms.length > 1 ? things.filter(({ more }) => more) : [])
     .map((thing) => {
-      const points = terms.map((word) => match({ ...thing, also: thing.also.slice(0, 1) }, word))
+      const points = terms.map((word) => scoreSearchTerm({ ...thing, also: thing.also.slice(0, 1) }, word))
       return { thing, points: points.filter((one) => one >= namesThing).reduce((sum, one) => sum + one, 0) }
     })
     .filter(({ points }) => points > 0)
     .toSorted((a, b) => b.points - a.points)
     .slice(0, expandedAtMost)
   const more = named.flatMap(({ thing }) => thing.more?.() ?? [])
-  const found = rank([...others, ...things, ...more], typed, shownAtMost)
+  const found = rankSearchResults([...others, ...things, ...more], typed, shownAtMost)
   return [...Map.groupBy(found, ({ kind }) => kind).values()].flat()
 }
 
 /** After a verb alone: the guests that it applies to. */
-export function searchGuestsFor(verb: string, typed: string, things: readonly Thing[]): Result[] {
+export function searchGuestsFor(verb: string, typed: string, things: readonly ObjectResult[]): SearchResult[] {
   const guests = things.filter(({ kind }) => kind === 'guest')
   const ranked =
-    wordsOf(typed).length === 0 ? guests.toSorted((a, b) => (a.name < b.name ? -1 : 1)) : rank(guests, typed, Infinity)
-  const found: Result[] = []
+    splitSearchTerms(typed).length === 0
+      ? guests.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      : rankSearchResults(guests, typed, Infinity)
+  const found: SearchResult[] = []
   for (const guest of ranked) {
     const action = guest.more?.().find((result) => result.verb === verb)
     if (action) found.push({ ...guest, target: action.target, off: action.off ?? null })

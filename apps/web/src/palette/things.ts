@@ -3,19 +3,19 @@ import {
   type Action,
   type ActionContext,
   guestActions,
-  guestVerbs,
+  guestActionDefinitions,
   nodeActions,
   storageActions,
 } from '../actions/index.ts'
-import { hostOf } from '../addresses/index.ts'
+import { linkHostOf } from '../addresses/index.ts'
 import { guestSettings } from '../guest-config/index.ts'
 import type { T } from '../messages/index.ts'
 import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
-import { cleanText, inSentence, type PageTab } from '../ui/index.ts'
-import type { Result, Thing } from './result.ts'
+import { cleanText, sanitizeInlineName, type PageTab } from '../ui/index.ts'
+import type { SearchResult, ObjectResult } from './result.ts'
 
 /** `other` has the strings of the other language, once they are loaded. */
-export type Source = { context: ActionContext; other: T }
+export type SearchSource = { context: ActionContext; other: T }
 
 const withSynonyms = [
   'reboot',
@@ -31,7 +31,7 @@ const withSynonyms = [
   'activity',
 ] as const
 
-function synonymsOf(id: string, { context, other }: Source): string[] {
+function synonymsOf(id: string, { context, other }: SearchSource): string[] {
   const known = withSynonyms.find((name) => name === id.replace(/^node-/, ''))
   return known ? [context.t, other].flatMap((t) => t(`palette:words-${known}`).split(' ')) : []
 }
@@ -39,10 +39,10 @@ function synonymsOf(id: string, { context, other }: Source): string[] {
 type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[] }
 
 function moreOf(
-  { key, name, also: [id = name] }: Result,
+  { key, name, also: [id = name] }: SearchResult,
   { actions, tabs }: Lists,
-  source: Source,
-): ReturnType<NonNullable<Thing['more']>> {
+  source: SearchSource,
+): ReturnType<NonNullable<ObjectResult['more']>> {
   const { context, other } = source
   const { t } = context
   const plain = cleanText(name, 63).plain
@@ -105,7 +105,7 @@ function pagesOfGuest(t: T, cluster: string, guest?: GuestRow): PageTab[] {
   ]
 }
 
-export function guestResult(t: T, cluster: string, guest: GuestRow): Result {
+export function guestResult(t: T, cluster: string, guest: GuestRow): SearchResult {
   const { id, name, node, tags, kind, address, addresses } = guest
   return {
     key: `guest ${cluster} ${id}`,
@@ -119,9 +119,9 @@ export function guestResult(t: T, cluster: string, guest: GuestRow): Result {
   }
 }
 
-function webPageOf({ id, name, webPage }: GuestRow, { context: { t }, other }: Source): Result[] {
+function webPageOf({ id, name, webPage }: GuestRow, { context: { t }, other }: SearchSource): SearchResult[] {
   if (webPage === null) return []
-  const host = hostOf(webPage)
+  const host = linkHostOf(webPage)
   return [
     {
       key: `web ${id}`,
@@ -129,13 +129,13 @@ function webPageOf({ id, name, webPage }: GuestRow, { context: { t }, other }: S
       name: t('palette:openWeb', { host }),
       also: [name ?? id, host, t('palette:webOf', { name: '' }), other('palette:openWeb', { host: '' })],
       icon: 'web',
-      note: t('palette:webOf', { name: inSentence(name ?? id, 63) }),
+      note: t('palette:webOf', { name: sanitizeInlineName(name ?? id, 63) }),
       target: { url: webPage },
     },
   ]
 }
 
-export const nodeResult = (cluster: string, { name }: NodeRow): Result => ({
+export const nodeResult = (cluster: string, { name }: NodeRow): SearchResult => ({
   key: `node ${cluster} ${name}`,
   kind: 'node',
   name,
@@ -144,9 +144,12 @@ export const nodeResult = (cluster: string, { name }: NodeRow): Result => ({
   target: { link: paths.node(cluster, name) },
 })
 
-export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
+export function objectResultsOf(guests: readonly GuestRow[], source: SearchSource): ObjectResult[] {
   const { t, cluster, nodes, storages, hasOwnGuests } = source.context
-  const thing = (result: Result, lists: Lists): Thing => ({ ...result, more: () => moreOf(result, lists, source) })
+  const thing = (result: SearchResult, lists: Lists): ObjectResult => ({
+    ...result,
+    more: () => moreOf(result, lists, source),
+  })
   const ofGuests = guests.map((guest) =>
     thing(guestResult(t, cluster, guest), {
       actions: (context) => guestActions(guest, context),
@@ -182,10 +185,15 @@ export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
 }
 
 /** The search results for guest actions and settings without a guest. Choosing one then asks for the guest. */
-export function verbsOf(source: Source): Result[] {
+export function actionResultsOf(source: SearchSource): SearchResult[] {
   const { context, other } = source
   const { t, cluster, hasOwnGuests } = context
-  const result = (verb: string, id: string, label: string, otherLabel: string): Omit<Result, 'icon' | 'kind'> => ({
+  const result = (
+    verb: string,
+    id: string,
+    label: string,
+    otherLabel: string,
+  ): Omit<SearchResult, 'icon' | 'kind'> => ({
     key: `verb ${verb}`,
     name: t('palette:verb', { action: label }),
     also: [label, otherLabel, ...synonymsOf(id, source)],
@@ -194,14 +202,14 @@ export function verbsOf(source: Source): Result[] {
   })
   const otherPages = pagesOfGuest(other, cluster)
   return [
-    ...guestVerbs
+    ...guestActionDefinitions
       .filter(({ forOwners }) => forOwners ?? !hasOwnGuests)
-      .map(({ id, icon }): Result => ({
+      .map(({ id, icon }): SearchResult => ({
         ...result(id, id, t(`actions:${id}`), other(`actions:${id}`)),
         kind: 'action',
         icon,
       })),
-    ...pagesOfGuest(t, cluster).flatMap(({ key, label }, index): Result[] =>
+    ...pagesOfGuest(t, cluster).flatMap(({ key, label }, index): SearchResult[] =>
       key === 'summary'
         ? []
         : [{ ...result(`tab ${key}`, key, label, otherPages[index]?.label ?? ''), kind: 'action', icon: 'pencil' }],

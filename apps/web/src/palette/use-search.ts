@@ -1,39 +1,42 @@
 import type { Locale } from '@steward/messages'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useActionContext } from '../actions/index.ts'
-import { q, useAdministers, useSession } from '../api/index.ts'
+import { apiQuery, useIsClusterAdmin, useSession } from '../api/index.ts'
 import { useCluster, useClusterId, useGuests } from '../cluster/index.ts'
-import { loadPageTexts, loadTexts, type T, useSpeech } from '../messages/index.ts'
+import { loadPageStrings, loadStartupStrings, type T, useLocale } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cleanText } from '../ui/index.ts'
-import { pagesOf } from './pages.ts'
-import type { Result } from './result.ts'
+import { pageResultsOf } from './pages.ts'
+import type { SearchResult } from './result.ts'
 import { search, searchGuestsFor } from './search.ts'
-import { guestResult, nodeResult, thingsOf, verbsOf } from './things.ts'
+import { guestResult, nodeResult, objectResultsOf, actionResultsOf } from './things.ts'
 
 /** A function that searches everything, or the guests for a chosen verb. `isActive`: something was typed. */
-export function useSearch(isActive: boolean): (typed: string, verb: string | null) => Result[] {
-  const { t, locale } = useSpeech()
+export function useSearch(isActive: boolean): (typed: string, verb: string | null) => SearchResult[] {
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const context = useActionContext()
   const guests = useGuests().rows
   const other = useOtherLanguage(locale) ?? t
   const elsewhere = useOtherClusters(isActive)
-  const user = { administers: useAdministers(cluster), isFrozen: (useCluster().clusterStatus?.freeze ?? null) !== null }
+  const user = {
+    administers: useIsClusterAdmin(cluster),
+    isFrozen: (useCluster().clusterStatus?.freeze ?? null) !== null,
+  }
   if (!context) return () => []
   const source = { context, other }
   return (typed, verb) => {
-    const things = thingsOf(guests, source)
+    const things = objectResultsOf(guests, source)
     if (verb !== null) return searchGuestsFor(verb, typed, things)
     const found = search(typed, things, [
-      ...pagesOf(source, user),
-      ...verbsOf(source),
+      ...pageResultsOf(source, user),
+      ...actionResultsOf(source),
       ...(typed === '' ? [] : elsewhere),
     ])
     const id = typed.trim()
     if (!/^[1-9]\d{2,8}$/.test(id) || guests.some((guest) => guest.id === id)) return found
     // The page of a removed guest names the backups that are left of it.
-    const removed: Result = {
+    const removed: SearchResult = {
       key: 'removed',
       kind: 'page',
       name: t('palette:removed', { id }),
@@ -50,27 +53,27 @@ function useOtherLanguage(locale: Locale): T | undefined {
   const other = locale === 'en' ? 'zh-CN' : 'en'
   return useQuery({
     queryKey: ['texts', other],
-    queryFn: async () => (await Promise.all([loadTexts(other), loadPageTexts(other)]))[0],
+    queryFn: async () => (await Promise.all([loadStartupStrings(other), loadPageStrings(other)]))[0],
     staleTime: Infinity,
   }).data
 }
 
 /** Guests and nodes of the other clusters that the user is signed in to. */
-function useOtherClusters(enabled: boolean): Result[] {
-  const { t } = useSpeech()
+function useOtherClusters(enabled: boolean): SearchResult[] {
+  const { t } = useLocale()
   const current = useClusterId()
   const state = useSession()
   const clusters = (state?.clusters ?? []).filter(({ id }) => id !== current && state?.session?.clusters.includes(id))
   const options = { enabled, staleTime: 60_000, retry: false }
   const guests = useQueries({
-    queries: clusters.map(({ id }) => ({ ...q('listGuests', { params: { cluster: id } }), ...options })),
+    queries: clusters.map(({ id }) => ({ ...apiQuery('listGuests', { params: { cluster: id } }), ...options })),
   })
   const nodes = useQueries({
-    queries: clusters.map(({ id }) => ({ ...q('listNodes', { params: { cluster: id } }), ...options })),
+    queries: clusters.map(({ id }) => ({ ...apiQuery('listNodes', { params: { cluster: id } }), ...options })),
   })
   return clusters.flatMap(({ id, name }, index) => {
     const note = cleanText(name, 48).plain
-    const results: Result[] = [
+    const results: SearchResult[] = [
       { key: `cluster ${id}`, kind: 'page', name, also: [], icon: 'cluster', target: { link: paths.overview(id) } },
       ...(guests[index]?.data?.rows ?? []).map((guest) => ({ ...guestResult(t, id, guest), note })),
       ...(nodes[index]?.data?.rows ?? []).map((node) => ({ ...nodeResult(id, node), note })),

@@ -1,6 +1,6 @@
-import type { PlaceKey } from './nav-items.ts'
+import type { NavItemKey } from './nav-items.ts'
 
-const bySegment = new Map<string, PlaceKey>([
+const bySegment = new Map<string, NavItemKey>([
   ['', 'overview'],
   ['findings', 'findings'],
   ['rules', 'findings'],
@@ -20,7 +20,7 @@ const bySegment = new Map<string, PlaceKey>([
 ])
 
 /** The first match wins. All other runbooks are about guests. */
-const byRunbook: readonly (readonly [RegExp, PlaceKey])[] = [
+const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(template-|guest-clones$)/, 'templates'],
   [/^(node-update|cluster-update|packages-)/, 'updates'],
   [/^backup-/, 'backups'],
@@ -44,7 +44,7 @@ export function currentNavItem({
   runbook = '',
   isTemplate = false,
   hasOwnGuests = false,
-}: Address): PlaceKey | null {
+}: Address): NavItemKey | null {
   const [, top = '', second = '', place = '', detail = ''] = pathname.split('/')
   if (top === 'settings')
     return !hasOwnGuests && (second === 'boards' || second === 'notifications') ? second : 'settings'

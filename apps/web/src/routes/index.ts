@@ -1,8 +1,8 @@
-export { rememberLastPage, resume } from './last-page.ts'
+export { rememberLastPage, resumeLastPage } from './last-page.ts'
 export * as search from './search.ts'
 export { paths } from './paths.ts'
 export { currentNavItem } from './current-nav-item.ts'
-export { type NavItem, type PlaceKey, placesOf } from './nav-items.ts'
+export { type NavItem, type NavItemKey, navItemGroupsOf } from './nav-items.ts'
 export {
   backupTabs,
   type ClusterTab,
@@ -16,5 +16,5 @@ export {
   useTab,
 } from './tabs.ts'
 export { planSearch } from './search.ts'
-export { fromSort, toSort, useAddress } from './use-address.ts'
+export { fromSort, toSort, useUrlSearch } from './use-address.ts'
 export { tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfNode, tabsOfStorage, tabsOfUpdates } from './tab-lists.ts'

@@ -2,7 +2,7 @@ import type { LinkOptions } from '@tanstack/react-router'
 import type { IconName } from '../ui/index.ts'
 import { paths } from './paths.ts'
 
-export type PlaceKey =
+export type NavItemKey =
   | 'overview'
   | 'findings'
   | 'guests'
@@ -21,12 +21,12 @@ export type PlaceKey =
   | 'runs'
 
 /** Its name is `shell:<key>`. */
-export type NavItem = { key: PlaceKey; icon: IconName; link: LinkOptions }
+export type NavItem = { key: NavItemKey; icon: IconName; link: LinkOptions }
 
 const settings: NavItem = { key: 'settings', icon: 'settings', link: paths.settings() }
 
 /** The navigation items, in groups. The last group is at the bottom of the sidebar. */
-export function placesOf(cluster: string | null, hasOwnGuests: boolean): readonly (readonly NavItem[])[] {
+export function navItemGroupsOf(cluster: string | null, hasOwnGuests: boolean): readonly (readonly NavItem[])[] {
   if (cluster === null) return [[settings]]
   if (hasOwnGuests)
     return [

@@ -38,6 +38,6 @@ export const runsSearch = picked('do')
 /** The code that a tablet shows, from its QR code. */
 export const boardsSearch = picked('code')
 /** `from`: a template whose settings the form starts with; `given`: further first values, as JSON. */
-export const askSearch = pickedUpTo(2000)('runbook', 'vmid', 'from', 'draft', 'step', 'given')
+export const runFormSearch = pickedUpTo(2000)('runbook', 'vmid', 'from', 'draft', 'step', 'given')
 /** The length limit is high because a plan for many guests lists each of them. */
 export const planSearch = pickedUpTo(12_000)('runbook', 'input', 'action', 'guests', 'perNode', 'word')

@@ -3,7 +3,7 @@ import { useDeferredValue } from 'react'
 import type { Sort } from '../ui/index.ts'
 
 /** The search parameters of the URL, and a function to change them. `undefined` removes a value. */
-export function useAddress() {
+export function useUrlSearch() {
   const search = useSearch({ strict: false })
   const navigate = useNavigate()
   const change = (next: { [Name in keyof typeof search]?: string | undefined }) => {

@@ -1,11 +1,11 @@
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { ButtonLink, Icon, RunTexts } from '../ui/index.ts'
-import { fixFor } from './fixes.ts'
-import { OfferLinks } from './OfferLinks.tsx'
-import { toSearch } from './run-request.ts'
-import { useOffered } from './use-runs.ts'
+import { ButtonLink, Icon, WithRunStrings } from '../ui/index.ts'
+import { guestFixRunFor } from './fixes.ts'
+import { SuggestedRunLinks } from './OfferLinks.tsx'
+import { toPlanSearch } from './run-request.ts'
+import { useOfferedRunbooks } from './use-runs.ts'
 
 /** `fixes`: the guide, and the rule where a finding names one. */
 type Props = {
@@ -18,9 +18,9 @@ type Props = {
 /** A link beside a guide to the plan that automates it. Renders nothing if the server has none. */
 export function FixLink(props: Props) {
   return (
-    <RunTexts>
+    <WithRunStrings>
       <Way {...props} />
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
@@ -28,21 +28,25 @@ function Way(props: Props) {
   const { fixes, vmid, snapshot, variant = 'plain' } = props
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const runRequest = fixes
     .flatMap((fix) => fix ?? [])
-    .map((fix) => fixFor(fix, vmid, offered))
+    .map((fix) => guestFixRunFor(fix, vmid, offered))
     .find((found) => found !== null)
   if (!runRequest)
-    return <OfferLinks fixes={fixes} about={{ vmid: String(vmid) }} {...(snapshot !== undefined && { snapshot })} />
+    return (
+      <SuggestedRunLinks fixes={fixes} about={{ vmid: String(vmid) }} {...(snapshot !== undefined && { snapshot })} />
+    )
   return (
     <div className="flex flex-wrap items-center gap-2">
-      <ButtonLink {...paths.planRun(cluster, toSearch(runRequest))} variant={variant}>
+      <ButtonLink {...paths.planRun(cluster, toPlanSearch(runRequest))} variant={variant}>
         {t(`actions:${runRequest.act}`)}
         <Icon name="arrow" size={14} />
       </ButtonLink>
       {runRequest.act === 'rescue' && (
-        <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: 'guest-rescue', input: { vmid, after: 'start' } }))}>
+        <ButtonLink
+          {...paths.planRun(cluster, toPlanSearch({ runbook: 'guest-rescue', input: { vmid, after: 'start' } }))}
+        >
           {t('actions:rescue-start')}
           <Icon name="arrow" size={14} />
         </ButtonLink>

@@ -2,15 +2,15 @@ import { type RunRow, uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Navigate, useLocation, useParams } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
-import { q } from '../api/index.ts'
+import { apiQuery } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { IconButton, Mark, toneText } from '../ui/index.ts'
+import { IconButton, StatusIcon, toneTextClasses } from '../ui/index.ts'
 import { type FollowedRun, unfollowRun } from './run-host-state.ts'
-import { drawnAs, isOver, needsUser, shownState } from './run-states.ts'
-import { AfterRun } from './RunResult.tsx'
-import { sayRun } from './say-run.ts'
+import { runStateAppearance, isRunFinished, needsUser, runDisplayState } from './run-states.ts'
+import { RunFollowUp } from './RunResult.tsx'
+import { translateRunMessage } from './say-run.ts'
 import { startOrConfirm } from './start-or-confirm.ts'
 
 /** A run that has succeeded leaves the bar by itself. All others stay until they are closed. */
@@ -40,14 +40,16 @@ function Followed({ followed }: { followed: FollowedRun }) {
   const { cluster, id } = followed
   const page = useParams({ strict: false })
   const { data: run } = useQuery({
-    ...q('listRuns', { params: { cluster } }),
+    ...apiQuery('listRuns', { params: { cluster } }),
     select: (rows) => rows.find((row) => row.id === id),
     // The live stream only reports on the open cluster.
     refetchInterval: ({ state }) =>
-      page.cluster !== cluster && state.data?.some((row) => row.id === id && !isOver(row)) ? otherClusterMs : false,
+      page.cluster !== cluster && state.data?.some((row) => row.id === id && !isRunFinished(row))
+        ? otherClusterMs
+        : false,
   })
   const [isHeld, setHeld] = useState(false)
-  const hasSucceeded = run !== undefined && shownState(run) === 'succeeded'
+  const hasSucceeded = run !== undefined && runDisplayState(run) === 'succeeded'
   const isOnItsPage = page.cluster === cluster && page.run === String(id)
   useEffect(() => {
     if (!isOnItsPage && (!hasSucceeded || isHeld)) return undefined
@@ -59,7 +61,7 @@ function Followed({ followed }: { followed: FollowedRun }) {
   if (!run) return null
   // Only its page can ask for a decision. A user who has gone elsewhere is not interrupted.
   if (needsUser(run) && pathname === startedOn && !isOnItsPage) return <Navigate {...paths.run(cluster, id)} />
-  const { mark, tone } = drawnAs(run)
+  const { mark, tone } = runStateAppearance(run)
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the bar stays while it is in use
     <div
@@ -69,18 +71,18 @@ function Followed({ followed }: { followed: FollowedRun }) {
       onFocus={() => setHeld(true)}
       onBlur={() => setHeld(false)}
     >
-      <Mark name={mark} />
+      <StatusIcon name={mark} />
       <div className="flex min-h-6.5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-1 wrap-anywhere" role="status">
         <span className="me-auto">
-          <b className="me-1 font-medium">{sayRun(t, run.title)}</b>{' '}
-          <span className={toneText[tone] || 'text-ink-3'}>
+          <b className="me-1 font-medium">{translateRunMessage(t, run.title)}</b>{' '}
+          <span className={toneTextClasses[tone] || 'text-ink-3'}>
             <Progress cluster={cluster} run={run} />
           </span>
         </span>
-        {isOver(run) && (
-          <AfterRun
+        {isRunFinished(run) && (
+          <RunFollowUp
             run={run}
-            onNext={(next) => void startOrConfirm(cluster, uncheckedRequest(next), sayRun(t, next.title))}
+            onNext={(next) => void startOrConfirm(cluster, uncheckedRequest(next), translateRunMessage(t, next.title))}
           />
         )}
         <Link {...paths.run(cluster, id)} className="link-action tap">
@@ -95,10 +97,15 @@ function Followed({ followed }: { followed: FollowedRun }) {
 function Progress({ cluster, run }: { cluster: string; run: RunRow }) {
   const t = useT()
   const isRunning = run.state === 'running'
-  const { data } = useQuery({ ...q('readRun', { params: { cluster, run: String(run.id) } }), enabled: isRunning })
+  const { data } = useQuery({
+    ...apiQuery('readRun', { params: { cluster, run: String(run.id) } }),
+    enabled: isRunning,
+  })
   if (run.pausedFor !== null && !needsUser(run)) return t(`run:paused-${run.pausedFor}`)
-  if (!isRunning) return t(`run:state-${shownState(run)}`)
+  if (!isRunning) return t(`run:state-${runDisplayState(run)}`)
   const step = data?.steps[run.stepsDone]
   const count = t('run:stepOf', { step: Math.min(run.stepsDone + 1, run.stepsTotal), total: run.stepsTotal })
-  return step && run.stepsTotal > 1 ? t('run:offWhy', { what: count, reason: sayRun(t, step.title) }) : count
+  return step && run.stepsTotal > 1
+    ? t('run:offWhy', { what: count, reason: translateRunMessage(t, step.title) })
+    : count
 }

@@ -1,8 +1,8 @@
 import { useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect } from 'react'
 import { ClusterContext } from '../cluster/index.ts'
-import { RunTexts } from '../ui/index.ts'
-import { AskedPlan } from './plan/AskedPlan.tsx'
+import { WithRunStrings } from '../ui/index.ts'
+import { LazyPlanDialog } from './plan/AskedPlan.tsx'
 import { closeConfirmation, followRun, useRunHostState } from './run-host-state.ts'
 
 const ProgressBar = lazy(async () => ({ default: (await import('./ProgressBar.tsx')).ProgressBar }))
@@ -18,23 +18,23 @@ export function RunHost() {
   return (
     <>
       {asked && (
-        <RunTexts>
+        <WithRunStrings>
           <ClusterContext value={asked.cluster}>
-            <AskedPlan
+            <LazyPlanDialog
               runRequest={asked.request}
               title={asked.title}
               onClose={closeConfirmation}
               onStarted={(id) => followRun(asked.cluster, id)}
             />
           </ClusterContext>
-        </RunTexts>
+        </WithRunStrings>
       )}
       {followed.length > 0 && (
-        <RunTexts>
+        <WithRunStrings>
           <Suspense>
             <ProgressBar runs={followed} />
           </Suspense>
-        </RunTexts>
+        </WithRunStrings>
       )}
     </>
   )

@@ -1,25 +1,25 @@
 import type { RunReply, RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { api, invalidate, q, useSubmit } from '../api/index.ts'
+import { api, invalidate, apiQuery, useSubmit } from '../api/index.ts'
 import { FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Button, Quote, State } from '../ui/index.ts'
-import { drawnAs, isOver, shownState } from './run-states.ts'
-import { repeatsWords, sayRun } from './say-run.ts'
+import { Button, UntrustedText, StatusLabel } from '../ui/index.ts'
+import { runStateAppearance, isRunFinished, runDisplayState } from './run-states.ts'
+import { alreadyQuotesPveMessage, translateRunMessage } from './say-run.ts'
 
 /** The result of an action, beside its button: its state, the undo and a link to the run. */
 export function RunResult({ run }: { run: RunRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { mark, tone } = drawnAs(run)
+  const { mark, tone } = runStateAppearance(run)
   return (
     <span className="inline-flex flex-wrap items-center gap-2 text-sm" role="status">
-      <State mark={mark} tone={tone}>
-        {t(`run:state-${shownState(run)}`)}
-      </State>
-      {isOver(run) && <AfterRun run={run} />}
+      <StatusLabel mark={mark} tone={tone}>
+        {t(`run:state-${runDisplayState(run)}`)}
+      </StatusLabel>
+      {isRunFinished(run) && <RunFollowUp run={run} />}
       <Link {...paths.run(cluster, run.id)} className="link">
         {t('run:details')}
       </Link>
@@ -28,10 +28,10 @@ export function RunResult({ run }: { run: RunRow }) {
 }
 
 /** With `onNext` it also says why a step failed, and offers what may follow. */
-export function AfterRun({ run, onNext }: { run: RunRow; onNext?: (next: RunReply['next'][number]) => void }) {
+export function RunFollowUp({ run, onNext }: { run: RunRow; onNext?: (next: RunReply['next'][number]) => void }) {
   const t = useT()
   const params = { cluster: useClusterId(), run: String(run.id) }
-  const { data } = useQuery(q('readRun', { params }))
+  const { data } = useQuery(apiQuery('readRun', { params }))
   const undo = useSubmit(async () => {
     await api.decideRun({ params, body: { what: 'undo' } })
     await invalidate('listRuns')
@@ -40,8 +40,8 @@ export function AfterRun({ run, onNext }: { run: RunRow; onNext?: (next: RunRepl
   const failed = data.steps.find(({ state }) => state === 'failed')
   return (
     <>
-      {onNext && failed?.problem && sayRun(t, failed.problem)}
-      {onNext && failed?.words && !repeatsWords(failed) && <Quote text={failed.words} max={200} />}
+      {onNext && failed?.problem && translateRunMessage(t, failed.problem)}
+      {onNext && failed?.words && !alreadyQuotesPveMessage(failed) && <UntrustedText text={failed.words} max={200} />}
       {data.may.undo && (
         <Button size="small" busy={undo.busy} onClick={() => undo.run()}>
           {t('run:undo')}
@@ -52,7 +52,7 @@ export function AfterRun({ run, onNext }: { run: RunRow; onNext?: (next: RunRepl
           .filter(({ ask = false }) => !ask)
           .map((next) => (
             <Button key={JSON.stringify(next)} size="small" onClick={() => onNext(next)}>
-              {sayRun(t, next.title)}
+              {translateRunMessage(t, next.title)}
             </Button>
           ))}
       <FormError error={undo.error} />

@@ -2,40 +2,40 @@ import type { RunRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { formatDuration, formatMoment } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
+import { formatDuration, formatDateTime } from '../format/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { RunTexts, State } from '../ui/index.ts'
-import { drawnAs, isOver } from './run-states.ts'
-import { sayRun } from './say-run.ts'
-import { useNeedsMe } from './use-runs.ts'
+import { WithRunStrings, StatusLabel } from '../ui/index.ts'
+import { runStateAppearance, isRunFinished } from './run-states.ts'
+import { translateRunMessage } from './say-run.ts'
+import { useRunNeedsCurrentUser } from './use-runs.ts'
 
 const shownAtMost = 3
 
 /** One unobtrusive line for each active run, or their count if there are many. */
-export function RunsAtWork({ runs }: { runs: readonly RunRow[] }) {
-  const open = runs.filter((run) => !isOver(run))
+export function ActiveRunList({ runs }: { runs: readonly RunRow[] }) {
+  const open = runs.filter((run) => !isRunFinished(run))
   if (open.length === 0) return null
   return (
-    <RunTexts>
+    <WithRunStrings>
       <div className="grid justify-items-start gap-2 pb-4 text-sm [&_a]:link-quiet [[data-level]+&]:pt-3">
         {open.length > shownAtMost ? <Sum runs={open} /> : open.map(toLine)}
       </div>
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
 const toLine = (run: RunRow) => <Line key={run.id} run={run} />
 
 function Line({ run }: { run: RunRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
-  const { mark, tone } = drawnAs(run)
-  const title = sayRun(t, run.title)
+  const { mark, tone } = runStateAppearance(run)
+  const title = translateRunMessage(t, run.title)
   const statusText =
     run.planned && run.pausedFor === 'time'
-      ? t('run:atWorkPlanned', { title, time: formatMoment(run.planned.from, locale) })
+      ? t('run:atWorkPlanned', { title, time: formatDateTime(run.planned.from, locale) })
       : run.state === 'running'
         ? run.againAt !== undefined && run.againAt > now
           ? t('run:atWorkLocked', { title, time: formatDuration(run.againAt - now, locale, true) })
@@ -45,9 +45,9 @@ function Line({ run }: { run: RunRow }) {
           : t('run:atWorkNeeds', { title })
   return (
     <Link {...paths.run(cluster, run.id)}>
-      <State mark={mark} tone={tone} wrap>
+      <StatusLabel mark={mark} tone={tone} wrap>
         {statusText}
-      </State>
+      </StatusLabel>
     </Link>
   )
 }
@@ -55,13 +55,13 @@ function Line({ run }: { run: RunRow }) {
 function Sum({ runs }: { runs: readonly RunRow[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const needs = runs.filter(useNeedsMe()).length
+  const needs = runs.filter(useRunNeedsCurrentUser()).length
   return (
     <Link {...paths.runs(cluster)}>
-      <State mark={needs > 0 ? 'warn' : 'busy'} tone={needs > 0 ? 'warn' : 'plain'} wrap>
+      <StatusLabel mark={needs > 0 ? 'warn' : 'busy'} tone={needs > 0 ? 'warn' : 'plain'} wrap>
         {t('run:nowRuns', { count: runs.length })}
         {needs > 0 && ` · ${t('run:nowNeeds', { count: needs })}`}
-      </State>
+      </StatusLabel>
     </Link>
   )
 }

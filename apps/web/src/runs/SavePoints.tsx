@@ -3,20 +3,20 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { api, toApiError, useNow, useSession } from '../api/index.ts'
 import { ErrorNotice, useClusterId } from '../cluster/index.ts'
-import { formatMoment } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
+import { formatDateTime } from '../format/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { ButtonLink, Entries, Entry, Quote, RunTexts, Section, State } from '../ui/index.ts'
-import { toSearch } from './run-request.ts'
-import { isOver } from './run-states.ts'
-import { useOffered, useRuns } from './use-runs.ts'
+import { ButtonLink, Entries, Entry, UntrustedText, WithRunStrings, Section, StatusLabel } from '../ui/index.ts'
+import { toPlanSearch } from './run-request.ts'
+import { isRunFinished } from './run-states.ts'
+import { useOfferedRunbooks, useRuns } from './use-runs.ts'
 
 /** The cluster's save points, refetched when one is created, used or removed. */
 function useSavePoints() {
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const changes = useRuns().rows.flatMap((run) =>
-    run.runbook.startsWith('save-point') && isOver(run) ? [`${run.id} ${run.state}`] : [],
+    run.runbook.startsWith('save-point') && isRunFinished(run) ? [`${run.id} ${run.state}`] : [],
   )
   return useQuery({
     queryKey: ['listSavePoints', cluster, changes.join()],
@@ -48,13 +48,13 @@ export function SavePoints() {
 }
 
 /** The save points whose snapshots take space on a storage. */
-export function SavePointsOn({ storage }: { storage: string }) {
+export function SavePointsOnStorage({ storage }: { storage: string }) {
   const rows = useSavePoints().data?.filter(({ storages }) => storages.includes(storage)) ?? []
   return (
     rows.length > 0 && (
-      <RunTexts>
+      <WithRunStrings>
         <TakingSpace rows={rows} />
-      </RunTexts>
+      </WithRunStrings>
     )
   )
 }
@@ -73,43 +73,45 @@ function TakingSpace({ rows }: { rows: readonly SavePointRow[] }) {
 }
 
 function SavePoint({ row }: { row: SavePointRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { label, at, until, guests, missing, unread } = row
   const cluster = useClusterId()
-  const removal = useRuns().rows.find((run) => run.follows !== undefined && run.subject.id === row.name && !isOver(run))
+  const removal = useRuns().rows.find(
+    (run) => run.follows !== undefined && run.subject.id === row.name && !isRunFinished(run),
+  )
   const isExpired = until <= now
   return (
     <Entry aside={guests.length > 0 && <Acts row={row} />}>
       <p className="font-medium wrap-anywhere">
-        <Quote text={label} max={60} />
+        <UntrustedText text={label} max={60} />
       </p>
       <p className="text-sm text-ink-2">
-        {t('run:savePointOf', { count: guests.length, time: formatMoment(at, locale) })}
+        {t('run:savePointOf', { count: guests.length, time: formatDateTime(at, locale) })}
         {!isExpired && ' · '}
         {!isExpired &&
           (removal ? (
             <Link {...paths.run(cluster, removal.id)} className="link">
-              {t('run:savePointRemoved', { time: formatMoment(until, locale) })}
+              {t('run:savePointRemoved', { time: formatDateTime(until, locale) })}
             </Link>
           ) : (
-            t('run:savePointUntil', { time: formatMoment(until, locale) })
+            t('run:savePointUntil', { time: formatDateTime(until, locale) })
           ))}
       </p>
       {isExpired && (
-        <State mark="warn" tone="warn" wrap>
-          {t('run:savePointExpired', { time: formatMoment(until, locale) })}
-        </State>
+        <StatusLabel mark="warn" tone="warn" wrap>
+          {t('run:savePointExpired', { time: formatDateTime(until, locale) })}
+        </StatusLabel>
       )}
       {missing.length > 0 && (
-        <State mark="warn" wrap>
+        <StatusLabel mark="warn" wrap>
           <Named prefix={t('run:savePointMissing')} guests={missing} />
-        </State>
+        </StatusLabel>
       )}
       {unread.length > 0 && (
-        <State mark="unknown" wrap>
+        <StatusLabel mark="unknown" wrap>
           <Named prefix={t('run:savePointUnread')} guests={unread} />
-        </State>
+        </StatusLabel>
       )}
     </Entry>
   )
@@ -117,7 +119,7 @@ function SavePoint({ row }: { row: SavePointRow }) {
 
 const Named = ({ prefix, guests }: { prefix: string; guests: readonly SavedGuest[] }) => (
   <>
-    {prefix} <Quote text={guests.map(({ name }) => name).join(', ')} max={300} />
+    {prefix} <UntrustedText text={guests.map(({ name }) => name).join(', ')} max={300} />
   </>
 )
 
@@ -125,7 +127,7 @@ const Named = ({ prefix, guests }: { prefix: string; guests: readonly SavedGuest
 function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const input = { name, vmids: guests.map(({ vmid }) => vmid) }
   const acts = (
     [
@@ -140,7 +142,7 @@ function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
           key={runbook}
           size="small"
           aria-label={`${word}: ${label}`}
-          {...paths.planRun(cluster, toSearch({ runbook, input }))}
+          {...paths.planRun(cluster, toPlanSearch({ runbook, input }))}
         >
           {word}
         </ButtonLink>

@@ -1,15 +1,15 @@
-import type { PlannedAct } from '@steward/contracts'
+import type { PlannedAction } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
 import { CallLine, CodeLine } from '../ui/index.ts'
-import { nodeOf } from './run-states.ts'
-import { sayRun, sayText } from './say-run.ts'
+import { stepNodeOf } from './run-states.ts'
+import { translateRunMessage, formatPlannedText } from './say-run.ts'
 
 /** The exact call of a step, and the same as a shell command. */
-export function StepCall({ act }: { act: PlannedAct }) {
+export function StepCall({ act }: { act: PlannedAction }) {
   const t = useT()
   // A read-only step has no call to show; its title says what is read.
   if (act.kind === 'look') return null
-  const node = nodeOf({ act })
+  const node = stepNodeOf({ act })
   if (act.kind === 'shell')
     return (
       <>
@@ -20,7 +20,7 @@ export function StepCall({ act }: { act: PlannedAct }) {
   if (act.kind === 'person')
     return (
       <>
-        <p className="text-ink-2">{sayRun(t, act.says)}</p>
+        <p className="text-ink-2">{translateRunMessage(t, act.says)}</p>
         {act.commands.map(({ on, lines }) => (
           <div key={on}>
             <p className="mt-2 text-xs text-ink-3">{on}</p>
@@ -36,9 +36,9 @@ export function StepCall({ act }: { act: PlannedAct }) {
       {act.at !== null && <p className="text-ink-2">{t('run:sentTo', { place: Object.values(act.at).join() })}</p>}
       <CallLine
         method={act.method}
-        path={sayText(t, act.path)}
+        path={formatPlannedText(t, act.path)}
         parameters={Object.entries(act.parameters).flatMap(([name, value]) => {
-          const text = sayText(t, value)
+          const text = formatPlannedText(t, value)
           return (act.lists?.includes(name) ? text.split('\n') : [text]).map((item) => `${name}=${item}`)
         })}
       />
@@ -47,7 +47,7 @@ export function StepCall({ act }: { act: PlannedAct }) {
           <p className="mt-2 text-xs text-ink-3">
             {node === null ? t('run:sameShellNode') : t('run:sameShell', { node })}
           </p>
-          <CodeLine command={sayText(t, act.shell)} />
+          <CodeLine command={formatPlannedText(t, act.shell)} />
         </>
       )}
       {act.asRoot && <p className="mt-2 text-ink-2">{t('run:asRoot')}</p>}

@@ -1,27 +1,27 @@
 import type { PlannedStep } from '@steward/contracts'
 import type { ReactNode } from 'react'
 import { formatDuration } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
-import { CodeLine, Quote, Step, type StepLook } from '../ui/index.ts'
-import { sayRun, sentences } from './say-run.ts'
+import { useLocale, useT } from '../messages/index.ts'
+import { CodeLine, UntrustedText, Step, type StepVariant } from '../ui/index.ts'
+import { translateRunMessage, joinSentences } from './say-run.ts'
 import { StepCall } from './StepCall.tsx'
 
-type Props = { step: PlannedStep; number: number; variant?: StepLook; aside?: ReactNode; children?: ReactNode }
+type Props = { step: PlannedStep; number: number; variant?: StepVariant; aside?: ReactNode; children?: ReactNode }
 
 /** One step: its title, call and changes, and whether it can be undone. */
 export function StepItem({ step, children, ...place }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
-    <Step title={sayRun(t, step.title)} {...place}>
+    <Step title={translateRunMessage(t, step.title)} {...place}>
       {step.change.map(({ what, from, to }) => (
         <p key={what} className="wrap-anywhere text-ink-2">
-          <Quote text={what} max={80} mono />: <Value text={from} /> → <Value text={to} />
+          <UntrustedText text={what} max={80} mono />: <Value text={from} /> → <Value text={to} />
         </p>
       ))}
       <StepCall act={step.act} />
       {step.wayBack && (
         <div className="mt-3">
-          <p>{sayRun(t, step.wayBack.says)}</p>
+          <p>{translateRunMessage(t, step.wayBack.says)}</p>
           {step.wayBack.commands.map((command) => (
             <CodeLine key={command} command={command} />
           ))}
@@ -37,8 +37,10 @@ export function StepItem({ step, children, ...place }: Props) {
       {step.undo !== null && (
         <p className="mt-2 text-xs text-ink-3">
           {step.undo.possible
-            ? t(step.undo.onlyIfFailed ? 'run:undoFailed' : 'run:undoYes', { how: sayRun(t, step.undo.says) })
-            : sentences([t('run:undoNo'), sayRun(t, step.undo.says)])}
+            ? t(step.undo.onlyIfFailed ? 'run:undoFailed' : 'run:undoYes', {
+                how: translateRunMessage(t, step.undo.says),
+              })
+            : joinSentences([t('run:undoNo'), translateRunMessage(t, step.undo.says)])}
         </p>
       )}
       {children}
@@ -48,5 +50,9 @@ export function StepItem({ step, children, ...place }: Props) {
 
 function Value({ text }: { text: string | null }) {
   const t = useT()
-  return text === null ? <span className="text-ink-3">{t('run:nothing')}</span> : <Quote text={text} max={200} mono />
+  return text === null ? (
+    <span className="text-ink-3">{t('run:nothing')}</span>
+  ) : (
+    <UntrustedText text={text} max={200} mono />
+  )
 }

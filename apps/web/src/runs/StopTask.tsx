@@ -1,12 +1,12 @@
 import type { RunRequest } from '@steward/contracts'
 import { useState } from 'react'
-import { useAdministers, useSession } from '../api/index.ts'
+import { useIsClusterAdmin, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { Button, RunTexts } from '../ui/index.ts'
-import { AskedPlan } from './plan/AskedPlan.tsx'
-import { useRunHere } from './use-run-here.ts'
-import { useOffered } from './use-runs.ts'
+import { Button, WithRunStrings } from '../ui/index.ts'
+import { LazyPlanDialog } from './plan/AskedPlan.tsx'
+import { useInlineRun } from './use-run-here.ts'
+import { useOfferedRunbooks } from './use-runs.ts'
 
 /** `guest`: the task's guest, whose own run knows what stopping leaves behind. */
 type Props = { task: { upid: string; user: string }; guest: string | null }
@@ -14,14 +14,14 @@ type Props = { task: { upid: string; user: string }; guest: string | null }
 /** Stops a running task. PVE allows it to the task's owner and to users who may change the node. */
 export function StopTask(props: Props) {
   const own = useSession()?.session?.user === props.task.user.split('!')[0]
-  const administers = useAdministers(useClusterId())
-  const offered = useOffered()
+  const administers = useIsClusterAdmin(useClusterId())
+  const offered = useOfferedRunbooks()
   const runbook = props.guest === null ? 'node-end-task' : 'guest-end-task'
   if (!(own || administers) || !offered.has(runbook)) return null
   return (
-    <RunTexts>
+    <WithRunStrings>
       <Stop {...props} />
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
@@ -29,7 +29,7 @@ function Stop({ task: { upid }, guest }: Props) {
   const t = useT()
   const [asked, setAsked] = useState(false)
   // A run that then needs a decision opens its page by itself.
-  const here = useRunHere()
+  const here = useInlineRun()
   const runRequest: RunRequest =
     guest === null
       ? { runbook: 'node-end-task', input: { upid } }
@@ -40,7 +40,7 @@ function Stop({ task: { upid }, guest }: Props) {
         {t('actions:stop')}
       </Button>
       {asked && (
-        <AskedPlan
+        <LazyPlanDialog
           runRequest={runRequest}
           title={t('actions:stop')}
           onClose={() => setAsked(false)}

@@ -1,9 +1,9 @@
 import { useSyncExternalStore } from 'react'
 import type { RunRequest } from './run-request.ts'
 
-export type AskedRun = { cluster: string; request: RunRequest; title: string }
+export type PendingConfirmation = { cluster: string; request: RunRequest; title: string }
 export type FollowedRun = { cluster: string; id: number }
-type State = { asked: AskedRun | null; followed: readonly FollowedRun[] }
+type State = { asked: PendingConfirmation | null; followed: readonly FollowedRun[] }
 
 const followedAtMost = 3
 

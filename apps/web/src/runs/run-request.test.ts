@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { manySearch, newKey, toSearch, toRunRequest } from './run-request.ts'
+import { bulkPlanSearch, newIdempotencyKey, toPlanSearch, toRunRequest } from './run-request.ts'
 
 test('a requested change survives the round trip through the URL', () => {
   const runRequest = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } } as const
-  expect(toRunRequest(toSearch(runRequest))).toEqual(runRequest)
+  expect(toRunRequest(toPlanSearch(runRequest))).toEqual(runRequest)
 })
 
 test('many guests make a short address and the whole input', () => {
-  const search = { ...manySearch('shutdown', [101, 104]), perNode: '2' }
+  const search = { ...bulkPlanSearch('shutdown', [101, 104]), perNode: '2' }
   expect(search.guests).toBe('101.104')
   expect(toRunRequest(search)).toEqual({
     runbook: 'many',
@@ -19,7 +19,7 @@ test('many guests make a short address and the whole input', () => {
       perNode: 2,
     },
   })
-  const thousand = manySearch(
+  const thousand = bulkPlanSearch(
     'start',
     Array.from({ length: 1000 }, (_, at) => 100_000 + at),
   )
@@ -27,7 +27,7 @@ test('many guests make a short address and the whole input', () => {
 })
 
 test('a storage, a node or a name is the same for all', () => {
-  expect(toRunRequest(manySearch('migrate', [101, 104], 'beech'))).toEqual({
+  expect(toRunRequest(bulkPlanSearch('migrate', [101, 104], 'beech'))).toEqual({
     runbook: 'many',
     input: {
       runs: [101, 104].map((vmid) => ({ runbook: 'guest-migrate', input: { vmid, target: 'beech' } })),
@@ -43,6 +43,6 @@ test('an empty URL requests no change', () => {
 })
 
 test('each request gets its own idempotency key, in the form that the server accepts', () => {
-  expect(newKey()).toMatch(/^[A-Za-z0-9-]{8,64}$/)
-  expect(newKey()).not.toBe(newKey())
+  expect(newIdempotencyKey()).toMatch(/^[A-Za-z0-9-]{8,64}$/)
+  expect(newIdempotencyKey()).not.toBe(newIdempotencyKey())
 })

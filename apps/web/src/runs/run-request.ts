@@ -15,7 +15,7 @@ const withWord: Readonly<Record<WithWord, (vmid: number, word: string) => RunReq
 const isWithWord = (action: string): action is WithWord => Object.hasOwn(withWord, action)
 
 /** The most guests in a bulk run. PVE and Steward could handle more, but the plan would be too long to read. */
-export const manyAtMost = 1000
+export const maxBulkGuests = 1000
 
 /** Bulk actions that are runbooks of their own and need no extra value. */
 const plain = {
@@ -29,10 +29,10 @@ const isPlain = (action: string): action is PlainOfMany => Object.hasOwn(plain, 
 type Search = ReturnType<typeof planSearch>
 
 /** The search parameters for the plan of one runbook with its input. */
-export const toSearch = ({ runbook, input }: RunRequest): Search => ({ runbook, input: JSON.stringify(input) })
+export const toPlanSearch = ({ runbook, input }: RunRequest): Search => ({ runbook, input: JSON.stringify(input) })
 
 /** The search parameters for a bulk action, kept short because hundreds of guests must fit into a URL. */
-export const manySearch = (
+export const bulkPlanSearch = (
   action: PowerOfMany | PlainOfMany | WithWord,
   vmids: readonly number[],
   word?: string,
@@ -69,5 +69,5 @@ export function toRunRequest({ runbook, input, action, guests, perNode, word = '
  * Creates the idempotency key for one press of the start button. `randomUUID` is unavailable over plain HTTP, which
  * many homes use.
  */
-export const newKey = (): string =>
+export const newIdempotencyKey = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('')

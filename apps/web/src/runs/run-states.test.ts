@@ -2,15 +2,15 @@ import type { RunRow, RunStepView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import {
   changedSteps,
-  drawnAs,
-  isUntouched,
+  runStateAppearance,
+  hasChangedNothing,
   needsUser,
-  nodeOf,
-  pileOf,
-  railOf,
-  standingOf,
+  stepNodeOf,
+  runGroupOf,
+  progressStepVariants,
+  stepDisplayState,
   stepWithTask,
-  toPiles,
+  groupRuns,
 } from './run-states.ts'
 
 const run = (id: number, about: Partial<RunRow> = {}) =>
@@ -26,7 +26,7 @@ test('a pause that ends by itself needs no attention', () => {
 })
 
 test('child runs are listed only while they need attention', () => {
-  const piles = toPiles([
+  const piles = groupRuns([
     run(1),
     run(2, { parent: 1 }),
     run(3, { parent: 1, state: 'needs-attention' }),
@@ -39,29 +39,28 @@ test('child runs are listed only while they need attention', () => {
 })
 
 test('only a proved success is drawn as one', () => {
-  expect(drawnAs({ state: 'succeeded', pausedFor: null }).flag).toBe('ok')
+  expect(runStateAppearance({ state: 'succeeded', pausedFor: null }).flag).toBe('ok')
   for (const state of ['failed', 'partly', 'cancelled', 'undone', 'given-up', 'paused', 'needs-attention'] as const)
-    expect(drawnAs({ state, pausedFor: null }).flag, state).not.toBe('ok')
-  expect(pileOf({ state: 'partly', pausedFor: null })).toBe('finished')
+    expect(runStateAppearance({ state, pausedFor: null }).flag, state).not.toBe('ok')
+  expect(runGroupOf({ state: 'partly', pausedFor: null })).toBe('finished')
 })
 
 test('the line is broken where the run waits for a user, and runs on where it does not', () => {
   const steps = [step('done', null, 'look'), step('doing'), step('waiting')]
-  expect(railOf({ state: 'running', pausedFor: null, steps })).toEqual(['done', 'now', 'wait'])
-  expect(railOf({ state: 'paused', pausedFor: 'person', steps })).toEqual(['done', 'stop', 'wait'])
-  expect(railOf({ state: 'cancelled', pausedFor: null, steps: [step('done'), step('waiting')] })).toEqual([
-    'done',
-    'wait',
-  ])
+  expect(progressStepVariants({ state: 'running', pausedFor: null, steps })).toEqual(['done', 'now', 'wait'])
+  expect(progressStepVariants({ state: 'paused', pausedFor: 'person', steps })).toEqual(['done', 'stop', 'wait'])
+  expect(progressStepVariants({ state: 'cancelled', pausedFor: null, steps: [step('done'), step('waiting')] })).toEqual(
+    ['done', 'wait'],
+  )
 })
 
 test('a step that only looked has changed nothing, and one that failed may have', () => {
   const looked = [step('done', null, 'look'), step('waiting')]
   expect(changedSteps(looked)).toHaveLength(0)
-  expect(isUntouched(looked)).toBe(true)
+  expect(hasChangedNothing(looked)).toBe(true)
   expect(changedSteps([step('done'), step('failed'), step('undone')])).toHaveLength(1)
   for (const state of ['done', 'failed', 'doing', 'undo-failed'] as const)
-    expect(isUntouched([step(state)])).toBe(false)
+    expect(hasChangedNothing([step(state)])).toBe(false)
 })
 
 test('the task that is read is the one of the step that is under way, else the last', () => {
@@ -72,19 +71,19 @@ test('the task that is read is the one of the step that is under way, else the l
 
 test('nothing is under way or waits in a run that is over', () => {
   for (const state of ['cancelled', 'undone', 'given-up', 'failed'] as const) {
-    expect(standingOf({ state: 'doing' }, { state }), state).toBe('stopped')
-    expect(standingOf({ state: 'waiting' }, { state }), state).toBe('not-started')
-    expect(standingOf({ state: 'done' }, { state }), state).toBe('done')
+    expect(stepDisplayState({ state: 'doing' }, { state }), state).toBe('stopped')
+    expect(stepDisplayState({ state: 'waiting' }, { state }), state).toBe('not-started')
+    expect(stepDisplayState({ state: 'done' }, { state }), state).toBe('done')
   }
   // It may still be tried again.
-  expect(standingOf({ state: 'waiting' }, { state: 'needs-attention' })).toBe('waiting')
-  expect(standingOf({ state: 'doing' }, { state: 'needs-attention' })).toBe('stopped')
-  expect(standingOf({ state: 'doing' }, { state: 'running' })).toBe('doing')
-  expect(standingOf({ state: 'doing', endedAt: 5 }, { state: 'running' })).toBe('cancelled')
-  expect(standingOf({ state: 'done', endedAt: 5, unanswered: true }, { state: 'succeeded' })).toBe('unanswered')
+  expect(stepDisplayState({ state: 'waiting' }, { state: 'needs-attention' })).toBe('waiting')
+  expect(stepDisplayState({ state: 'doing' }, { state: 'needs-attention' })).toBe('stopped')
+  expect(stepDisplayState({ state: 'doing' }, { state: 'running' })).toBe('doing')
+  expect(stepDisplayState({ state: 'doing', endedAt: 5 }, { state: 'running' })).toBe('cancelled')
+  expect(stepDisplayState({ state: 'done', endedAt: 5, unanswered: true }, { state: 'succeeded' })).toBe('unanswered')
 })
 
 test('the node stands in the path', () => {
-  expect(nodeOf(step('waiting'))).toBe('cellar')
-  expect(nodeOf({ act: { kind: 'look' } })).toBeNull()
+  expect(stepNodeOf(step('waiting'))).toBe('cellar')
+  expect(stepNodeOf({ act: { kind: 'look' } })).toBeNull()
 })

@@ -1,8 +1,8 @@
-import type { Blank, PlannedText, Said } from '@steward/contracts'
-import { separateNames, type Locale } from '@steward/messages'
+import type { ValuePlaceholder, PlannedText, TranslatableMessage } from '@steward/contracts'
+import { localizeListSeparators, type Locale } from '@steward/messages'
 import { formatClock, formatDay } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
-import { shortened } from '../ui/index.ts'
+import { truncateAtWord } from '../ui/index.ts'
 
 /** A text whose key comes from the server. Both sides share the list of keys, so each exists. */
 type Saying = (key: string, params: Record<string, string | number>) => string
@@ -14,7 +14,13 @@ const sayer = (t: T): Saying => t as unknown as Saying
 const maxPveMessageLength = 300
 
 /** The sentence already quotes PVE's whole message, so it is not repeated below. */
-export const repeatsWords = ({ problem, words: pveMessage }: { problem: Said | null; words: string | null }): boolean =>
+export const alreadyQuotesPveMessage = ({
+  problem,
+  words: pveMessage,
+}: {
+  problem: TranslatableMessage | null
+  words: string | null
+}): boolean =>
   pveMessage !== null && pveMessage.length <= maxPveMessageLength && problem?.params?.['words'] === pveMessage.trim()
 
 /** The server names moments in UTC, because it does not know the user's time zone. null for any other text. */
@@ -25,14 +31,14 @@ function ownTime(value: string, locale: Locale): string | null {
 }
 
 /** Translates a runbook's message. Names and PVE messages in it are untrusted, and are sanitised. */
-export function sayRun(t: T, { key, params = {} }: Said): string {
+export function translateRunMessage(t: T, { key, params = {} }: TranslatableMessage): string {
   const locale = localeOf(t)
   const clean = Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
       typeof value === 'string'
         ? (ownTime(value, locale) ??
-          separateNames(shortened(value, name === 'words' ? maxPveMessageLength : 80), locale))
+          localizeListSeparators(truncateAtWord(value, name === 'words' ? maxPveMessageLength : 80), locale))
         : value,
     ]),
   )
@@ -40,23 +46,23 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
 }
 
 /** Formats a call's text, naming the placeholders for values that are not known yet. */
-export const sayText = (t: T, text: PlannedText): string =>
+export const formatPlannedText = (t: T, text: PlannedText): string =>
   typeof text === 'string'
     ? text
     : text.map((phrase) => (typeof phrase === 'string' ? phrase : sayBlank(t, phrase))).join('')
 
-function sayBlank(t: T, blank: Blank): string {
-  if ('secret' in blank) return sayRun(t, { key: 'output.secret', params: { name: blank.secret } })
-  const what = sayRun(t, { key: `output.${blank.output}` })
-  const said = sayRun(t, { key: 'output.from-step', params: { what, step: blank.step } })
+function sayBlank(t: T, blank: ValuePlaceholder): string {
+  if ('secret' in blank) return translateRunMessage(t, { key: 'output.secret', params: { name: blank.secret } })
+  const what = translateRunMessage(t, { key: `output.${blank.output}` })
+  const said = translateRunMessage(t, { key: 'output.from-step', params: { what, step: blank.step } })
   // Chinese and Latin letters are separated by a space, and only some of the names are Chinese.
   return said.replace(/(?<=\p{Script=Han})(?=[A-Za-z])/gu, ' ')
 }
 
-export const runName = (id: number): string => `R-${id}`
+export const runLabel = (id: number): string => `R-${id}`
 
 /** Joins sentences. Single strings have no full stop, so they get one here. */
-export const sentences = (phrases: readonly string[]): string =>
+export const joinSentences = (phrases: readonly string[]): string =>
   phrases.length < 2 ? phrases.join('') : phrases.map(withStop).join(' ').replaceAll('。 ', '。')
 const withStop = (text: string) =>
   /[.!?。！？]$/u.test(text) ? text : `${text}${/\p{Script=Han}/u.test(text) ? '。' : '.'}`

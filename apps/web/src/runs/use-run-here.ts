@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react'
 import { api, invalidate, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { paths } from '../routes/index.ts'
-import { newKey, toSearch, type RunRequest } from './run-request.ts'
+import { newIdempotencyKey, toPlanSearch, type RunRequest } from './run-request.ts'
 import { needsUser } from './run-states.ts'
 import { useRuns } from './use-runs.ts'
 
@@ -24,7 +24,10 @@ export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, chec
 export async function startIfHarmless(cluster: string, { runbook, input }: RunRequest): Promise<number | null> {
   const plan = await api.planRun({ params: { cluster }, body: { runbook, input } })
   if (!isHarmless(plan)) return null
-  const { id } = await api.startRun({ params: { cluster }, body: { runbook, input, hash: plan.hash, key: newKey() } })
+  const { id } = await api.startRun({
+    params: { cluster },
+    body: { runbook, input, hash: plan.hash, key: newIdempotencyKey() },
+  })
   await invalidate('listRuns')
   return id
 }
@@ -33,7 +36,7 @@ export async function startIfHarmless(cluster: string, { runbook, input }: RunRe
  * Starts a run without leaving the page. Harmless runs start at once, all others open their plan. The run's own page
  * opens only if a user has to decide.
  */
-export function useRunHere() {
+export function useInlineRun() {
   const cluster = useClusterId()
   const router = useRouter()
   const { rows } = useRuns()
@@ -41,7 +44,7 @@ export function useRunHere() {
   const submit = useSubmit(async (runRequest: RunRequest) => {
     setMine(null)
     const id = await startIfHarmless(cluster, runRequest)
-    if (id === null) await router.navigate(paths.planRun(cluster, toSearch(runRequest)))
+    if (id === null) await router.navigate(paths.planRun(cluster, toPlanSearch(runRequest)))
     else follow(id)
   })
   const follow = (id: number) => setMine(id)

@@ -1,16 +1,16 @@
 import { useLocation, useSearch } from '@tanstack/react-router'
-import { useHasOwnGuests } from '../api/index.ts'
+import { useSeesOnlyOwnGuests } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { currentNavItem, paths, type NavItem, placesOf } from '../routes/index.ts'
+import { currentNavItem, paths, type NavItem, navItemGroupsOf } from '../routes/index.ts'
 
 /** The navigation item that the open form, plan or run belongs to. */
 export function useRunNavItem(): NavItem {
   const cluster = useClusterId()
-  const hasOwnGuests = useHasOwnGuests(cluster)
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const pathname = useLocation({ select: (location) => location.pathname })
   const { runbook } = useSearch({ strict: false })
   const key = currentNavItem({ pathname, runbook, hasOwnGuests })
-  const place = placesOf(cluster, hasOwnGuests)
+  const place = navItemGroupsOf(cluster, hasOwnGuests)
     .flat()
     .find((one) => one.key === key)
   return place && key !== 'history' ? place : { key: 'runs', icon: 'play', link: paths.runs(cluster) }

@@ -1,6 +1,6 @@
 import type { RunRow, RunbookId } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q, toApiError, useAdministers, useSession } from '../api/index.ts'
+import { apiQuery, toApiError, useIsClusterAdmin, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { needsUser } from './run-states.ts'
 
@@ -8,7 +8,7 @@ const none: readonly RunRow[] = []
 
 /** All runs of the cluster that the user may see; the live stream says when they are to be read again. */
 export function useRuns() {
-  const query = useQuery({ ...q('listRuns', { params: { cluster: useClusterId() } }), staleTime: 60_000 })
+  const query = useQuery({ ...apiQuery('listRuns', { params: { cluster: useClusterId() } }), staleTime: 60_000 })
   return {
     rows: query.data ?? none,
     isLoading: query.isPending,
@@ -18,16 +18,16 @@ export function useRuns() {
 }
 
 /** Whether a run waits for this user: their own, or one that they can take over. */
-export function useNeedsMe(): (run: RunRow) => boolean {
+export function useRunNeedsCurrentUser(): (run: RunRow) => boolean {
   const user = useSession()?.session?.user
-  const administers = useAdministers(useClusterId())
+  const administers = useIsClusterAdmin(useClusterId())
   return (run) => needsUser(run) && (administers || run.user === user)
 }
 
 /** The runbooks that the server offers to this user. */
-export function useOffered(): ReadonlySet<RunbookId> {
+export function useOfferedRunbooks(): ReadonlySet<RunbookId> {
   const query = useQuery({
-    ...q('listRunbooks', { params: { cluster: useClusterId() } }),
+    ...apiQuery('listRunbooks', { params: { cluster: useClusterId() } }),
     staleTime: Infinity,
     select: toSet,
   })

@@ -1,9 +1,9 @@
 import { Link, useRouter } from '@tanstack/react-router'
-import { leave, useSession, useSubmit, signInHere } from '../api/index.ts'
-import { errorWords, useCurrentClusterId } from '../cluster/index.ts'
+import { signOutAndClear, useSession, useSubmit, openSignInDialog } from '../api/index.ts'
+import { formatApiError, useCurrentClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Icon, Popover, popoverItem, Quote } from '../ui/index.ts'
+import { Icon, Popover, popoverItemClass, UntrustedText } from '../ui/index.ts'
 import { LanguageChoice, ThemeChoice } from './Appearance.tsx'
 
 export function AccountMenu() {
@@ -11,7 +11,7 @@ export function AccountMenu() {
   const router = useRouter()
   const state = useSession()
   const cluster = useCurrentClusterId()
-  const submit = useSubmit((everywhere: boolean) => leave(everywhere, () => router.navigate(paths.signIn())))
+  const submit = useSubmit((everywhere: boolean) => signOutAndClear(everywhere, () => router.navigate(paths.signIn())))
   const session = state?.session
   if (!state || !session) return null
   const others = state.otherSessions
@@ -26,7 +26,7 @@ export function AccountMenu() {
             <Icon name="user" size={20} />
           </span>
           <span className="truncate max-lg:hidden">
-            <Quote text={session.user} max={80} />
+            <UntrustedText text={session.user} max={80} />
           </span>
         </>
       }
@@ -34,7 +34,7 @@ export function AccountMenu() {
       {(close) => (
         <>
           <p className="grid gap-1.5 px-2.5 py-2 font-medium">
-            <Quote text={session.user} max={80} />
+            <UntrustedText text={session.user} max={80} />
           </p>
           <div className="grid gap-1.5 px-2.5 py-2">
             <span className="text-ink-3">{t('shell:language')}</span>
@@ -45,40 +45,40 @@ export function AccountMenu() {
             <ThemeChoice />
           </div>
           <hr className="mx-2.5 my-1.5 border-t border-line" />
-          <Link {...paths.settings()} className={popoverItem} onClick={close}>
+          <Link {...paths.settings()} className={popoverItemClass} onClick={close}>
             {t('shell:settings')}
           </Link>
           {cluster !== null && (
-            <Link {...paths.permissions(cluster)} className={popoverItem} onClick={close}>
+            <Link {...paths.permissions(cluster)} className={popoverItemClass} onClick={close}>
               {t('shell:permissions')}
             </Link>
           )}
-          <Link {...paths.about()} className={popoverItem} onClick={close}>
+          <Link {...paths.about()} className={popoverItemClass} onClick={close}>
             {t('shell:about')}
           </Link>
           <hr className="mx-2.5 my-1.5 border-t border-line" />
           {session.mode !== 'signed-in' && (
             <Link
               {...paths.signIn()}
-              className={popoverItem}
+              className={popoverItemClass}
               onClick={(event) => {
-                signInHere(event)
+                openSignInDialog(event)
                 close()
               }}
             >
               {t('shell:signIn')}
             </Link>
           )}
-          <button type="button" className={popoverItem} onClick={() => submit.run(false)}>
+          <button type="button" className={popoverItemClass} onClick={() => submit.run(false)}>
             {t('shell:signOut')}
           </button>
           {submit.error && (
             <p className="grid gap-1.5 px-2.5 py-2 text-critical" role="alert">
-              {errorWords(submit.error, t)}
+              {formatApiError(submit.error, t)}
             </p>
           )}
           {others > 0 && (
-            <button type="button" className={popoverItem} onClick={() => submit.run(true)}>
+            <button type="button" className={popoverItemClass} onClick={() => submit.run(true)}>
               {t('shell:signOutEverywhere')}
               <span className="text-ink-3">{t('shell:otherSessions', { count: others })}</span>
             </button>

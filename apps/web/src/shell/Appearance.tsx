@@ -1,9 +1,9 @@
 import { useSyncExternalStore } from 'react'
-import { useSpeech, useT } from '../messages/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
 import { Segmented } from '../ui/index.ts'
 
 export function LanguageChoice() {
-  const { t, locale, speak } = useSpeech()
+  const { t, locale, speak } = useLocale()
   return (
     <Segmented
       label={t('shell:language')}

@@ -1,11 +1,18 @@
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useAdministers, useAsTimeGoes, useIsTerminal, useNow, useSession, useStreamState } from '../api/index.ts'
+import {
+  useIsClusterAdmin,
+  useTimeDerivedValue,
+  useIsTerminalCodeSession,
+  useNow,
+  useSession,
+  useStreamState,
+} from '../api/index.ts'
 import { SignInLink, useCluster, useLastRead } from '../cluster/index.ts'
-import { formatAge, formatClock, formatMoment } from '../format/index.ts'
-import { useSpeech, useT } from '../messages/index.ts'
+import { formatAge, formatClock, formatDateTime } from '../format/index.ts'
+import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { cleanText, cx, Mark, type MarkName, Quote } from '../ui/index.ts'
+import { cleanText, cx, StatusIcon, type StatusIconName, UntrustedText } from '../ui/index.ts'
 
 /** Reasons for old data: the session, Steward itself, or the connection to the cluster. */
 export function Banners({ cluster }: { cluster: string | null }) {
@@ -34,7 +41,7 @@ function SessionBanner() {
 }
 
 function OwnDataBanners() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const state = useSession()
   const { rollback, hasLostSecrets } = state?.ownData ?? {}
   const link = state?.session?.admin && <Link {...paths.ownBackup()}>{t('shell:bannerDataLink')}</Link>
@@ -44,7 +51,7 @@ function OwnDataBanners() {
         <Banner kind="stale" mark="notice" end={link}>
           {rollback.to === null
             ? t('shell:bannerRollback')
-            : t('shell:bannerRollbackTo', { time: formatMoment(rollback.to, locale) })}
+            : t('shell:bannerRollbackTo', { time: formatDateTime(rollback.to, locale) })}
         </Banner>
       )}
       {hasLostSecrets && (
@@ -57,7 +64,7 @@ function OwnDataBanners() {
 }
 
 function StewardBanner() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const stream = useStreamState()
   const now = useNow()
   const readAt = useLastRead()
@@ -65,7 +72,7 @@ function StewardBanner() {
   if (stream.state !== 'lost' || now - stream.since < 10) return null
   const age = formatAge(now - stream.since, locale)
   // An app that was opened without a connection shows what may be days old.
-  const time = formatMoment(readAt ?? stream.since, locale)
+  const time = formatDateTime(readAt ?? stream.since, locale)
   return <Banner kind="stale">{t('shell:bannerSteward', { age, time })}</Banner>
 }
 
@@ -82,10 +89,10 @@ function SaveBanner() {
 }
 
 function ConnectionBanner({ cluster }: { cluster: string }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const connection = useCluster().clusterStatus?.connection
-  const admin = useAdministers(cluster)
+  const admin = useIsClusterAdmin(cluster)
   if (!connection) return null
   switch (connection.state) {
     case 'connected':
@@ -108,7 +115,7 @@ function ConnectionBanner({ cluster }: { cluster: string }) {
       const age = formatAge(now - connection.since, locale)
       const left = connection.nextTryAt - now
       return (
-        <Banner kind="critical" end={<Quote text={connection.message} max={120} mono />}>
+        <Banner kind="critical" end={<UntrustedText text={connection.message} max={120} mono />}>
           {left > 0 ? t('shell:bannerAway', { age, next: formatAge(left, locale) }) : t('shell:bannerAwayNow', { age })}
         </Banner>
       )
@@ -131,8 +138,8 @@ type Changed = { cluster: string; endpoint: string; kind: 'stale' | 'critical' }
 
 function ChangedCertificate({ cluster, endpoint, kind }: Changed) {
   const t = useT()
-  const admin = useAdministers(cluster)
-  const isTerminal = useIsTerminal()
+  const admin = useIsClusterAdmin(cluster)
+  const isTerminal = useIsTerminalCodeSession()
   return (
     <Banner
       kind={kind}
@@ -149,24 +156,24 @@ function ChangedCertificate({ cluster, endpoint, kind }: Changed) {
 
 /** On every page: who stopped all changes to this cluster, until when, and why. */
 function FreezeBanner({ cluster }: { cluster: string }) {
-  const { t, locale } = useSpeech()
-  const administers = useAdministers(cluster)
+  const { t, locale } = useLocale()
+  const administers = useIsClusterAdmin(cluster)
   const freeze = useCluster().clusterStatus?.freeze ?? null
   const until = freeze?.until ?? null
-  const isPast = useAsTimeGoes((now) => until !== null && until <= now)
+  const isPast = useTimeDerivedValue((now) => until !== null && until <= now)
   if (!freeze || isPast) return null
   const by = cleanText(freeze.by, 80).plain
   return (
     <Banner kind="frozen" mark="frozen" end={administers && <Link {...paths.freeze(cluster)}>{t('shell:thaw')}</Link>}>
       {until === null
         ? t('shell:bannerFrozen', { by })
-        : t('shell:bannerFrozenUntil', { by, time: formatMoment(until, locale) })}{' '}
-      {freeze.reason !== '' && <Quote text={freeze.reason} max={200} />}
+        : t('shell:bannerFrozenUntil', { by, time: formatDateTime(until, locale) })}{' '}
+      {freeze.reason !== '' && <UntrustedText text={freeze.reason} max={200} />}
     </Banner>
   )
 }
 
-type Props = { kind: keyof typeof bannerClasses; mark?: MarkName; end?: ReactNode; children: ReactNode }
+type Props = { kind: keyof typeof bannerClasses; mark?: StatusIconName; end?: ReactNode; children: ReactNode }
 
 const bannerClasses = {
   critical: 'bg-critical-fill text-on-critical',
@@ -184,7 +191,7 @@ function Banner({ kind, mark = 'unknown', end, children }: Props) {
       )}
       role="status"
     >
-      {kind !== 'critical' && <Mark name={mark} />}
+      {kind !== 'critical' && <StatusIcon name={mark} />}
       <span className="flex-[1_1_14rem]">{children}</span>
       {end}
     </div>

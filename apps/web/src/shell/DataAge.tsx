@@ -1,12 +1,12 @@
 import { useNow, useStreamState } from '../api/index.ts'
 import { staleAfterSeconds, useLastRead } from '../cluster/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
-import { useSpeech } from '../messages/index.ts'
+import { useLocale } from '../messages/index.ts'
 import { cx } from '../ui/index.ts'
 
 /** How old the data is, and whether changes still arrive. */
 export function DataAge() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const stream = useStreamState()
   const readAt = useLastRead()

@@ -6,8 +6,8 @@ import { api, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Button, cx, Mark } from '../ui/index.ts'
-import { sayScenario } from './scenario-names.ts'
+import { Button, cx, StatusIcon } from '../ui/index.ts'
+import { scenarioLabel } from './scenario-names.ts'
 
 const hintMs = 15_000
 
@@ -15,7 +15,7 @@ const hintMs = 15_000
 type Props = { demo: DemoInfo; onDone?: () => void }
 
 /** Breaks something in the simulated lab, or opens another one. */
-export function DemoLine({ demo, onDone }: Props) {
+export function DemoControls({ demo, onDone }: Props) {
   const t = useT()
   const router = useRouter()
   const [caused, setCaused] = useState<DemoTrouble | null>(null)
@@ -63,11 +63,11 @@ export function DemoLine({ demo, onDone }: Props) {
           </option>
           {demo.scenarios.map((scenario) => (
             <option key={scenario} value={scenario}>
-              {sayScenario(t, scenario)}
+              {scenarioLabel(t, scenario)}
             </option>
           ))}
         </select>
-        {choose.busy && <Mark name="busy" />}
+        {choose.busy && <StatusIcon name="busy" />}
         <FormError error={cause.error ?? choose.error} />
         {demo.hasTroubles && !onDone && (
           <Link {...paths.boards()} className="link-action ms-auto">

@@ -1,11 +1,11 @@
 import type { DemoInfo } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
 import { loadPalette } from '../palette/index.ts'
-import type { PlaceKey } from '../routes/index.ts'
-import { cx, Icon, Popover, popoverItem } from '../ui/index.ts'
-import { DemoLine } from './DemoLine.tsx'
-import { PlaceCount } from './PlaceCount.tsx'
-import { PlaceLink } from './PlaceLink.tsx'
+import type { NavItemKey } from '../routes/index.ts'
+import { cx, Icon, Popover, popoverItemClass } from '../ui/index.ts'
+import { DemoControls } from './DemoLine.tsx'
+import { NavItemCount } from './PlaceCount.tsx'
+import { NavItemLink } from './PlaceLink.tsx'
 import { useNavigation } from './use-navigation.ts'
 
 const navItemClass =
@@ -13,7 +13,7 @@ const navItemClass =
 const currentClass = 'font-semibold text-ink before:border-t-2'
 const countClass = 'absolute top-1 left-1/2 ms-1.5'
 
-const inBar = new Set<PlaceKey>(['overview', 'findings', 'guests', 'mine', 'activity', 'runs'])
+const inBar = new Set<NavItemKey>(['overview', 'findings', 'guests', 'mine', 'activity', 'runs'])
 
 type Props = {
   cluster: string | null
@@ -23,7 +23,7 @@ type Props = {
 }
 
 /** The navigation of phones and narrow windows. */
-export function FootBar({ cluster, onSearch, demo }: Props) {
+export function BottomNavigation({ cluster, onSearch, demo }: Props) {
   const t = useT()
   const { groups, current } = useNavigation(cluster)
   const places = groups.flat()
@@ -39,7 +39,7 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
         {places
           .filter(({ key }) => inBar.has(key))
           .map(({ key, icon, link }) => (
-            <PlaceLink
+            <NavItemLink
               key={key}
               {...link}
               isCurrent={key === current}
@@ -48,9 +48,9 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
               <Icon name={icon} size={20} />
               {t(`shell:${key}`)}
               <span className={countClass}>
-                <PlaceCount place={key} />
+                <NavItemCount place={key} />
               </span>
-            </PlaceLink>
+            </NavItemLink>
           ))}
         {cluster !== null && (
           <button type="button" className={navItemClass} onPointerDown={() => void loadPalette()} onClick={onSearch}>
@@ -67,7 +67,7 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
               {t('more')}
               {others.some(({ key }) => key === 'history') && (
                 <span className={countClass}>
-                  <PlaceCount place="history" />
+                  <NavItemCount place="history" />
                 </span>
               )}
             </>
@@ -75,13 +75,19 @@ export function FootBar({ cluster, onSearch, demo }: Props) {
         >
           {(close) => (
             <>
-              {demo && <DemoLine demo={demo} onDone={close} />}
+              {demo && <DemoControls demo={demo} onDone={close} />}
               {others.map(({ key, icon, link }) => (
-                <PlaceLink key={key} {...link} isCurrent={key === current} className={popoverItem} onClick={close}>
+                <NavItemLink
+                  key={key}
+                  {...link}
+                  isCurrent={key === current}
+                  className={popoverItemClass}
+                  onClick={close}
+                >
                   <Icon name={icon} />
                   <span className="me-auto">{t(`shell:${key}`)}</span>
-                  <PlaceCount place={key} />
-                </PlaceLink>
+                  <NavItemCount place={key} />
+                </NavItemLink>
               ))}
             </>
           )}

@@ -1,6 +1,6 @@
 import { Outlet, useParams } from '@tanstack/react-router'
-import { DemoChanged, Missing } from './PageBroken.tsx'
 import { useSession } from '../api/index.ts'
+import { DemoChangedNotice, NotFoundPage } from './PageBroken.tsx'
 
 /** Renders a cluster's pages, or a "not found" notice inside the app frame so that the navigation still works. */
 export function KnownCluster() {
@@ -8,5 +8,5 @@ export function KnownCluster() {
   const session = useSession()
   if (session?.clusters.some(({ id }) => id === cluster)) return <Outlet />
   // The demo's cluster is named after its scenario.
-  return session?.demo?.scenarios.includes(cluster) ? <DemoChanged /> : <Missing />
+  return session?.demo?.scenarios.includes(cluster) ? <DemoChangedNotice /> : <NotFoundPage />
 }

@@ -1,7 +1,7 @@
 import type { MissingKey } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
-import { api, q, useSubmit } from '../api/index.ts'
+import { api, apiQuery, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { AddressLine, Button, PageHead, Section, TextField } from '../ui/index.ts'
@@ -10,7 +10,7 @@ import { PlainPage } from './PlainPage.tsx'
 /** Replaces every page while Steward cannot decrypt its secrets, and disappears when it can. */
 export function MissingKeyPage({ missing: { file, problem } }: { missing: MissingKey }) {
   const t = useT()
-  useQuery({ ...q('readSession'), refetchInterval: 2000 })
+  useQuery({ ...apiQuery('readSession'), refetchInterval: 2000 })
   const [code, setCode] = useState('')
   const [isReplaced, setReplaced] = useState(false)
   const replace = useSubmit(async () => {

@@ -1,19 +1,19 @@
 import { type ErrorComponentProps } from '@tanstack/react-router'
 import { ApiError, toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { ButtonLink, Failed, PageHead } from '../ui/index.ts'
+import { ButtonLink, PveErrorNotice, PageHead } from '../ui/index.ts'
 
 /** The margins of a page, also for errors that keep the app's frame from being drawn. */
-export const pageRoom = 'mx-auto max-w-368 px-gutter pt-8 pb-6 focus:shadow-none max-sm:pt-3.5 in-[main]:p-0'
+export const pagePaddingClass = 'mx-auto max-w-368 px-gutter pt-8 pb-6 focus:shadow-none max-sm:pt-3.5 in-[main]:p-0'
 
 /** The error boundary of a page, so that one broken page does not take down the navigation and the other pages. */
-export function PageBroken({ error, reset }: ErrorComponentProps) {
+export function PageErrorBoundary({ error, reset }: ErrorComponentProps) {
   const t = useT()
   const away = error instanceof ApiError && error.code === 'steward-away'
   return (
-    <div className={pageRoom}>
+    <div className={pagePaddingClass}>
       <PageHead title={away ? t('serverAway') : t('pageBroken')} />
-      <Failed
+      <PveErrorNotice
         title={away ? t('serverAway') : t('pageBroken')}
         said={away ? null : toApiError(error).message}
         onAgain={() => {
@@ -23,26 +23,26 @@ export function PageBroken({ error, reset }: ErrorComponentProps) {
         }}
       >
         {away ? t('serverAwayTail') : t('pageBrokenTail')}
-      </Failed>
+      </PveErrorNotice>
     </div>
   )
 }
 
 /** Shown when another tab has switched the demo to another scenario, and so to another cluster. */
-export function DemoChanged() {
+export function DemoChangedNotice() {
   const t = useT()
   return (
-    <div className={pageRoom}>
+    <div className={pagePaddingClass}>
       <PageHead title={t('demoChanged')} />
       <ButtonLink to="/">{t('toOverview')}</ButtonLink>
     </div>
   )
 }
 
-export function Missing() {
+export function NotFoundPage() {
   const t = useT()
   return (
-    <div className={pageRoom}>
+    <div className={pagePaddingClass}>
       <PageHead title={t('pageMissing')} lead={t('pageMissingTail')} />
       <ButtonLink to="/">{t('toOverview')}</ButtonLink>
     </div>

@@ -1,12 +1,12 @@
 import { useNow } from '../api/index.ts'
 import { openProblems, useFindings, useSummary } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import type { PlaceKey } from '../routes/index.ts'
-import { useNeedsMe, useRuns } from '../runs/index.ts'
-import { Badge, Mark } from '../ui/index.ts'
+import type { NavItemKey } from '../routes/index.ts'
+import { useRunNeedsCurrentUser, useRuns } from '../runs/index.ts'
+import { Badge, StatusIcon } from '../ui/index.ts'
 
 /** The count badge of a navigation item, if it has one. */
-export function PlaceCount({ place }: { place: PlaceKey }) {
+export function NavItemCount({ place }: { place: NavItemKey }) {
   if (place === 'findings') return <ProblemCount />
   if (place === 'updates') return <UpdateCount />
   return place === 'history' || place === 'runs' ? <WaitingRuns /> : null
@@ -33,7 +33,7 @@ function ProblemCount() {
   if (notices.length === 0) return null
   return (
     <span className="inline-flex items-center gap-1.25 text-xs font-normal text-ink-3 max-lg:in-[[data-foot-bar]>a]:hidden">
-      <Mark name="notice" />
+      <StatusIcon name="notice" />
       <Count count={notices.length} text={t('shell:noticeCount', { count: notices.length })} />
     </span>
   )
@@ -53,7 +53,7 @@ function UpdateCount() {
 /** A run that waits for a decision must not go unnoticed. */
 function WaitingRuns() {
   const t = useT()
-  const count = useRuns().rows.filter(useNeedsMe()).length
+  const count = useRuns().rows.filter(useRunNeedsCurrentUser()).length
   if (count === 0) return null
   return (
     <Badge kind="warn">

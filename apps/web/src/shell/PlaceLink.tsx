@@ -12,4 +12,4 @@ function Anchor({ isCurrent, children, ...rest }: Props) {
 }
 
 /** A navigation link. The router would highlight it by exact URL, but one item covers many URLs. */
-export const PlaceLink = createLink(Anchor)
+export const NavItemLink = createLink(Anchor)

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Logo } from '../ui/index.ts'
-import { pageRoom } from './PageBroken.tsx'
 import { LanguageChoice, ThemeChoice } from './Appearance.tsx'
+import { pagePaddingClass } from './PageBroken.tsx'
 
 function Bar({ children, end }: { children: ReactNode; end: ReactNode }) {
   return (
@@ -33,7 +33,7 @@ export function PlainPage({ children }: { children: ReactNode }) {
           Steward
         </span>
       </Bar>
-      <main className={pageRoom} id="content" tabIndex={-1} data-side-labels>
+      <main className={pagePaddingClass} id="content" tabIndex={-1} data-side-labels>
         {children}
       </main>
     </>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { queryClient } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { Mark } from '../ui/index.ts'
+import { StatusIcon } from '../ui/index.ts'
 
 /** How far a finger must pull to trigger a refresh. */
 const enoughPx = 72
@@ -47,7 +47,7 @@ export function PullToRefresh() {
       role="status"
       className="fixed inset-x-0 top-2 z-20 mx-auto flex w-max items-center gap-2 rounded-full bg-sheet px-4 py-2 text-sm shadow-pop"
     >
-      <Mark name={isBusy ? 'busy' : 'off'} />
+      <StatusIcon name={isBusy ? 'busy' : 'off'} />
       {t(isBusy ? 'shell:refreshing' : pulled > enoughPx ? 'shell:refreshRelease' : 'shell:refreshPull')}
     </p>
   )

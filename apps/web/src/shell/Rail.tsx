@@ -4,8 +4,8 @@ import { cx, Icon } from '../ui/index.ts'
 import { AccountMenu } from './AccountMenu.tsx'
 import { ClusterSwitch } from './ClusterSwitch.tsx'
 import { DataAge } from './DataAge.tsx'
-import { PlaceCount } from './PlaceCount.tsx'
-import { PlaceLink } from './PlaceLink.tsx'
+import { NavItemCount } from './PlaceCount.tsx'
+import { NavItemLink } from './PlaceLink.tsx'
 import { useNavigation } from './use-navigation.ts'
 
 const isMac = /Mac|iPhone|iPad/.test(navigator.platform)
@@ -17,7 +17,7 @@ const navItemClass = cx(
 )
 
 /** The navigation of wide windows. In narrow ones only its first and last line remain, as a bar at the top. */
-export function Rail({ cluster, onSearch }: { cluster: string | null; onSearch: () => void }) {
+export function Sidebar({ cluster, onSearch }: { cluster: string | null; onSearch: () => void }) {
   const t = useT()
   const { groups, current } = useNavigation(cluster)
   return (
@@ -39,13 +39,13 @@ export function Rail({ cluster, onSearch }: { cluster: string | null; onSearch: 
         {groups.map((places) => (
           <div key={places[0]?.key} className="pt-4 last:mt-auto">
             {places.map(({ key, icon, link }) => (
-              <PlaceLink key={key} {...link} isCurrent={key === current} className={navItemClass}>
+              <NavItemLink key={key} {...link} isCurrent={key === current} className={navItemClass}>
                 <span className="text-ink-3 group-aria-[current]:text-ink">
                   <Icon name={icon} />
                 </span>
                 <span className="me-auto">{t(`shell:${key}`)}</span>
-                <PlaceCount place={key} />
-              </PlaceLink>
+                <NavItemCount place={key} />
+              </NavItemLink>
             ))}
           </div>
         ))}

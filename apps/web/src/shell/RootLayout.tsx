@@ -1,11 +1,11 @@
 import { Outlet, useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { useSession } from '../api/index.ts'
+import { useT, withPageStrings } from '../messages/index.ts'
 import { HatchPattern } from '../ui/index.ts'
-import { useT, withPageTexts } from '../messages/index.ts'
 
 const MissingKeyPage = lazy(
-  withPageTexts(async () => ({ default: (await import('./MissingKeyPage.tsx')).MissingKeyPage })),
+  withPageStrings(async () => ({ default: (await import('./MissingKeyPage.tsx')).MissingKeyPage })),
 )
 
 export function RootLayout() {

@@ -1,19 +1,27 @@
 import { useQuery } from '@tanstack/react-query'
 import { Outlet, useMatches, useParams, useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react'
-import { lastKnown, noteInput, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
+import {
+  loadOfflineCache,
+  markUnsavedInput,
+  apiQuery,
+  toApiError,
+  useLiveStream,
+  useSession,
+  useSignInRequest,
+} from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../cluster/index.ts'
-import { useT, withPageTexts } from '../messages/index.ts'
+import { useT, withPageStrings } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
 import { RunHost } from '../runs/index.ts'
 import { Banners } from './Banners.tsx'
-import { DemoLine } from './DemoLine.tsx'
-import { FootBar } from './FootBar.tsx'
-import { pageRoom } from './PageBroken.tsx'
+import { DemoControls } from './DemoLine.tsx'
+import { BottomNavigation } from './FootBar.tsx'
+import { pagePaddingClass } from './PageBroken.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
-import { Rail } from './Rail.tsx'
+import { Sidebar } from './Rail.tsx'
 
-const loadSignInDialog = withPageTexts(async () => ({
+const loadSignInDialog = withPageStrings(async () => ({
   default: (await import('../pages/sign-in/index.ts')).SignInDialog,
 }))
 const SignInDialog = lazy(loadSignInDialog)
@@ -25,7 +33,7 @@ const SignInDialog = lazy(loadSignInDialog)
 function followInput(): () => void {
   const stop = new AbortController()
   const options = { capture: true, signal: stop.signal }
-  addEventListener('input', noteInput, options)
+  addEventListener('input', markUnsavedInput, options)
   addEventListener('input', () => void loadSignInDialog().catch(() => undefined), { ...options, once: true })
   return () => stop.abort()
 }
@@ -73,7 +81,7 @@ export function Shell() {
   const [finding, setFinding] = useState(false)
   const user = session?.session?.user ?? null
   const [firstUser] = useState(user)
-  const { error } = useQuery({ ...q('readCluster', { params: { cluster: cluster ?? '' } }), enabled: false })
+  const { error } = useQuery({ ...apiQuery('readCluster', { params: { cluster: cluster ?? '' } }), enabled: false })
   // The stream would be refused too, and be opened again every few seconds.
   useEffect(followInput, [])
   useLiveStream(cluster, error && toApiError(error).code === 'signed-out' ? null : user)
@@ -81,7 +89,7 @@ export function Shell() {
     // Another tab has signed in as another user, who may not see this page's data.
     if (user !== null && firstUser !== null && user !== firstUser) location.reload()
   }, [user, firstUser])
-  useEffect(() => void lastKnown().then(({ keep }) => keep()), [])
+  useEffect(() => void loadOfflineCache().then(({ startOfflineCache: keep }) => keep()), [])
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Control' || event.key === 'Meta') void loadPalette()
@@ -101,7 +109,7 @@ export function Shell() {
   // The page keeps its input, but the next user of this browser must not see it.
   const isCovered = session !== undefined && (user === null || (firstUser !== null && user !== firstUser))
   useEffect(() => {
-    if (isCovered) void lastKnown().then(({ forget }) => forget())
+    if (isCovered) void loadOfflineCache().then(({ clearOfflineCache: forget }) => forget())
   }, [isCovered])
   return (
     <ClusterContext value={cluster}>
@@ -114,16 +122,16 @@ export function Shell() {
         </a>
         <PullToRefresh />
         <div className="lg:grid lg:grid-cols-[var(--spacing-rail)_minmax(0,1fr)]">
-          <Rail cluster={cluster} onSearch={() => setFinding(true)} />
+          <Sidebar cluster={cluster} onSearch={() => setFinding(true)} />
           <div>
-            {demo && hasRail && <DemoLine demo={demo} />}
+            {demo && hasRail && <DemoControls demo={demo} />}
             <Banners cluster={cluster} />
-            <main className={pageRoom} id="content" tabIndex={-1} data-side-labels={isSettings || undefined}>
+            <main className={pagePaddingClass} id="content" tabIndex={-1} data-side-labels={isSettings || undefined}>
               <Outlet />
             </main>
           </div>
         </div>
-        <FootBar cluster={cluster} onSearch={() => setFinding(true)} demo={hasRail ? null : (demo ?? null)} />
+        <BottomNavigation cluster={cluster} onSearch={() => setFinding(true)} demo={hasRail ? null : (demo ?? null)} />
         <RunHost />
         {finding && cluster !== null && (
           <Suspense fallback={null}>

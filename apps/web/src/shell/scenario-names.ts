@@ -26,7 +26,7 @@ const known = [
   'large',
 ] as const
 /** The display name of a demo scenario. An unknown one is shown by its id. */
-export function sayScenario(t: T, scenario: string): string {
+export function scenarioLabel(t: T, scenario: string): string {
   const found = known.find((name) => name === scenario)
   return found ? t(`shell:scenario-${found}`) : scenario
 }

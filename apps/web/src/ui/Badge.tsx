@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { Quote } from './Quote.tsx'
+import { UntrustedText } from './Quote.tsx'
 
 const kinds = {
   critical: 'bg-critical-fill text-on-critical',
@@ -30,7 +30,7 @@ export function Badge({ kind, children }: { kind: keyof typeof kinds; children: 
 export function Tag({ text }: { text: string }) {
   return (
     <span className="inline-block rounded-sm border border-line px-1.25 text-xs leading-4.5 whitespace-nowrap text-ink-2">
-      <Quote text={text} max={32} />
+      <UntrustedText text={text} max={32} />
     </span>
   )
 }

@@ -2,7 +2,7 @@ import { createLink } from '@tanstack/react-router'
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 import { Icon, type IconName } from './graphics/Icon.tsx'
-import { Mark } from './graphics/Mark.tsx'
+import { StatusIcon } from './graphics/Mark.tsx'
 
 const variants = {
   plain: 'border-line-control text-ink hover:bg-hover',
@@ -102,7 +102,7 @@ export function Button({
         else onClick?.(event)
       }}
     >
-      {busy ? <Mark name="busy" /> : icon && <Icon name={icon} size={14} />}
+      {busy ? <StatusIcon name="busy" /> : icon && <Icon name={icon} size={14} />}
       <span>{children}</span>
     </button>
   )

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { Button, IconButton } from './Button.tsx'
 import { copyText } from './clipboard.ts'
-import { Quote } from './Quote.tsx'
+import { UntrustedText } from './Quote.tsx'
 
 /** The display limit: longer than any real call or command, and short enough to render. */
 const shownAtMost = 4000
@@ -15,7 +15,7 @@ function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; 
       <span>
         {lines.map((line) => (
           <span key={line} className="block">
-            <Quote text={line} max={shownAtMost} />
+            <UntrustedText text={line} max={shownAtMost} />
           </span>
         ))}
       </span>

@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
-import { Mark } from './graphics/Mark.tsx'
+import { StatusIcon } from './graphics/Mark.tsx'
 
 type Frame = { label: ReactNode; hint?: ReactNode; error?: string | null | undefined }
 
@@ -12,10 +12,11 @@ function useFrame({ hint, error }: Frame) {
 }
 
 /** The box around an input, its unit and its icon. */
-export const inputBox =
+export const inputBoxClass =
   'flex min-h-9 items-center gap-2 rounded-md border border-line-control bg-sheet px-2.5 text-base focus-within:border-accent focus-within:shadow-focus touch:min-h-touch'
 /** The classes of the borderless input inside the box. Below 16 px, a phone would zoom in on focus. */
-export const inputInside = 'w-full min-w-0 outline-0 placeholder:text-ink-3 focus-visible:shadow-none max-sm:text-lg'
+export const innerInputClass =
+  'w-full min-w-0 outline-0 placeholder:text-ink-3 focus-visible:shadow-none max-sm:text-lg'
 
 function FieldFrame({ id, label, hint, error, children }: Frame & { id: string; children: ReactNode }) {
   return (
@@ -23,7 +24,7 @@ function FieldFrame({ id, label, hint, error, children }: Frame & { id: string; 
       <label className="text-sm font-medium" htmlFor={id}>
         {label}
       </label>
-      <div className={cx(inputBox, error && 'border-critical inset-ring inset-ring-critical')}>{children}</div>
+      <div className={cx(inputBoxClass, error && 'border-critical inset-ring inset-ring-critical')}>{children}</div>
       {hint !== undefined && (
         <p className="text-xs text-ink-3" id={`${id}h`}>
           {hint}
@@ -31,7 +32,7 @@ function FieldFrame({ id, label, hint, error, children }: Frame & { id: string; 
       )}
       {error && (
         <p className="flex gap-1.75 text-sm text-critical *:[svg]:mt-[0.25em]" id={`${id}e`} role="alert">
-          <Mark name="critical" />
+          <StatusIcon name="critical" />
           {error}
         </p>
       )}
@@ -52,7 +53,7 @@ export function TextField({ label, hint, error, mono = false, unit, ...rest }: T
         {...rest}
         {...aria}
         id={id}
-        className={cx(inputInside, mono && 'font-mono text-sm')}
+        className={cx(innerInputClass, mono && 'font-mono text-sm')}
       />
       {unit !== undefined && <span className="text-sm text-ink-3">{unit}</span>}
     </FieldFrame>
@@ -61,12 +62,17 @@ export function TextField({ label, hint, error, mono = false, unit, ...rest }: T
 
 type AreaProps = Frame & Omit<ComponentProps<'textarea'>, 'className' | 'id'> & { mono?: boolean }
 
-export function AreaField({ label, hint, error, mono = false, ...rest }: AreaProps) {
+export function TextAreaField({ label, hint, error, mono = false, ...rest }: AreaProps) {
   const frame = { label, hint, error }
   const { id, aria } = useFrame(frame)
   return (
     <FieldFrame id={id} {...frame}>
-      <textarea {...rest} {...aria} id={id} className={cx(inputInside, 'resize-y py-2', mono && 'font-mono text-sm')} />
+      <textarea
+        {...rest}
+        {...aria}
+        id={id}
+        className={cx(innerInputClass, 'resize-y py-2', mono && 'font-mono text-sm')}
+      />
     </FieldFrame>
   )
 }
@@ -83,7 +89,7 @@ export function SelectField({ label, hint, error, children, ...rest }: SelectPro
         {...rest}
         {...aria}
         id={id}
-        className={cx(inputInside, '-me-5.5 min-h-8.5 cursor-pointer appearance-none pe-5.5 touch:min-h-10.5')}
+        className={cx(innerInputClass, '-me-5.5 min-h-8.5 cursor-pointer appearance-none pe-5.5 touch:min-h-10.5')}
       >
         {children}
       </select>

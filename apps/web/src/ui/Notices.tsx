@@ -3,7 +3,7 @@ import { useT } from '../messages/index.ts'
 import { CodeLine } from './CodeLine.tsx'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
-import { State } from './graphics/Mark.tsx'
+import { StatusLabel } from './graphics/Mark.tsx'
 import { Card } from './page/Section.tsx'
 
 const edges = { plain: 'border-line-2', warn: 'border-warn-fill', critical: 'border-critical-fill' }
@@ -14,7 +14,7 @@ export function Notice({ tone = 'plain', children }: { tone?: keyof typeof edges
 }
 
 /** An empty state: says whether that is good, and offers one action. */
-export function Empty({ title, children, action }: { title: string; children?: ReactNode; action?: ReactNode }) {
+export function EmptyState({ title, children, action }: { title: string; children?: ReactNode; action?: ReactNode }) {
   return (
     <Card variant="empty">
       <p className="font-medium">{title}</p>
@@ -45,8 +45,8 @@ export function Forbidden({ title, children, commands = [] }: ForbiddenProps) {
 }
 
 /** A value that was not read: a question mark with its reason, never zero. */
-export const Unknown = ({ why }: { why: string }) => (
-  <State mark="unknown" tone="unknown" wrap>
+export const UnknownValue = ({ why }: { why: string }) => (
+  <StatusLabel mark="unknown" tone="unknown" wrap>
     {why}
-  </State>
+  </StatusLabel>
 )

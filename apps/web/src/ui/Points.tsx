@@ -1,13 +1,23 @@
 import type { ReactNode } from 'react'
-import { Mark, type MarkName } from './graphics/Mark.tsx'
+import { StatusIcon, type StatusIconName } from './graphics/Mark.tsx'
 
 /** A list of short statements, each with a status icon. */
-export const Points = ({ children }: { children: ReactNode }) => <ul className="text-sm leading-[1.4]">{children}</ul>
+export const StatusList = ({ children }: { children: ReactNode }) => (
+  <ul className="text-sm leading-[1.4]">{children}</ul>
+)
 
-export function Point({ mark, small, children }: { mark: MarkName; small?: ReactNode; children: ReactNode }) {
+export function StatusListItem({
+  mark,
+  small,
+  children,
+}: {
+  mark: StatusIconName
+  small?: ReactNode
+  children: ReactNode
+}) {
   return (
     <li className="grid grid-cols-[1.25rem_minmax(0,1fr)] border-t border-line py-2 *:[svg]:mt-1">
-      <Mark name={mark} />
+      <StatusIcon name={mark} />
       <span className="wrap-anywhere">
         {children}
         {small !== undefined && <span className="block text-xs text-ink-3">{small}</span>}

@@ -12,7 +12,7 @@ type Props = {
 }
 
 /** One line of a panel: a link or a button. */
-export const popoverItem =
+export const popoverItemClass =
   'flex min-h-9 w-full cursor-pointer items-center gap-2 rounded-md px-2.5 py-1.5 text-start wrap-anywhere hover:bg-hover aria-[current]:font-medium touch:min-h-touch'
 
 const gap = 6

@@ -4,7 +4,7 @@ import { cleanText } from './clean-text.ts'
  * Displays untrusted text such as names, notes, tags and PVE errors. Control and bidi characters are made visible, the
  * text direction is isolated, and the length is limited.
  */
-export function Quote({ text, max = 200, mono = false }: { text: string; max?: number; mono?: boolean }) {
+export function UntrustedText({ text, max = 200, mono = false }: { text: string; max?: number; mono?: boolean }) {
   const { segments, cut } = cleanText(text, max)
   return (
     <bdi

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { toneText } from './graphics/Mark.tsx'
+import { toneTextClasses } from './graphics/Mark.tsx'
 
 /** The key metrics at the top of a page, side by side. `old`: the values are stale. */
 export function Readouts({ old = false, children }: { old?: boolean; children: ReactNode }) {
@@ -48,7 +48,7 @@ function ReadoutValue({ tone, children }: Pick<Props, 'tone' | 'children'>) {
     <span
       className={cx(
         'text-3xl leading-[1.1] tracking-[-0.03em] group-data-old/readouts:text-ink-3',
-        tone && toneText[tone],
+        tone && toneTextClasses[tone],
         children === null && 'text-ink-3',
       )}
     >
@@ -58,7 +58,7 @@ function ReadoutValue({ tone, children }: Pick<Props, 'tone' | 'children'>) {
 }
 
 /** Short items on one line, separated by dots. */
-export function Dotted({ children }: { children: readonly ReactNode[] }) {
+export function DotSeparated({ children }: { children: readonly ReactNode[] }) {
   const said = children.filter((child) => child !== false && child !== null)
   return said.map((child, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the parts of one sentence have no identity but their place

@@ -10,7 +10,7 @@ const variants = {
   /** An optional final step. */
   late: 'border-dashed border-line-control text-ink-3',
 }
-export type StepLook = keyof typeof variants
+export type StepVariant = keyof typeof variants
 
 /** Steps that are done in order, as in a plan, a run or a guide. */
 export function Steps({ label, children }: { label?: string; children: ReactNode }) {
@@ -19,7 +19,7 @@ export function Steps({ label, children }: { label?: string; children: ReactNode
 
 type Props = {
   number: number
-  variant?: StepLook
+  variant?: StepVariant
   title: ReactNode
   as?: 'h3' | 'h4'
   aside?: ReactNode

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanText, shortened } from './clean-text.ts'
+import { cleanText, truncateAtWord } from './clean-text.ts'
 
 test('ordinary names stay as they are', () => {
   expect(cleanText('web-01 客户机 é', 100)).toEqual({
@@ -24,7 +24,7 @@ test('long texts are truncated and stacked accents are limited', () => {
 })
 
 test('a shortened sentence ends with a whole word and an ellipsis', () => {
-  expect(shortened('Either disable in VM configuration or enable in BIOS', 30)).toBe('Either disable in VM…')
-  expect(shortened('x'.repeat(40), 30)).toBe(`${'x'.repeat(30)}…`)
-  expect(shortened('short enough', 30)).toBe('short enough')
+  expect(truncateAtWord('Either disable in VM configuration or enable in BIOS', 30)).toBe('Either disable in VM…')
+  expect(truncateAtWord('x'.repeat(40), 30)).toBe(`${'x'.repeat(30)}…`)
+  expect(truncateAtWord('short enough', 30)).toBe('short enough')
 })

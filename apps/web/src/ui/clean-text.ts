@@ -32,7 +32,7 @@ const codeOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
 
 /** A shortened text ends with a whole word where it has one, and with an ellipsis. */
-export function shortened(text: string, max: number): string {
+export function truncateAtWord(text: string, max: number): string {
   const { plain, cut } = cleanText(text, max)
   return cut ? `${plain.replace(/\s+\S{0,20}$/u, '')}…` : plain
 }
@@ -40,7 +40,7 @@ export function shortened(text: string, max: number): string {
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff]/
 
 /** Makes an untrusted name safe for a sentence: cleaned, shortened, and unable to reverse the text's direction. */
-export function inSentence(name: string, max = 48): string {
+export function sanitizeInlineName(name: string, max = 48): string {
   const { plain, cut } = cleanText(name, max)
   const shown = cut ? `${plain}…` : plain
   return rightToLeft.test(shown) ? `\u2068${shown}\u2069` : shown

@@ -1,6 +1,6 @@
 /** Copies the selection, or the data that a listener of the `copy` event sets. False if the browser refuses. */
 // oxlint-disable-next-line typescript/no-deprecated -- over plain http there is no navigator.clipboard
-export const copyCommand = (): boolean => document.execCommand('copy')
+export const execCopyCommand = (): boolean => document.execCommand('copy')
 
 /** Also works over plain http, which is common in a home network. Has to be called during a click. */
 export async function copyText(text: string): Promise<void> {
@@ -12,7 +12,7 @@ export async function copyText(text: string): Promise<void> {
     isSet = event.clipboardData !== null
   }
   document.addEventListener('copy', setText)
-  const isCopied = copyCommand()
+  const isCopied = execCopyCommand()
   document.removeEventListener('copy', setText)
   if (!isCopied || !isSet) throw new Error('the browser refused to copy')
 }

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
-import { MeterPair } from './graphics/Meter.tsx'
+import { MeterWithPercent } from './graphics/Meter.tsx'
 
 afterEach(cleanup)
 
 const textOf = (isMinimum: boolean) =>
-  render(<MeterPair fraction={0.13} isMinimum={isMinimum} label="Used" />).container.textContent
+  render(<MeterWithPercent fraction={0.13} isMinimum={isMinimum} label="Used" />).container.textContent
 
 test('a percentage that may be too low is shown as a minimum', () => {
   expect(textOf(true)).toMatch(/^≥13/)
@@ -14,5 +14,5 @@ test('a percentage that may be too low is shown as a minimum', () => {
 })
 
 test('less than one percent has only one sign', () => {
-  expect(render(<MeterPair fraction={0.004} isMinimum label="Used" />).container.textContent).toBe('<1%')
+  expect(render(<MeterWithPercent fraction={0.004} isMinimum label="Used" />).container.textContent).toBe('<1%')
 })

@@ -1,9 +1,9 @@
-import { q, useNow } from '../api/index.ts'
+import { apiQuery, useNow } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { loadVersionTexts, useT } from '../messages/index.ts'
-import { Disclosure, Entries, LateTexts } from '../ui/index.ts'
+import { loadVersionStrings, useT } from '../messages/index.ts'
+import { Disclosure, Entries, WithLazyStrings } from '../ui/index.ts'
 import { changesBefore } from './changes-before.ts'
-import { useFresh } from './use-fresh.ts'
+import { useFreshVersionsQuery } from './use-fresh.ts'
 import { VersionEntry } from './VersionEntry.tsx'
 
 type Props = {
@@ -13,10 +13,10 @@ type Props = {
   since: number | null
 }
 
-export const Causes = (props: Props) => (
-  <LateTexts load={loadVersionTexts} fallback={null}>
+export const PossibleCauses = (props: Props) => (
+  <WithLazyStrings load={loadVersionStrings} fallback={null}>
     <Found {...props} />
-  </LateTexts>
+  </WithLazyStrings>
 )
 
 /** How far back to search: a change made in the evening often only shows at the next start or backup. */
@@ -27,7 +27,9 @@ function Found({ about, since }: Props) {
   const t = useT()
   const now = useNow()
   const cluster = useClusterId()
-  const { data } = useFresh((fresh) => q('listVersions', { params: { cluster }, query: { about, ...fresh } }))
+  const { data } = useFreshVersionsQuery((fresh) =>
+    apiQuery('listVersions', { params: { cluster }, query: { about, ...fresh } }),
+  )
   const entries = changesBefore(data?.versions ?? [], since ?? now, oneDay).map((version) => (
     <VersionEntry
       key={version.id}

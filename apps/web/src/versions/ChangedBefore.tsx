@@ -1,9 +1,9 @@
 import { type ComponentProps, lazy, Suspense } from 'react'
 
-const Causes = lazy(() => import('./Causes.tsx').then((module) => ({ default: module.Causes })))
+const Causes = lazy(() => import('./Causes.tsx').then((module) => ({ default: module.PossibleCauses })))
 
 /** Changes of settings that may be the cause of a problem. Nothing if there are none. */
-export const ChangedBefore = (props: ComponentProps<typeof Causes>) => (
+export const PrecedingChanges = (props: ComponentProps<typeof Causes>) => (
   <Suspense fallback={null}>
     <Causes {...props} />
   </Suspense>

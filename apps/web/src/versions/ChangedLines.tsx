@@ -1,7 +1,7 @@
 import type { SettingChange } from '@steward/contracts'
-import { hiddenLine } from '@steward/pve-format'
+import { maskedValue } from '@steward/pve-format'
 import { useT } from '../messages/index.ts'
-import { Disclosure, Quote } from '../ui/index.ts'
+import { Disclosure, UntrustedText } from '../ui/index.ts'
 import { shownChanges, type ShownChange } from './shown-changes.ts'
 
 type Props = { changes: readonly SettingChange[]; atMost?: number }
@@ -28,7 +28,7 @@ const Lines = ({ shown }: { shown: readonly ShownChange[] }) => (
     {shown.map(({ what, from, to }) => (
       <li key={`${what} ${from} ${to}`} className="flex flex-wrap gap-x-3 py-0.5">
         <span className="text-ink-2">
-          <Quote text={what} max={80} mono />
+          <UntrustedText text={what} max={80} mono />
         </span>
         <span className="min-w-0">
           <SettingValue value={from} /> → <SettingValue value={to} />
@@ -40,6 +40,6 @@ const Lines = ({ shown }: { shown: readonly ShownChange[] }) => (
 
 export function SettingValue({ value }: { value: string | null }) {
   const t = useT()
-  if (value !== null && value !== hiddenLine) return <Quote text={value} mono />
+  if (value !== null && value !== maskedValue) return <UntrustedText text={value} mono />
   return <span className="text-ink-3">{t(value === null ? 'versions:notSet' : 'versions:hidden')}</span>
 }

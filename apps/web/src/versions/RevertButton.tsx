@@ -1,20 +1,20 @@
-import { cameOrWent, type ObjectVersion } from '@steward/contracts'
+import { addedOrRemoved, type ObjectVersion } from '@steward/contracts'
 import { useState } from 'react'
-import { useAdministers, useSession } from '../api/index.ts'
+import { useIsClusterAdmin, useSession } from '../api/index.ts'
 import { useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { toSearch, useOffered } from '../runs/index.ts'
-import { ButtonLink, CheckField, Disclosure, Quote } from '../ui/index.ts'
-import { isChoosable, possibleChanges, revertInput } from './revert-input.ts'
-import { interfacesCameOrWent, sayWhat } from './say-changed.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../runs/index.ts'
+import { ButtonLink, CheckField, Disclosure, UntrustedText } from '../ui/index.ts'
+import { allowsPartialRevert, revertibleChanges, revertInput } from './revert-input.ts'
+import { interfacesAddedOrRemoved, describeChangedSettings } from './say-changed.ts'
 
 /** Opens the plan that reverts an object to its former settings. */
 export function RevertButton({ version }: { version: ObjectVersion }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
-  const administers = useAdministers(cluster)
+  const offered = useOfferedRunbooks()
+  const administers = useIsClusterAdmin(cluster)
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const guests = useGuests().rows
   const [omitted, setOmitted] = useState<readonly string[]>([])
@@ -23,8 +23,8 @@ export function RevertButton({ version }: { version: ObjectVersion }) {
   const runRequest = isPossible && revertInput(version)
   if (!runRequest || !signedIn || !offered.has(runRequest.runbook)) return null
   const removes =
-    (kind === 'network' ? interfacesCameOrWent(version.changes) : cameOrWent(kind, version.changes)) === 'added'
-  const possible = possibleChanges(version)
+    (kind === 'network' ? interfacesAddedOrRemoved(version.changes) : addedOrRemoved(kind, version.changes)) === 'added'
+  const possible = revertibleChanges(version)
   const changes = possible.filter(({ key }) => !omitted.includes(key))
   const chosen = revertInput(version, omitted)
   return (
@@ -32,20 +32,22 @@ export function RevertButton({ version }: { version: ObjectVersion }) {
       {chosen ? (
         <ButtonLink
           size="small"
-          aria-label={removes ? undefined : t('versions:putBackOf', { keys: sayWhat({ changes }, kind, t) })}
-          {...paths.planRun(cluster, toSearch(chosen))}
+          aria-label={
+            removes ? undefined : t('versions:putBackOf', { keys: describeChangedSettings({ changes }, kind, t) })
+          }
+          {...paths.planRun(cluster, toPlanSearch(chosen))}
         >
           {t(removes ? 'versions:remove' : 'versions:putBack')}
         </ButtonLink>
       ) : (
         <p className="text-sm text-ink-2">{t('versions:nothingChosen')}</p>
       )}
-      {isChoosable(version) && possible.length > 1 && (
+      {allowsPartialRevert(version) && possible.length > 1 && (
         <Disclosure summary={t('versions:choose')}>
           {possible.map(({ key }) => (
             <CheckField
               key={key}
-              label={<Quote text={key} max={40} mono />}
+              label={<UntrustedText text={key} max={40} mono />}
               checked={!omitted.includes(key)}
               onChange={({ target }) =>
                 setOmitted(target.checked ? omitted.filter((other) => other !== key) : [...omitted, key])

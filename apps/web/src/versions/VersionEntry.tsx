@@ -1,46 +1,49 @@
-import { cameOrWent, type ObjectVersion } from '@steward/contracts'
-import { isRawKey } from '@steward/pve-format'
+import { addedOrRemoved, type ObjectVersion } from '@steward/contracts'
+import { isRawLxcKey } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { useSpeech } from '../messages/index.ts'
+import { useLocale } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { runName } from '../runs/index.ts'
-import { Entry, inSentence } from '../ui/index.ts'
+import { runLabel } from '../runs/index.ts'
+import { Entry, sanitizeInlineName } from '../ui/index.ts'
 import { ChangedLines } from './ChangedLines.tsx'
-import { useObjects } from './objects.ts'
+import { useVersionedObjectLabels } from './objects.ts'
 import { RevertButton } from './RevertButton.tsx'
-import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
+import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './say-changed.ts'
 
 /** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
 type Props = { version: ObjectVersion; named: boolean; atMost?: number }
 
 /** One change of settings: who made it and when, the values before and after, and the Revert button. */
 export function VersionEntry({ version, named, atMost }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
-  const { nameOf, pageOf } = useObjects()
+  const { nameOf, pageOf } = useVersionedObjectLabels()
   const { kind, by, changes } = version
-  const part = kind === 'network' && interfacesCameOrWent(changes)
-  const did = part ? (`${part}Part` as const) : (cameOrWent(kind, changes) ?? 'changed')
+  const part = kind === 'network' && interfacesAddedOrRemoved(changes)
+  const did = part ? (`${part}Part` as const) : (addedOrRemoved(kind, changes) ?? 'changed')
   const speech = { t, locale, now }
   const { partlyBy = [] } = version
   const unnamed = changes.filter(({ key }) => !partlyBy.some(({ keys }) => keys.includes(key)))
-  const textParams = { what: sayWhat({ changes: unnamed }, kind, t), time: sayWhen(version, speech) }
+  const textParams = {
+    what: describeChangedSettings({ changes: unnamed }, kind, t),
+    time: describeChangeTime(version, speech),
+  }
   const sentences = [
     ...partlyBy.map(({ user, at, keys }) =>
       t('versions:changedBy', {
-        user: inSentence(user, 60),
-        what: sayWhat({ changes: changes.filter(({ key }) => keys.includes(key)) }, kind, t),
-        time: sayWhen({ ...version, after: at, at }, speech),
+        user: sanitizeInlineName(user, 60),
+        what: describeChangedSettings({ changes: changes.filter(({ key }) => keys.includes(key)) }, kind, t),
+        time: describeChangeTime({ ...version, after: at, at }, speech),
       }),
     ),
     ...(unnamed.length === 0
       ? []
       : [
           by
-            ? t(`versions:${did}By`, { ...textParams, user: inSentence(by.user, 60) })
+            ? t(`versions:${did}By`, { ...textParams, user: sanitizeInlineName(by.user, 60) })
             : t(`versions:${did}`, textParams),
         ]),
   ]
@@ -59,12 +62,12 @@ export function VersionEntry({ version, named, atMost }: Props) {
         ))}
         {typeof by?.run === 'number' && (
           <Link {...paths.run(cluster, by.run)} className="link">
-            {runName(by.run)}
+            {runLabel(by.run)}
           </Link>
         )}
       </p>
       <ChangedLines changes={changes} {...(atMost !== undefined && { atMost })} />
-      {kind === 'guest' && changes.some(({ key }) => isRawKey(key)) && (
+      {kind === 'guest' && changes.some(({ key }) => isRawLxcKey(key)) && (
         <p className="text-sm wrap-anywhere text-ink-2">{t('versions:rawLines', { vmid: version.subject })}</p>
       )}
     </Entry>

@@ -1,7 +1,7 @@
 import type { SettingsVersion } from '@steward/contracts'
 
 /** The best known time of a change. */
-export const momentOf = ({ by, at }: SettingsVersion): number => by?.at ?? at
+export const changeTimeOf = ({ by, at }: SettingsVersion): number => by?.at ?? at
 
 /** Changes that may have been made in the `seconds` before a moment, the newest first. */
 export const changesBefore = <Version extends SettingsVersion>(
@@ -10,5 +10,5 @@ export const changesBefore = <Version extends SettingsVersion>(
   seconds: number,
 ): Version[] =>
   versions
-    .filter((version) => (version.by?.at ?? version.after) <= moment && momentOf(version) >= moment - seconds)
-    .toSorted((a, b) => momentOf(b) - momentOf(a))
+    .filter((version) => (version.by?.at ?? version.after) <= moment && changeTimeOf(version) >= moment - seconds)
+    .toSorted((a, b) => changeTimeOf(b) - changeTimeOf(a))

@@ -2,19 +2,21 @@ import type { VersionKind } from '@steward/contracts'
 import { guestName, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { inSentence } from '../ui/index.ts'
+import { sanitizeInlineName } from '../ui/index.ts'
 
 type Named = { kind: VersionKind; subject: string }
 
 /** The name of an object with its kind, such as "Storage nas", and the address of its versions. */
-export function useObjects() {
+export function useVersionedObjectLabels() {
   const t = useT()
   const cluster = useClusterId()
   const guests = useGuests().rows
   return {
     nameOf: ({ kind, subject }: Named): string => {
       const guest = kind === 'guest' ? guests.find(({ id }) => id === subject) : undefined
-      return guest ? inSentence(guestName(guest), 63) : t(`versions:kind-${kind}`, { name: inSentence(subject, 63) })
+      return guest
+        ? sanitizeInlineName(guestName(guest), 63)
+        : t(`versions:kind-${kind}`, { name: sanitizeInlineName(subject, 63) })
     },
     pageOf: ({ kind, subject }: Named) =>
       kind === 'network' || kind === 'packages'

@@ -1,6 +1,6 @@
-import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/contracts'
-import { canRevert, hiddenLine, checkGuestRevert } from '@steward/pve-format'
-import { toSearch, type RunRequest } from '../runs/index.ts'
+import { addedOrRemoved, type ObjectVersion, type SettingChange } from '@steward/contracts'
+import { canRevert, maskedValue, checkGuestRevert } from '@steward/pve-format'
+import { toPlanSearch, type RunRequest } from '../runs/index.ts'
 
 /** The longest input that fits into a URL. Chinese notes grow ninefold when encoded. */
 const longestInput = 12_000
@@ -8,7 +8,7 @@ const longestInput = 12_000
 type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
 
 /** The settings of a change that differ from the current ones, and that a run can revert. */
-export function possibleChanges({ kind, changes, settings }: Version): SettingChange[] {
+export function revertibleChanges({ kind, changes, settings }: Version): SettingChange[] {
   if (kind === 'guest') {
     const { possible } = checkGuestRevert(Object.fromEntries(changes.map(({ key, from }) => [key, from])), settings)
     return changes.filter(({ key }) => key in possible)
@@ -16,13 +16,13 @@ export function possibleChanges({ kind, changes, settings }: Version): SettingCh
   const isPossible = ({ key, from }: SettingChange) =>
     kind === 'storage' || kind === 'ha' || kind === 'job'
       ? canRevert(kind, { key, line: from }, settings)
-      : ![from, settings[key]].includes(hiddenLine)
+      : ![from, settings[key]].includes(maskedValue)
   return changes.filter((change) => (settings[change.key] ?? null) !== change.from && isPossible(change))
 }
 
 /** The settings of a network or of corosync only work together, and an object is added or removed as a whole. */
-export const isChoosable = ({ kind, changes }: Version): boolean =>
-  kind === 'guest' || kind === 'acl' || (kind !== 'network' && kind !== 'corosync' && !cameOrWent(kind, changes))
+export const allowsPartialRevert = ({ kind, changes }: Version): boolean =>
+  kind === 'guest' || kind === 'acl' || (kind !== 'network' && kind !== 'corosync' && !addedOrRemoved(kind, changes))
 
 /**
  * The run that reverts a change, except for the `omitted` settings. Null if they are already in effect, no run can
@@ -30,9 +30,11 @@ export const isChoosable = ({ kind, changes }: Version): boolean =>
  */
 export function revertInput(whole: Version, omitted: readonly string[] = []): RunRequest | null {
   const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
-  if (possibleChanges(version).length === 0) return null
+  if (revertibleChanges(version).length === 0) return null
   const runRequest = runFor(version)
-  return runRequest && encodeURIComponent(toSearch(runRequest).input ?? '').length <= longestInput ? runRequest : null
+  return runRequest && encodeURIComponent(toPlanSearch(runRequest).input ?? '').length <= longestInput
+    ? runRequest
+    : null
 }
 
 function runFor({ kind, subject, changes, settings }: Version): RunRequest | null {
@@ -52,10 +54,10 @@ function runFor({ kind, subject, changes, settings }: Version): RunRequest | nul
       return { runbook: 'access-put-back', input: { path: subject, ...former } }
     case 'ha':
     case 'job':
-      return isGone && cameOrWent(kind, changes) !== 'removed' ? null : ofList(kind)
+      return isGone && addedOrRemoved(kind, changes) !== 'removed' ? null : ofList(kind)
     // A storage may need a password, which is not kept.
     case 'storage':
-      return isGone || cameOrWent(kind, changes) ? null : ofList(kind)
+      return isGone || addedOrRemoved(kind, changes) ? null : ofList(kind)
     // Members are added and removed by their own wizards.
     case 'corosync':
       return changes.some(({ key }) => key.endsWith('.nodeid'))

@@ -1,5 +1,5 @@
 import type { SettingChange } from '@steward/contracts'
-import { isNetworkKey, isRawKey, parseNetwork, parseProperty } from '@steward/pve-format'
+import { isNetworkKey, isRawLxcKey, parseNetwork, parseProperty } from '@steward/pve-format'
 
 /** `what`: a setting, or one option of it, as in "net0 bridge". */
 export type ShownChange = { what: string; from: string | null; to: string | null }
@@ -19,7 +19,7 @@ const isRepeated = (key: string, keys: ReadonlySet<string>) =>
 
 function splitByOption({ key, from, to }: SettingChange): ShownChange[] {
   const whole = [{ what: key, from, to }]
-  if (isRawKey(key)) return rawLinesOf({ key, from, to })
+  if (isRawLxcKey(key)) return rawLinesOf({ key, from, to })
   if (from === null || to === null || !hasOptions(key, from) || !hasOptions(key, to)) return whole
   const [was, is] = [optionsOf(key, from), optionsOf(key, to)]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter((name) => was[name] !== is[name])
@@ -58,7 +58,7 @@ function optionsOf(key: string, line: string): Record<string, string> {
 }
 
 /** All settings of two versions beside each other, by their names. */
-export const besideEachOther = (
+export const settingsSideBySide = (
   older: Readonly<Record<string, string>>,
   newer: Readonly<Record<string, string>>,
 ): SettingChange[] =>

@@ -3,7 +3,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query'
 import { act, cleanup, renderHook, waitFor } from '@testing-library/react'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test } from 'vitest'
-import { useFresh } from './use-fresh.ts'
+import { useFreshVersionsQuery } from './use-fresh.ts'
 
 afterEach(cleanup)
 
@@ -17,7 +17,7 @@ test('an old list is marked until PVE has been read, also when the page is opene
     queryKey: ['versions', fresh],
     queryFn: async () => (fresh ? answer.promise : 'stored'),
   })
-  const open = () => renderHook(() => useFresh(ask), { wrapper })
+  const open = () => renderHook(() => useFreshVersionsQuery(ask), { wrapper })
   const { result, unmount } = open()
   await waitFor(() => expect(result.current).toMatchObject({ data: 'stored', isReading: true }))
   answer.resolve('fresh')

@@ -4,7 +4,7 @@ import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-q
  * Queries versions with a fresh read from PVE. That takes seconds while a node does not respond, so the stored ones are
  * shown until then, with `isReading`. `ask` builds the query with or without `fresh`.
  */
-export function useFresh<Data, Key extends QueryKey>(
+export function useFreshVersionsQuery<Data, Key extends QueryKey>(
   ask: (fresh: { fresh?: '1' }) => UseQueryOptions<Data, Error, Data, Key>,
   refetchInterval?: number,
 ) {

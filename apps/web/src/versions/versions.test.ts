@@ -1,12 +1,12 @@
 import type { SettingChange, SettingsVersion, VersionKind, VersionSettings } from '@steward/contracts'
-import { hiddenLine } from '@steward/pve-format'
+import { maskedValue } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { loadVersionTexts } from '../messages/index.ts'
-import { loadTexts } from '../messages/load-texts.ts'
+import { loadVersionStrings } from '../messages/index.ts'
+import { loadStartupStrings } from '../messages/load-texts.ts'
 import { changesBefore } from './changes-before.ts'
 import { revertInput } from './revert-input.ts'
-import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
-import { besideEachOther, shownChanges } from './shown-changes.ts'
+import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './say-changed.ts'
+import { settingsSideBySide, shownChanges } from './shown-changes.ts'
 
 const evening = new Date(2026, 9, 20, 21, 10).getTime() / 1000
 const version = (given: Partial<SettingsVersion> = {}): SettingsVersion => ({
@@ -41,7 +41,7 @@ test.each([
 })
 
 test('an interface’s address is shown once', () => {
-  const changes = besideEachOther(
+  const changes = settingsSideBySide(
     { 'vmbr0.address': '10.0.0.2', 'vmbr0.cidr': '10.0.0.2/24', 'vmbr0.netmask': '24' },
     { 'vmbr0.address': '10.0.0.3', 'vmbr0.cidr': '10.0.0.3/16', 'vmbr0.netmask': '16' },
   )
@@ -49,16 +49,17 @@ test('an interface’s address is shown once', () => {
 })
 
 test('a change is shown with its time, or with the two readings between which it happened', async () => {
-  const t = await loadTexts('en')
-  await loadVersionTexts('en')
-  const say = (given: Partial<SettingsVersion>, now: number) => sayWhen(version(given), { t, locale: 'en', now })
+  const t = await loadStartupStrings('en')
+  await loadVersionStrings('en')
+  const say = (given: Partial<SettingsVersion>, now: number) =>
+    describeChangeTime(version(given), { t, locale: 'en', now })
   expect(say({}, evening + 600)).toBe('between 21:10 and 21:14')
   expect(say({}, evening + 86_400)).toBe('between 20 Oct 21:10 and 21:14')
   expect(say({ by: { user: 'mia@pve', at: evening + 180, run: null } }, evening + 600)).toBe('at 21:13')
   expect(say({ by: { user: 'mia@pve', at: evening + 180, run: null } }, evening + 86_400)).toBe('on 20 Oct 21:13')
   const packages = ['a', 'b'].map((key) => ({ key, from: '1', to: '2' }))
-  expect(sayWhat({ changes: packages }, 'packages', t)).toBe('2 packages')
-  expect(sayWhat(version(), 'guest', t)).toBe('memory')
+  expect(describeChangedSettings({ changes: packages }, 'packages', t)).toBe('2 packages')
+  expect(describeChangedSettings(version(), 'guest', t)).toBe('memory')
 })
 
 test('only changes that may have been made before a problem are named with it', () => {
@@ -120,22 +121,22 @@ test('a bridge is added or removed only if nothing else has changed with it', ()
     { key: 'vmbr9.autostart', from: null, to: '1' },
     { key: 'vmbr9.type', from: null, to: 'bridge' },
   ]
-  expect(interfacesCameOrWent(added)).toBe('added')
-  expect(interfacesCameOrWent(added.map(({ key, to }) => ({ key, from: to, to: null })))).toBe('removed')
-  expect(interfacesCameOrWent([...added, { key: 'vmbr0.mtu', from: null, to: '9000' }])).toBeNull()
-  expect(interfacesCameOrWent([...added, { key: 'vmbr8.type', from: 'bridge', to: null }])).toBeNull()
-  expect(interfacesCameOrWent([{ key: 'vmbr0.5.mtu', from: null, to: '9000' }])).toBeNull()
+  expect(interfacesAddedOrRemoved(added)).toBe('added')
+  expect(interfacesAddedOrRemoved(added.map(({ key, to }) => ({ key, from: to, to: null })))).toBe('removed')
+  expect(interfacesAddedOrRemoved([...added, { key: 'vmbr0.mtu', from: null, to: '9000' }])).toBeNull()
+  expect(interfacesAddedOrRemoved([...added, { key: 'vmbr8.type', from: 'bridge', to: null }])).toBeNull()
+  expect(interfacesAddedOrRemoved([{ key: 'vmbr0.5.mtu', from: null, to: '9000' }])).toBeNull()
 })
 
 test('no plan is offered for settings that no run can revert', () => {
-  const options = { key: 'options', from: 'vers=3', to: hiddenLine }
+  const options = { key: 'options', from: 'vers=3', to: maskedValue }
   const content = { key: 'content', from: 'iso', to: 'backup' }
-  const settings = { type: 'cifs', options: hiddenLine, content: 'backup' }
+  const settings = { type: 'cifs', options: maskedValue, content: 'backup' }
   expect(back('storage', 'nas', [options], settings)).toBeNull()
   expect(back('storage', 'nas', [content, options], settings)).toMatchObject({ runbook: 'settings-put-back' })
   expect(back('storage', 'nas', [{ key: 'server', from: 'a', to: 'b' }], settings)).toBeNull()
   for (const [key, from] of [
-    ['args', hiddenLine],
+    ['args', maskedValue],
     ['lxc.cap.drop', 'sys_time'],
     ['scsi1', 'local-lvm:vm-101-disk-1,size=8G'],
     ['unused0', 'local-lvm:vm-101-disk-1'],

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { api, q, useSession, useSubmit } from '../api/index.ts'
+import { api, apiQuery, useSession, useSubmit } from '../api/index.ts'
 import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Button, CodeLine, saveAs } from '../ui/index.ts'
@@ -8,7 +8,7 @@ import { demoCommand } from './demo-command.ts'
 const fileName = 'steward-world.json'
 
 /** Downloads an anonymised copy of a cluster, as a file for the demo. */
-export function CopyDownload({ cluster, name }: { cluster: string; name?: string }) {
+export function ClusterCopyDownload({ cluster, name }: { cluster: string; name?: string }) {
   const t = useT()
   const make = useSubmit(async () => {
     const file = await api.readWorld({ params: { cluster } })
@@ -31,10 +31,10 @@ export function CopyDownload({ cluster, name }: { cluster: string; name?: string
 }
 
 /** The command that opens the downloaded copy in the demo. */
-export function CopyCommand() {
+export function ClusterCopyCommand() {
   const t = useT()
   const session = useSession()?.session
-  const { data } = useQuery({ ...q('readAbout'), enabled: session?.mode === 'signed-in' && session.admin })
+  const { data } = useQuery({ ...apiQuery('readAbout'), enabled: session?.mode === 'signed-in' && session.admin })
   const { lead, command } = demoCommand(data?.installation.kind ?? null, fileName)
   return (
     <div className="w-full">

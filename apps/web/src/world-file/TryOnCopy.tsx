@@ -2,7 +2,7 @@ import { useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Disclosure } from '../ui/index.ts'
-import { CopyCommand, CopyDownload } from './CopyDownload.tsx'
+import { ClusterCopyCommand, ClusterCopyDownload } from './CopyDownload.tsx'
 
 /** Offered for changes that are hard to undo. The demo itself does not need it, and a sign-in by terminal code may not read configurations. */
 export function TryOnCopy({ what = 'change' }: { what?: 'change' | 'failure' }) {
@@ -13,8 +13,8 @@ export function TryOnCopy({ what = 'change' }: { what?: 'change' | 'failure' }) 
   return (
     <Disclosure summary={t(`copy:try-${what}`)}>
       <p className="max-w-[68ch] text-sm">{t(`copy:why-${what}`)}</p>
-      <CopyDownload cluster={cluster} />
-      <CopyCommand />
+      <ClusterCopyDownload cluster={cluster} />
+      <ClusterCopyCommand />
     </Disclosure>
   )
 }

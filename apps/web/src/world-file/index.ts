@@ -1,2 +1,2 @@
-export { CopyCommand, CopyDownload } from './CopyDownload.tsx'
+export { ClusterCopyCommand, ClusterCopyDownload } from './CopyDownload.tsx'
 export { TryOnCopy } from './TryOnCopy.tsx'

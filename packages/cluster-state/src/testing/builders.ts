@@ -1,8 +1,8 @@
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyClusterState, type Readings } from '../assemble.ts'
+import { buildClusterState, emptyClusterState, type ClusterReadings } from '../assemble.ts'
 import type { ClusterState } from '../cluster-state.ts'
 
-export const guest = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({
+export const guestResource = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({
   id: `qemu/${vmid}`,
   type: 'qemu',
   vmid,
@@ -21,7 +21,7 @@ export const guest = (vmid: number, values: Partial<PveResource> = {}): PveResou
   template: 0,
   ...values,
 })
-export const node = (name: string, values: Partial<PveResource> = {}): PveResource => ({
+export const nodeResource = (name: string, values: Partial<PveResource> = {}): PveResource => ({
   id: `node/${name}`,
   type: 'node',
   node: name,
@@ -35,13 +35,19 @@ export const node = (name: string, values: Partial<PveResource> = {}): PveResour
   maxdisk: 1e11,
   ...values,
 })
-export const member = (name: string, online: 0 | 1) => ({ type: 'node', name, online, nodeid: 1, ip: '10.0.0.1' })
-export const cluster = { type: 'cluster', name: 'lab', quorate: 1 }
+export const memberStatusRow = (name: string, online: 0 | 1) => ({
+  type: 'node',
+  name,
+  online,
+  nodeid: 1,
+  ip: '10.0.0.1',
+})
+export const clusterStatusRow = { type: 'cluster', name: 'lab', quorate: 1 }
 
-const readings = (values: Partial<Readings>): Readings => ({
+const readings = (values: Partial<ClusterReadings>): ClusterReadings => ({
   now: 10_000,
   resources: [],
-  status: [cluster, member('alder', 1)],
+  status: [clusterStatusRow, memberStatusRow('alder', 1)],
   tasks: [],
   ha: null,
   configNodes: null,
@@ -52,5 +58,5 @@ const readings = (values: Partial<Readings>): Readings => ({
   reportedAddresses: new Map(),
   ...values,
 })
-export const read = (values: Partial<Readings>, before: ClusterState = emptyClusterState) =>
-  assemble(readings(values), before)
+export const buildTestState = (values: Partial<ClusterReadings>, before: ClusterState = emptyClusterState) =>
+  buildClusterState(readings(values), before)

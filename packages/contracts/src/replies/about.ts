@@ -31,7 +31,7 @@ export type ReleaseFeed = z.infer<typeof ReleaseFeed>
 export const Release = z.object({ version: z.string(), url: z.string().nullable(), publishedAt: z.number().nullable() })
 export type Release = z.infer<typeof Release>
 
-export const ReleaseNews = ReleaseFeed.extend({
+export const ReleaseCheck = ReleaseFeed.extend({
   askedAt: z.number().nullable().describe('When the feed was last requested; null if never.'),
   newest: Release.nullable(),
   isNewer: z.boolean(),
@@ -40,7 +40,7 @@ export const ReleaseNews = ReleaseFeed.extend({
     .nullable()
     .describe("Why the check failed. `answer` is the server's response, or null if the response was not a release."),
 })
-export type ReleaseNews = z.infer<typeof ReleaseNews>
+export type ReleaseCheck = z.infer<typeof ReleaseCheck>
 
 export const AboutInfo = z
   .object({
@@ -63,7 +63,7 @@ export const AboutInfo = z
       .describe(
         'The command that restores a backup in this installation, without the file name. Empty if there is none.',
       ),
-    releases: ReleaseNews,
+    releases: ReleaseCheck,
   })
   .describe("Steward's own version, resource usage and settings.")
 export type AboutInfo = z.infer<typeof AboutInfo>

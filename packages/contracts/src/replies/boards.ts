@@ -121,13 +121,13 @@ export const BoardReply = z
   .describe('What a board device should show. `build` changes when Steward is updated, and the page must then reload.')
 export type BoardReply = z.infer<typeof BoardReply>
 
-export const UrlReply = z
+export const UrlTestReply = z
   .object({ result: z.enum(['answers', 'silent', 'closed']), told: z.string() })
   .describe(
     'The result of testing a URL. `closed`: the URL is private or lacks TLS, so an administrator must allow ' +
       'it first.',
   )
-export type UrlReply = z.infer<typeof UrlReply>
+export type UrlTestReply = z.infer<typeof UrlTestReply>
 
 export const PressReply = z
   .discriminatedUnion('result', [
@@ -153,8 +153,8 @@ export const BoardAccess = z
   .describe("The API token that carries out a board's actions in one cluster.")
 export type BoardAccess = z.infer<typeof BoardAccess>
 
-export const MadeAccess = z.object({ ok: z.boolean(), results: z.array(CallResult) })
-export type MadeAccess = z.infer<typeof MadeAccess>
+export const CreateBoardTokenReply = z.object({ ok: z.boolean(), results: z.array(CallResult) })
+export type CreateBoardTokenReply = z.infer<typeof CreateBoardTokenReply>
 
 export const BoardEmbed = z
   .object({

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { ConnectionState, SectionStatus } from './cluster.ts'
-import { Said } from './runs.ts'
+import { TranslatableMessage } from './runs.ts'
 import { ReadingMode, Realm } from './session.ts'
 
 export const CertificateDetails = z
@@ -117,12 +117,12 @@ export const PermissionCheck = z.object({
 })
 export type PermissionCheck = z.infer<typeof PermissionCheck>
 
-export const MakeReaderReply = z.object({
+export const CreateReadTokenReply = z.object({
   ok: z.boolean(),
   results: z.array(CallResult),
   check: PermissionCheck.nullable(),
 })
-export type MakeReaderReply = z.infer<typeof MakeReaderReply>
+export type CreateReadTokenReply = z.infer<typeof CreateReadTokenReply>
 
 export const AuditRow = z.object({
   seq: z.int(),
@@ -146,9 +146,9 @@ export const AuditRow = z.object({
 })
 export type AuditRow = z.infer<typeof AuditRow>
 
-export const AuditLine = AuditRow.extend({ run: z.object({ id: z.int(), title: Said }).exactOptional() }).describe(
-  'An entry of the audit log. `run`: the run whose end it records, for as long as that run is kept.',
-)
+export const AuditLine = AuditRow.extend({
+  run: z.object({ id: z.int(), title: TranslatableMessage }).exactOptional(),
+}).describe('An entry of the audit log. `run`: the run whose end it records, for as long as that run is kept.')
 export type AuditLine = z.infer<typeof AuditLine>
 
 export const AuditCheck = z

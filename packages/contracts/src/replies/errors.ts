@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { errorCodes, isErrorCode } from '../errors.ts'
-import { Said } from './runs.ts'
+import { TranslatableMessage } from './runs.ts'
 
 export const ErrorCode = z
   .enum(Object.keys(errorCodes).filter(isErrorCode))
@@ -92,7 +92,10 @@ export const ErrorBody = z
       .record(z.string(), z.string())
       .exactOptional()
       .describe('What is wrong with each invalid field, in English.'),
-    says: z.record(z.string(), Said).exactOptional().describe('A translatable message for each invalid form field.'),
+    says: z
+      .record(z.string(), TranslatableMessage)
+      .exactOptional()
+      .describe('A translatable message for each invalid form field.'),
     pve: z
       .object({ status: z.int().nullable(), path: z.string(), message: z.string() })
       .exactOptional()

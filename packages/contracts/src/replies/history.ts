@@ -25,13 +25,13 @@ export const Availability = z
   .describe('Uptime and downtime over a period. Unknown time counts as neither.')
 export type Availability = z.infer<typeof Availability>
 
-export const FullForecast = z
+export const StorageFullForecast = z
   .object({ days: z.number(), from: z.number(), to: z.number().nullable() })
   .describe(
     'The estimated number of days until a storage is full, with the earliest and latest estimate. `to` is ' +
       'null if it may never fill up.',
   )
-export type FullForecast = z.infer<typeof FullForecast>
+export type StorageFullForecast = z.infer<typeof StorageFullForecast>
 
 export const HistorySeries = z
   .object({
@@ -43,7 +43,7 @@ export const HistorySeries = z
     step: z.number(),
     values: z.array(z.number().nullable()),
     max: z.number().nullable(),
-    full: FullForecast.nullable(),
+    full: StorageFullForecast.nullable(),
   })
   .describe('Samples at equal intervals; null where there is none.')
 export type HistorySeries = z.infer<typeof HistorySeries>
@@ -90,7 +90,7 @@ export const HistoryEvent = z
   .describe('How one object changed during the requested days.')
 export type HistoryEvent = z.infer<typeof HistoryEvent>
 
-export const Changes = z.object({
+export const RecentEvents = z.object({
   since: z.number().describe('Steward has no data from before this time.'),
   changes: z.array(HistoryEvent).describe('Newest first.'),
   more: z.int().describe('The number of further events that are not listed.'),
@@ -104,4 +104,4 @@ export const Changes = z.object({
     )
     .describe('Storages whose usage has changed most, in bytes.'),
 })
-export type Changes = z.infer<typeof Changes>
+export type RecentEvents = z.infer<typeof RecentEvents>

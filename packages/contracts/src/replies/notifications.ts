@@ -11,15 +11,15 @@ export const QuietHours = z
   )
 export type QuietHours = z.infer<typeof QuietHours>
 
-export const Route = z
+export const NotificationFilter = z
   .object({ clusters: z.array(z.string()), areas: z.array(z.enum(findingAreas)), tags: z.array(z.string()) })
   .describe(
     'Limits a target to problems of these clusters, these areas, and guests with one of these tags. An empty ' +
       'list sets no limit.',
   )
-export type Route = z.infer<typeof Route>
+export type NotificationFilter = z.infer<typeof NotificationFilter>
 
-export const TargetChoices = z
+export const TargetSettings = z
   .object({
     name: z.string(),
     kind: z.enum(Object.keys(targetFields).filter(isTargetKind)),
@@ -27,7 +27,7 @@ export const TargetChoices = z
     isPrivate: z.boolean().describe('Whether the target may be at a private address.'),
     locale: z.enum(['en', 'zh-CN']),
     severity: FindingSeverity.describe('Less severe problems are not sent.'),
-    route: Route,
+    route: NotificationFilter,
     quiet: QuietHours.nullable(),
     repeatHours: z
       .number()
@@ -37,7 +37,7 @@ export const TargetChoices = z
     enabled: z.boolean(),
   })
   .describe('The settings of a target, except for its secrets.')
-export type TargetChoices = z.infer<typeof TargetChoices>
+export type TargetSettings = z.infer<typeof TargetSettings>
 
 export const Notification = z
   .object({
@@ -52,7 +52,7 @@ export const Notification = z
   .describe('A notification and the result of sending it.')
 export type Notification = z.infer<typeof Notification>
 
-export const NotificationTarget = TargetChoices.extend({
+export const NotificationTarget = TargetSettings.extend({
   id: z.string(),
   secrets: z.array(z.string()).describe('Names of the secrets that are stored.'),
   isExpired: z
@@ -63,7 +63,7 @@ export const NotificationTarget = TargetChoices.extend({
 })
 export type NotificationTarget = z.infer<typeof NotificationTarget>
 
-export const ProblemFate = z
+export const ProblemDeliveryState = z
   .enum([
     'told',
     'due',
@@ -87,13 +87,13 @@ export const ProblemFate = z
       '`disabled`: the target is disabled, or accepts no problems. `expired`: push messages must be allowed ' +
       "again in the target's browser.",
   )
-export type ProblemFate = z.infer<typeof ProblemFate>
+export type ProblemDeliveryState = z.infer<typeof ProblemDeliveryState>
 
 export const ProblemGroup = z
   .object({
     target: z.string(),
     cluster: z.string(),
-    fate: ProblemFate,
+    fate: ProblemDeliveryState,
     until: z
       .number()
       .nullable()
@@ -111,18 +111,18 @@ export const PushKey = z
   .describe('The public key that identifies Steward as the sender of push messages.')
 export type PushKey = z.infer<typeof PushKey>
 
-export const FoundAddress = z
+export const ServerAddress = z
   .object({ address: z.string().nullable() })
   .describe('The address at which other devices reach Steward; null if it has only been opened on its own host so far.')
-export type FoundAddress = z.infer<typeof FoundAddress>
+export type ServerAddress = z.infer<typeof ServerAddress>
 
-export const TestReply = z
+export const TestNotificationReply = z
   .object({ sent: z.boolean(), answer: z.string(), isPrivate: z.boolean().exactOptional() })
   .describe(
     'The result of a test notification. `isPrivate`: nothing was sent, because the address is private or ' +
       'lacks TLS, and that was not allowed.',
   )
-export type TestReply = z.infer<typeof TestReply>
+export type TestNotificationReply = z.infer<typeof TestNotificationReply>
 
 export const PveMessage = z
   .object({

@@ -2,13 +2,13 @@ import { z } from 'zod'
 import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
 
-export const Said = z
+export const TranslatableMessage = z
   .object({ key: z.string(), params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional() })
   .describe(
     'A translatable message: the key of a string in the `runs` namespace, and its parameters. Parameters may ' +
       'contain untrusted text, such as guest names.',
   )
-export type Said = z.infer<typeof Said>
+export type TranslatableMessage = z.infer<typeof TranslatableMessage>
 
 /** Any string in the API, because later releases add runbooks. Steward's own code sees the ids that exist now. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- replies only name runbooks from the registry
@@ -61,15 +61,15 @@ export type StartWindow = z.infer<typeof StartWindow>
 export const StepState = z.enum(['waiting', 'doing', 'done', 'skipped', 'failed', 'undone', 'kept', 'undo-failed'])
 export type StepState = z.infer<typeof StepState>
 
-export const ShellWay = z.enum(['hand', 'ssh'])
-export type ShellWay = z.infer<typeof ShellWay>
+export const ShellCommandRunner = z.enum(['hand', 'ssh'])
+export type ShellCommandRunner = z.infer<typeof ShellCommandRunner>
 
-export const Blank = z
+export const ValuePlaceholder = z
   .union([z.object({ output: z.string(), step: z.int() }), z.object({ secret: z.string() })])
   .describe('A placeholder for a value that the plan cannot show: the output of an earlier step, or a secret.')
-export type Blank = z.infer<typeof Blank>
+export type ValuePlaceholder = z.infer<typeof ValuePlaceholder>
 
-export const PlannedText = z.union([z.string(), z.array(z.union([z.string(), Blank]))])
+export const PlannedText = z.union([z.string(), z.array(z.union([z.string(), ValuePlaceholder]))])
 export type PlannedText = z.infer<typeof PlannedText>
 
 export const PlannedTarget = z
@@ -77,7 +77,7 @@ export const PlannedTarget = z
   .describe("Where a call is sent if not to the run's own cluster as a whole.")
 export type PlannedTarget = z.infer<typeof PlannedTarget>
 
-export const PlannedAct = z
+export const PlannedAction = z
   .discriminatedUnion('kind', [
     z.object({
       kind: z.literal('pve'),
@@ -94,12 +94,12 @@ export const PlannedAct = z
       at: PlannedTarget.nullable(),
     }),
     z
-      .object({ kind: z.literal('shell'), node: z.string(), command: z.string(), by: ShellWay })
+      .object({ kind: z.literal('shell'), node: z.string(), command: z.string(), by: ShellCommandRunner })
       .describe('A shell command. `by` says whether the user runs it by hand or Steward runs it over SSH.'),
     z
       .object({
         kind: z.literal('person'),
-        says: Said,
+        says: TranslatableMessage,
         commands: z.array(z.object({ on: z.string(), lines: z.array(z.string()) })),
       })
       .describe(
@@ -111,12 +111,12 @@ export const PlannedAct = z
     'The exact request that a step sends. A `look` step sends nothing and only waits for PVE to report the ' +
       'expected state.',
   )
-export type PlannedAct = z.infer<typeof PlannedAct>
+export type PlannedAction = z.infer<typeof PlannedAction>
 
 export const RunCheck = z.object({
   id: z.string(),
   level: z.enum(['ok', 'warning', 'block']),
-  says: Said,
+  says: TranslatableMessage,
   command: z.string().exactOptional().describe('A shell command that fixes the problem.'),
   instead: z
     .object({ runbook: RunbookName, input: z.unknown() })
@@ -169,27 +169,27 @@ export const PlannedEffect = z
   )
 export type PlannedEffect = z.infer<typeof PlannedEffect>
 
-export const ScreenCommands = z
-  .object({ says: Said, commands: z.array(z.string()) })
+export const ConsoleRecoveryCommands = z
+  .object({ says: TranslatableMessage, commands: z.array(z.string()) })
   .describe('Recovery commands for the local console of a node that the step may make unreachable.')
-export type ScreenCommands = z.infer<typeof ScreenCommands>
+export type ConsoleRecoveryCommands = z.infer<typeof ConsoleRecoveryCommands>
 
 export const PlannedStep = z.object({
   id: z.string(),
-  title: Said,
-  act: PlannedAct,
+  title: TranslatableMessage,
+  act: PlannedAction,
   change: z
     .array(z.object({ what: z.string(), from: z.string().nullable(), to: z.string().nullable() }))
     .describe('The values before and after the step, where they are known.'),
   undo: z
-    .object({ possible: z.boolean(), says: Said, onlyIfFailed: z.boolean().exactOptional() })
+    .object({ possible: z.boolean(), says: TranslatableMessage, onlyIfFailed: z.boolean().exactOptional() })
     .nullable()
     .describe(
       'How the step can be undone; null if there is nothing to undo. `onlyIfFailed`: it cannot be undone once ' +
         'the whole run has succeeded.',
     ),
   always: z.literal(true).exactOptional().describe('The step also runs after the run has failed or was cancelled.'),
-  wayBack: ScreenCommands.exactOptional(),
+  wayBack: ConsoleRecoveryCommands.exactOptional(),
   waitsSec: z
     .number()
     .exactOptional()
@@ -207,7 +207,7 @@ export const RunImpact = z
     data: z
       .enum(['none', 'identity', 'settings', 'unsaved-work', 'old-backups', 'if-alive', 'lost'])
       .describe('`if-alive`: data is lost if a node that is believed to be off is still running.'),
-    says: Said.nullable().describe('A further explanation, if there is one.'),
+    says: TranslatableMessage.nullable().describe('A further explanation, if there is one.'),
   })
   .describe("How a run affects the guest's users and its data.")
 export type RunImpact = z.infer<typeof RunImpact>
@@ -221,7 +221,7 @@ export const RunPlan = z
         'The requested input, with each secret replaced by a reference. Use this input in subsequent requests.',
       ),
     subject: RunSubject,
-    title: Said,
+    title: TranslatableMessage,
     checks: z.array(RunCheck),
     steps: z.array(PlannedStep),
     impact: RunImpact,
@@ -229,11 +229,13 @@ export const RunPlan = z
       .string()
       .nullable()
       .describe('The text that the user must type, and that is sent as `confirm`, to start the run.'),
-    declares: Said.nullable().describe(
+    declares: TranslatableMessage.nullable().describe(
       'What the user declares by typing `confirm`, where Steward cannot verify it: for example, that a node is ' +
         'powered off.',
     ),
-    rollback: Said.exactOptional().describe('When the run rolls itself back without asking, and what is lost then.'),
+    rollback: TranslatableMessage.exactOptional().describe(
+      'When the run rolls itself back without asking, and what is lost then.',
+    ),
     needsRoot: z.boolean(),
     missing: z
       .array(z.object({ path: z.string(), privilege: z.string(), command: z.string(), on: z.string().exactOptional() }))
@@ -273,7 +275,7 @@ export const RunStepView = PlannedStep.extend({
   found: z
     .record(z.string(), z.union([z.string(), z.number()]))
     .describe("The step's outputs, keyed by the names in `runs:output.*`."),
-  problem: Said.nullable().describe('Why the step failed, or a warning if it succeeded.'),
+  problem: TranslatableMessage.nullable().describe('Why the step failed, or a warning if it succeeded.'),
   words: z.string().nullable().describe("PVE's own message; untrusted input."),
   unanswered: z
     .boolean()
@@ -282,23 +284,23 @@ export const RunStepView = PlannedStep.extend({
 })
 export type RunStepView = z.infer<typeof RunStepView>
 
-export const Cancelling = z
+export const CancelOutcome = z
   .object({
     ends: z.enum(['task', 'waiting']).nullable(),
     made: z.enum(['keeps', 'removes', 'asks']),
-    says: Said.nullable(),
+    says: TranslatableMessage.nullable(),
   })
   .describe(
     'What cancelling would do. `ends`: what is ended at once (null: the current step finishes first). `made`: ' +
       'what happens to objects that the run has created. `says`: how they are removed.',
   )
-export type Cancelling = z.infer<typeof Cancelling>
+export type CancelOutcome = z.infer<typeof CancelOutcome>
 
 export const RunRow = z.object({
   id: z.int(),
   runbook: RunbookName,
   subject: RunSubject,
-  title: Said,
+  title: TranslatableMessage,
   state: RunState,
   pausedFor: PausedFor.nullable(),
   waitsOn: z
@@ -310,7 +312,7 @@ export const RunRow = z.object({
   endedAt: z.number().nullable(),
   stepsDone: z.int(),
   stepsTotal: z.int(),
-  told: Said.nullable().describe('How the run ended: why it failed, or the result of its last step.'),
+  told: TranslatableMessage.nullable().describe('How the run ended: why it failed, or the result of its last step.'),
   parent: z.int().nullable().describe('The ID of the parent run, if this is a child run.'),
   children: z
     .object({ total: z.int(), ended: z.int(), failed: z.int() })
@@ -355,7 +357,7 @@ export const ChangedSince = z
       .string()
       .nullable()
       .describe('The name of the setting; null if there is no single one, in which case `says` explains the change.'),
-    says: Said.nullable(),
+    says: TranslatableMessage.nullable(),
     left: z
       .string()
       .nullable()
@@ -374,8 +376,8 @@ export const RunReply = RunRow.extend({
   checks: z.array(RunCheck),
   steps: z.array(RunStepView),
   impact: RunImpact,
-  problem: Said.nullable().describe("The reason for the run's current state."),
-  left: Said.nullable().describe(
+  problem: TranslatableMessage.nullable().describe("The reason for the run's current state."),
+  left: TranslatableMessage.nullable().describe(
     'Names the guests that the run removed or shut down without restoring them; null if there are none.',
   ),
   guests: z
@@ -411,13 +413,13 @@ export const RunReply = RunRow.extend({
     .readonly()
     .describe('The later changes that stopped an undo before it sent anything. `give-up` leaves everything as it is.'),
   asks: z
-    .object({ says: Said, until: z.number() })
+    .object({ says: TranslatableMessage, until: z.number() })
     .exactOptional()
     .describe(
       'The question that the run is waiting on, and the deadline for the answer (Unix seconds). Absent otherwise.',
     ),
   cancelling: z.boolean().describe('Cancelling was requested; the run stops before its next write.'),
-  cancels: Cancelling.exactOptional().describe('Absent for parent runs, and while the run cannot be cancelled.'),
+  cancels: CancelOutcome.exactOptional().describe('Absent for parent runs, and while the run cannot be cancelled.'),
   log: z.array(RunLogEntry),
   runs: z.array(RunRow),
   next: z
@@ -425,7 +427,7 @@ export const RunReply = RunRow.extend({
       z.object({
         runbook: RunbookName,
         input: z.unknown(),
-        title: Said,
+        title: TranslatableMessage,
         ask: z.boolean().exactOptional().describe('Its form has to be filled in first.'),
       }),
     )
@@ -437,7 +439,7 @@ export const ExportForm = z.enum(['shell', 'curl', 'ansible', 'terraform', 'pulu
 export type ExportForm = z.infer<typeof ExportForm>
 
 export const ExportReply = z
-  .object({ form: ExportForm, text: z.string().nullable(), notes: z.array(Said) })
+  .object({ form: ExportForm, text: z.string().nullable(), notes: z.array(TranslatableMessage) })
   .describe(
     'A plan exported as a script. `text` is null if the format cannot express the plan; `notes` list what was ' +
       'left out.',
@@ -450,7 +452,7 @@ export const Freeze = z
 export type Freeze = z.infer<typeof Freeze>
 
 export const RunOffer = z
-  .object({ runbook: RunbookName, input: z.unknown(), title: Said })
+  .object({ runbook: RunbookName, input: z.unknown(), title: TranslatableMessage })
   .describe(
     'A run that can fix a problem or the reason why a guest is stuck. It is planned and shown before anything ' +
       'is sent.',

@@ -57,13 +57,13 @@ export const ReadingMode = z
   .describe("How Steward reads a cluster. `sign-in`: with each user's own ticket, while they are signed in.")
 export type ReadingMode = z.infer<typeof ReadingMode>
 
-export const ConnectionNews = z.object({
+export const RecentConnectionChange = z.object({
   what: z.enum(['added', 'moved', 'certificate']),
   at: z.number(),
   by: z.string(),
   address: z.string(),
 })
-export type ConnectionNews = z.infer<typeof ConnectionNews>
+export type RecentConnectionChange = z.infer<typeof RecentConnectionChange>
 
 export const ClusterChoice = z
   .object({
@@ -71,7 +71,7 @@ export const ClusterChoice = z
     name: z.string(),
     reachable: z.boolean(),
     reading: ReadingMode.nullable(),
-    news: ConnectionNews.nullable().describe(
+    news: RecentConnectionChange.nullable().describe(
       'Set if the cluster was recently added or pointed at another address, which users should know before they ' +
         'enter a password.',
     ),
@@ -151,7 +151,7 @@ export const OpenIdReply = z
   .describe('The result of an OpenID sign-in. `from`: the page that the user originally requested.')
 export type OpenIdReply = z.infer<typeof OpenIdReply>
 
-export const Done = z
+export const OkReply = z
   .object({ ok: z.literal(true) })
   .describe('The request succeeded, and there is nothing more to report.')
-export type Done = z.infer<typeof Done>
+export type OkReply = z.infer<typeof OkReply>

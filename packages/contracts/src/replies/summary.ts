@@ -57,7 +57,7 @@ export const BackupTally = z
   .describe("The number of guests by the outcome of last night's backup.")
 export type BackupTally = z.infer<typeof BackupTally>
 
-export const ClusterLine = z
+export const ClusterListEntry = z
   .object({
     id: z.string(),
     name: z.string(),
@@ -76,4 +76,4 @@ export const ClusterLine = z
       .nullable(),
   })
   .describe('A cluster in the list of all clusters. `state` is null if the user is not signed in to it.')
-export type ClusterLine = z.infer<typeof ClusterLine>
+export type ClusterListEntry = z.infer<typeof ClusterListEntry>

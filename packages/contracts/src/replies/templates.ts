@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { GuestKind } from './cluster.ts'
-import { Said } from './runs.ts'
+import { TranslatableMessage } from './runs.ts'
 
 export const TemplateOrigin = z
   .object({
@@ -59,7 +59,7 @@ export const TemplatesReply = z.object({
 })
 export type TemplatesReply = z.infer<typeof TemplatesReply>
 
-export const ImageNews = z
+export const ImageUpdateStatus = z
   .object({
     state: z.enum(['newest', 'outdated', 'unknown']),
     build: z
@@ -67,10 +67,10 @@ export const ImageNews = z
       .nullable()
       .describe("The vendor's newest build; null if builds have no names, or the vendor's server could not be read."),
     askedAt: z.number().describe('Unix seconds.'),
-    trouble: Said.nullable().describe("Why the vendor's list could not be read."),
+    trouble: TranslatableMessage.nullable().describe("Why the vendor's list could not be read."),
   })
   .describe('Whether the vendor has a newer image than the one that a template was made from.')
-export type ImageNews = z.infer<typeof ImageNews>
+export type ImageUpdateStatus = z.infer<typeof ImageUpdateStatus>
 
 export const MirrorSpeed = z
   .object({
@@ -82,7 +82,7 @@ export const MirrorSpeed = z
       .describe(
         'Measured by downloading a small part of a file. null when a node measured, since nodes cannot do that.',
       ),
-    trouble: Said.nullable(),
+    trouble: TranslatableMessage.nullable(),
   })
   .describe("The response time of a package mirror, and who measured it: the node, or Steward's own server.")
 export type MirrorSpeed = z.infer<typeof MirrorSpeed>

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { Said } from './runs.ts'
+import { TranslatableMessage } from './runs.ts'
 
 export const UploadState = z
   .enum(['ready', 'sending', 'storing', 'done', 'failed', 'cancelled'])
@@ -23,7 +23,7 @@ export const Upload = z
       .nullable()
       .describe('The checksum that the user entered. PVE verifies it before it moves the file into place.'),
     upid: z.string().nullable(),
-    problem: Said.nullable(),
+    problem: TranslatableMessage.nullable(),
     words: z.string().nullable().describe("PVE's own message about the problem; untrusted input."),
   })
   .describe('A file that is uploaded to a storage through Steward.')

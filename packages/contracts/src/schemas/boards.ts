@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { tileActions, tilePictures } from '../boards.ts'
-import { cluster, clusterId, madeId, nothing, type Routes } from './fields.ts'
+import { cluster, clusterId, clientGeneratedId, emptyResponse, type Routes } from './fields.ts'
 
 const webAddress = z.url({ protocol: /^https?$/ }).max(500)
 
@@ -14,7 +14,7 @@ const origin = z
   .regex(/^https?:\/\/(\[[0-9a-f:]+\]|[a-z0-9]([a-z0-9.-]*[a-z0-9])?)(:[1-9]\d{0,4})?$/)
 
 export const embedParams = z.object({ embed: z.string().regex(/^[0-9a-f]{24}$/) })
-const boardParams = z.object({ board: madeId })
+const boardParams = z.object({ board: clientGeneratedId })
 const moment = z.int().min(0)
 
 const typedBoard = z.object({
@@ -26,7 +26,7 @@ const typedBoard = z.object({
   tiles: z
     .array(
       z.object({
-        id: madeId,
+        id: clientGeneratedId,
         name: z.string().trim().min(1).max(40),
         picture: z.enum(tilePictures),
         photo: z
@@ -99,14 +99,19 @@ export const boards = {
   pressTile: {
     summary: 'Start a tile’s action',
     access: 'board',
-    body: z.object({ tile: madeId, action: z.enum(tileActions), pin: z.string().max(12), key: madeId }),
+    body: z.object({
+      tile: clientGeneratedId,
+      action: z.enum(tileActions),
+      pin: z.string().max(12),
+      key: clientGeneratedId,
+    }),
     response: (r) => r.PressReply,
   },
   tryUrl: {
     summary: 'Test a URL for a tile',
     access: 'admin',
     body: z.object({ url: webAddress, isOpened: z.boolean() }),
-    response: (r) => r.UrlReply,
+    response: (r) => r.UrlTestReply,
   },
   listBoardAccess: {
     summary: 'List a board’s API tokens by cluster',
@@ -118,20 +123,20 @@ export const boards = {
     summary: 'Create a board’s API token in PVE',
     access: 'admin',
     params: boardParams.extend(cluster.shape),
-    response: (r) => r.MadeAccess,
+    response: (r) => r.CreateBoardTokenReply,
   },
   pasteBoardToken: {
     summary: 'Give a board an existing API token',
     access: 'admin',
     params: boardParams.extend(cluster.shape),
     body: z.object({ token: z.string().min(1).max(500) }),
-    response: nothing,
+    response: emptyResponse,
   },
   removeBoard: {
     summary: 'Remove a board',
     access: 'admin',
     params: boardParams,
-    response: nothing,
+    response: emptyResponse,
   },
   previewBoard: {
     summary: 'Preview a board without saving it',
@@ -163,7 +168,7 @@ export const boards = {
     summary: 'Remove an embed',
     access: 'admin',
     params: boardParams.extend(embedParams.shape),
-    response: nothing,
+    response: emptyResponse,
   },
   listBoardDevices: {
     summary: 'List paired board devices',
@@ -173,13 +178,13 @@ export const boards = {
   approveBoardDevice: {
     summary: 'Pair a device by the code that it shows',
     access: 'admin',
-    body: z.object({ code: z.string().max(20), name: z.string().trim().min(1).max(60), board: madeId }),
+    body: z.object({ code: z.string().max(20), name: z.string().trim().min(1).max(60), board: clientGeneratedId }),
     response: (r) => r.BoardDevice,
   },
   removeBoardDevice: {
     summary: 'Unpair a device',
     access: 'admin',
     params: z.object({ device: z.string().max(64) }),
-    response: nothing,
+    response: emptyResponse,
   },
 } as const satisfies Routes

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { historyKinds } from '../history.ts'
 import { versionGroupNames, versionKinds } from '../versions.ts'
-import { cluster, guestParams, nodeParams, nothing, type Routes } from './fields.ts'
+import { cluster, guestParams, nodeParams, emptyResponse, type Routes } from './fields.ts'
 
 const fresh = z.literal('1').optional().describe('`1` reads the current settings from PVE first.')
 
@@ -60,7 +60,7 @@ export const clusters = {
   listClusterLines: {
     summary: 'List all clusters, with the state of those that the user is signed in to',
     access: 'session',
-    response: (r) => z.array(r.ClusterLine),
+    response: (r) => z.array(r.ClusterListEntry),
   },
   readLoad: {
     summary: 'Read the load of each node over the last 24 hours',
@@ -86,7 +86,7 @@ export const clusters = {
     access: 'token',
     params: cluster,
     query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
-    response: (r) => r.Changes,
+    response: (r) => r.RecentEvents,
   },
   listVersions: {
     summary: 'List changes to settings, 50 at a time',
@@ -128,7 +128,7 @@ export const clusters = {
     summary: 'Resume requests to a node after confirming that its blocked call has ended',
     access: 'session',
     params: nodeParams,
-    response: nothing,
+    response: emptyResponse,
   },
   readBridgeGuests: {
     summary: 'List the guests of a node by bridge',

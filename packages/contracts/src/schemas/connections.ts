@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, nothing, password, realmName, userName, type Routes } from './fields.ts'
+import { cluster, emptyResponse, password, realmName, userName, type Routes } from './fields.ts'
 
 const fingerprint = z.string().regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
 const credentials = z.object({ username: userName, realm: realmName, password, otp: z.string().max(64).optional() })
@@ -15,7 +15,7 @@ export const connections = {
     summary: 'Unlock the initial setup with the code from Steward’s log',
     access: 'public',
     body: z.object({ code: z.string().min(1).max(64) }),
-    response: nothing,
+    response: emptyResponse,
   },
   probeAddress: {
     summary: 'Fetch the certificate of a PVE node before connecting to it',
@@ -96,7 +96,7 @@ export const connections = {
         .optional()
         .describe('Also signs this browser in with the account, so that the password is needed only once.'),
     }),
-    response: (r) => r.MakeReaderReply,
+    response: (r) => r.CreateReadTokenReply,
   },
   pasteToken: {
     summary: 'Give Steward an existing API token to read with',

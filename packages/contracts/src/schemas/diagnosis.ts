@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, guestParams, nothing, type Routes } from './fields.ts'
+import { cluster, guestParams, emptyResponse, type Routes } from './fields.ts'
 
 /** Problems, and the rules that find them. */
 export const diagnosis = {
@@ -38,20 +38,20 @@ export const diagnosis = {
     access: 'admin',
     params: cluster,
     body: z.object({ id: z.string().max(300), until: z.number().int(), reason: z.string().min(1).max(500) }),
-    response: nothing,
+    response: emptyResponse,
   },
   markFinding: {
     summary: 'Ignore a problem',
     access: 'admin',
     params: cluster,
     body: z.object({ id: z.string().max(300), reason: z.string().min(1).max(500) }),
-    response: nothing,
+    response: emptyResponse,
   },
   reopenFinding: {
     summary: 'Stop snoozing or ignoring a problem',
     access: 'admin',
     params: cluster,
     body: z.object({ id: z.string().max(300) }),
-    response: nothing,
+    response: emptyResponse,
   },
 } as const satisfies Routes

@@ -6,7 +6,7 @@ import { pveNotificationsPath } from '../notifications.ts'
 import { isRouteName, openIdReturnPath, routes, type RouteName } from '../routes.ts'
 import { embedParams } from './boards.ts'
 import { contract, routeAreas, type RouteArea } from './contract.ts'
-import { cluster, nothing, type RouteSchema } from './fields.ts'
+import { cluster, emptyResponse, type RouteSchema } from './fields.ts'
 
 /** A route with everything that is known about it. A `*` at the end of `path` is the parameter `path`. */
 export type Endpoint = RouteSchema & {
@@ -71,7 +71,7 @@ const otherEndpoints = (): Endpoint[] => [
     access: 'webhook',
     params: cluster,
     rawBody: 'application/json',
-    response: nothing,
+    response: emptyResponse,
   },
   {
     name: 'readBoardSummary',
@@ -130,7 +130,7 @@ const otherEndpoints = (): Endpoint[] => [
     path: '/healthz',
     summary: 'Check that the server responds',
     access: 'public',
-    response: nothing,
+    response: emptyResponse,
   },
   {
     name: 'checkReadiness',

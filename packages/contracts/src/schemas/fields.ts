@@ -46,8 +46,8 @@ export const userName = z.string().min(1).max(64)
 export const realmName = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,31}$/)
 export const password = z.string().min(1).max(1024)
 /** The `response` of a route that has nothing to report. */
-export const nothing = (r: typeof replies) => r.Done
+export const emptyResponse = (r: typeof replies) => r.OkReply
 export const nodeParams = cluster.extend({ node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/) })
 export const guestParams = cluster.extend({ vmid: z.string().regex(/^[1-9][0-9]{2,8}$/) })
 /** An ID that the client generates, so that saving twice creates only one object. */
-export const madeId = z.string().regex(/^[A-Za-z0-9]{16,64}$/)
+export const clientGeneratedId = z.string().regex(/^[A-Za-z0-9]{16,64}$/)

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, nothing, type Routes } from './fields.ts'
+import { cluster, emptyResponse, type Routes } from './fields.ts'
 
 /** The client generates the ID, so that saving twice creates only one draft. */
 const draftParams = cluster.extend({ draft: z.string().regex(/^[A-Za-z0-9]{16,64}$/) })
@@ -37,7 +37,7 @@ export const forms = {
     summary: 'Remove a draft',
     access: 'session',
     params: draftParams,
-    response: nothing,
+    response: emptyResponse,
   },
   announceUpload: {
     summary: 'Announce an upload to a storage',

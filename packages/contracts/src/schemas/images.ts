@@ -21,6 +21,6 @@ export const images = {
     params: cluster.extend({ image: z.string().regex(/^[a-z0-9.-]{1,60}$/) }),
     /** The image of a template, from its notes. */
     query: z.object({ build: z.string().max(500).optional(), sum: z.string().max(200).optional() }),
-    response: (r) => r.ImageNews,
+    response: (r) => r.ImageUpdateStatus,
   },
 } as const satisfies Routes

@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { findingAreas } from '../findings.ts'
 import { isTargetKind, targetFields } from '../notifications.ts'
-import { cluster, clusterId, madeId, nothing, type Routes } from './fields.ts'
+import { cluster, clusterId, clientGeneratedId, emptyResponse, type Routes } from './fields.ts'
 
-const targetParams = z.object({ target: madeId })
+const targetParams = z.object({ target: clientGeneratedId })
 const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/)
 
 const timeZone = z
@@ -57,14 +57,14 @@ export const notifications = {
     summary: 'Remove a notification target',
     access: 'admin',
     params: targetParams,
-    response: nothing,
+    response: emptyResponse,
   },
   testTarget: {
     summary: 'Send a test notification',
     access: 'admin',
     params: targetParams,
     body: typedTarget,
-    response: (r) => r.TestReply,
+    response: (r) => r.TestNotificationReply,
   },
   listProblemFates: {
     summary: 'List which problems were sent to each target, and why others were not',
@@ -75,12 +75,12 @@ export const notifications = {
     summary: 'Send the problems that a new cluster already had, without further delay',
     access: 'admin',
     params: cluster,
-    response: nothing,
+    response: emptyResponse,
   },
   readOwnAddress: {
     summary: 'Read the address at which other devices reach Steward',
     access: 'session',
-    response: (r) => r.FoundAddress,
+    response: (r) => r.ServerAddress,
   },
   readPushKey: {
     summary: 'Read the public key for push messages',

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, nothing, password, type Routes } from './fields.ts'
+import { cluster, emptyResponse, password, type Routes } from './fields.ts'
 
 const runParams = cluster.extend({ run: z.string().regex(/^[1-9][0-9]{0,8}$/) })
 const rootSignIn = z.object({ password, otp: z.string().max(64).optional() })
@@ -99,14 +99,14 @@ export const runs = {
         .enum(['confirm', 'cancel', 'retry', 'undo', 'undo-anyway', 'give-up', 'take-over', 'start-now', 'keep-time'])
         .describe('`undo` stops before it would overwrite later changes; `undo-anyway` overwrites them.'),
     }),
-    response: nothing,
+    response: emptyResponse,
   },
   signInForRun: {
     summary: 'Sign in as root@pam for a run that is waiting for it',
     access: 'session',
     params: runParams,
     body: rootSignIn,
-    response: nothing,
+    response: emptyResponse,
   },
   listSavePoints: {
     summary: 'List save points',
@@ -123,6 +123,6 @@ export const runs = {
       until: z.number().int().nullable().optional(),
       reason: z.string().max(500).optional(),
     }),
-    response: nothing,
+    response: emptyResponse,
   },
 } as const satisfies Routes

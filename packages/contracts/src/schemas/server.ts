@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { shortestBackupPassword } from '../about.ts'
 import { demoTroubles } from '../session.ts'
-import { nothing, type Routes } from './fields.ts'
+import { emptyResponse, type Routes } from './fields.ts'
 
 const backupPassword = z.string().min(shortestBackupPassword).max(1024)
 
@@ -15,7 +15,7 @@ export const server = {
   replaceRoot: {
     summary: 'Replace Steward’s root certificate',
     access: 'admin',
-    response: nothing,
+    response: emptyResponse,
   },
   readAbout: {
     summary: 'Read Steward’s version, resource usage and update instructions',
@@ -26,7 +26,7 @@ export const server = {
     summary: 'Configure the check for new versions',
     access: 'admin',
     body: z.object({ isOn: z.boolean(), url: z.string().trim().max(500), isPrivate: z.boolean() }),
-    response: (r) => r.ReleaseNews,
+    response: (r) => r.ReleaseCheck,
   },
   makeBackup: {
     summary: 'Create an encrypted backup of Steward’s data',
@@ -54,13 +54,13 @@ export const server = {
     summary: 'Dismiss a notice about Steward’s data',
     access: 'admin',
     params: z.object({ notice: z.enum(['rollback', 'lost-secrets']) }),
-    response: nothing,
+    response: emptyResponse,
   },
   replaceKey: {
     summary: 'Replace a lost encryption key, with the code from Steward’s log',
     access: 'public',
     body: z.object({ code: z.string().min(1).max(64) }),
-    response: nothing,
+    response: emptyResponse,
   },
   listAudit: {
     summary: 'Read the audit log',
@@ -77,7 +77,7 @@ export const server = {
     summary: 'Inject a fault into the demo cluster',
     access: 'session',
     body: z.object({ trouble: z.enum(demoTroubles) }),
-    response: nothing,
+    response: emptyResponse,
   },
   chooseScenario: {
     summary: 'Switch the demo to another scenario',

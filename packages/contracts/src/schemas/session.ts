@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, clusterId, nothing, password, realmName, userName, type Routes } from './fields.ts'
+import { cluster, clusterId, emptyResponse, password, realmName, userName, type Routes } from './fields.ts'
 
 /** Signing in, and the sessions of a user. */
 export const session = {
@@ -51,12 +51,12 @@ export const session = {
   signOut: {
     summary: 'End the current session, if there is one',
     access: 'public',
-    response: nothing,
+    response: emptyResponse,
   },
   signOutEverywhere: {
     summary: 'End all of the user’s sessions',
     access: 'session',
-    response: nothing,
+    response: emptyResponse,
   },
   listSessions: {
     summary: 'List the user’s sessions',
@@ -67,6 +67,6 @@ export const session = {
     summary: 'End another of the user’s sessions',
     access: 'session',
     body: z.object({ id: z.string().regex(/^[0-9a-f]{16}$/) }),
-    response: nothing,
+    response: emptyResponse,
   },
 } as const satisfies Routes

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { rules } from '../rules/index.ts'
-import { confirmSecOf, isLasting } from './confirmation.ts'
+import { confirmSecOf, isPersistentProblem } from './confirmation.ts'
 
 test('every rule or its input says whether the problem can pass by itself', () => {
-  expect(rules.filter((rule) => isLasting(rule) === null).map(({ id }) => id)).toEqual([])
+  expect(rules.filter((rule) => isPersistentProblem(rule) === null).map(({ id }) => id)).toEqual([])
 })
 
 test('a rule that names its own timing does not also claim to be lasting', () => {
@@ -12,7 +12,7 @@ test('a rule that names its own timing does not also claim to be lasting', () =>
 })
 
 test('a rule that only needs lists of objects is undecided', () => {
-  expect(isLasting({ needs: ['guests', 'tasks'] })).toBeNull()
+  expect(isPersistentProblem({ needs: ['guests', 'tasks'] })).toBeNull()
 })
 
 test.each([

@@ -2,7 +2,7 @@ import type { AnyRule } from './define-rule.ts'
 import type { InputName } from './rule-input.ts'
 
 /** The default time that a problem must last before it is shown. Most transient faults are over by then. */
-export const usualConfirmSec = 30
+export const defaultConfirmSec = 30
 
 /**
  * How each rule input changes over time:
@@ -67,7 +67,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
 type Timing = Pick<AnyRule, 'needs' | 'lasting' | 'confirmSec' | 'atOnce' | 'secondReading'>
 
 /** Whether a rule's problem persists until a user acts; null if neither the rule nor its inputs determine that. */
-export function isLasting(rule: Timing): boolean | null {
+export function isPersistentProblem(rule: Timing): boolean | null {
   if (rule.lasting !== undefined) return rule.lasting
   if (rule.confirmSec !== undefined || rule.atOnce || rule.secondReading) return false
   if (rule.needs.some((name) => kinds[name] === 'passing')) return false
@@ -76,4 +76,4 @@ export function isLasting(rule: Timing): boolean | null {
 
 /** How long a problem has to last before it is shown. */
 export const confirmSecOf = (rule: Timing): number =>
-  rule.confirmSec ?? (rule.atOnce || isLasting(rule) ? 0 : usualConfirmSec)
+  rule.confirmSec ?? (rule.atOnce || isPersistentProblem(rule) ? 0 : defaultConfirmSec)

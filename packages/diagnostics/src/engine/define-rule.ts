@@ -5,21 +5,21 @@ export type Severity = 'critical' | 'warning' | 'notice'
 export type Profile = 'home' | 'production'
 
 /** The subject of a problem. `id` is the row's id (a VMID, a node's name, `node/storage`), or a part of that object. */
-export type Subject = {
+export type ProblemSubject = {
   kind: 'cluster' | 'guest' | 'node' | 'storage' | 'task' | 'job' | 'user' | 'steward'
   id: string
 }
-export const subjectKey = (subject: Subject) => `${subject.kind}/${subject.id}`
+export const subjectKey = (subject: ProblemSubject) => `${subject.kind}/${subject.id}`
 
 /** A value that supports a finding, with its name, the API call that returned it, and when. Values are untrusted. */
 export type Evidence = { what: string; value: string; call: string; readAt: number | null }
 
-export type Params = Readonly<Record<string, string | number>>
+export type MessageParams = Readonly<Record<string, string | number>>
 
 export type RuleMatch = {
-  subject: Subject
+  subject: ProblemSubject
   /** Parameters for the strings `rules:<id>.*`. Names and PVE's messages are escaped when they are shown. */
-  params?: Params
+  params?: MessageParams
   evidence: readonly Evidence[]
   /** Overrides the severity of the rule for this problem. */
   severity?: Severity
@@ -28,20 +28,20 @@ export type RuleMatch = {
   /** When the problem began (Unix seconds). Set it if the rule only reports it later, or if PVE gives the time. */
   began?: number
   /** Subjects whose problems are consequences of this one: they are grouped below it and remain visible there. */
-  explains?: readonly Subject[]
+  explains?: readonly ProblemSubject[]
 }
 
 /** A threshold with its unit and default values. */
-export type Setting = {
+export type ThresholdDefinition = {
   unit: 'percent' | 'days' | 'hours' | 'minutes' | 'seconds' | 'count' | 'ratio'
   home: number
   production: number
   min: number
   max: number
 }
-export type Settings = Readonly<Record<string, Setting>>
+export type ThresholdDefinitions = Readonly<Record<string, ThresholdDefinition>>
 
-export type Context<S extends Settings> = {
+export type RuleContext<S extends ThresholdDefinitions> = {
   /** Unix seconds. Rules have no clock of their own. */
   now: number
   /** Whether `seconds` have passed since `since`. If not, the rule is run again once they have. */
@@ -60,7 +60,11 @@ export type RuleEffects = {
   scope?: 'cluster' | 'storage'
 }
 
-export type Rule<N extends InputName = InputName, S extends Settings = Settings, W extends InputName = never> = {
+export type Rule<
+  N extends InputName = InputName,
+  S extends ThresholdDefinitions = ThresholdDefinitions,
+  W extends InputName = never,
+> = {
   /** Names the problem in kebab case, without a severity; never reused, and equal to the file's name. */
   id: string
   area: FindingArea
@@ -98,14 +102,14 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
    */
   fix: string
   learnMore?: `https://${string}`
-  check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: Context<S>): readonly RuleMatch[]
+  check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: RuleContext<S>): readonly RuleMatch[]
 }
 
 /** A rule with its input types erased. Only the runner may call `check`, because it honors `needs` and `settings`. */
 export type AnyRule = Omit<Rule, 'check' | 'settings' | 'needs' | 'wants'> & {
   needs: readonly InputName[]
   wants?: readonly InputName[]
-  settings?: Settings
+  settings?: ThresholdDefinitions
   check(facts: never, context: never): readonly RuleMatch[]
 }
 
@@ -114,7 +118,7 @@ export type AnyRule = Omit<Rule, 'check' | 'settings' | 'needs' | 'wants'> & {
  */
 export const defineRule = <
   const N extends InputName,
-  const S extends Settings = Record<never, never>,
+  const S extends ThresholdDefinitions = Record<never, never>,
   const W extends InputName = never,
 >(
   rule: Rule<N, S, W>,

@@ -1,9 +1,9 @@
 import type { Evidence } from './define-rule.ts'
-import type { Read } from './rule-input.ts'
+import type { InputReading } from './rule-input.ts'
 
 /** Builds evidence from a value, with the API call and the read time of the input that it came from. */
-export const seen = (
-  part: Pick<Read<unknown>, 'call' | 'readAt'>,
+export const evidenceFrom = (
+  part: Pick<InputReading<unknown>, 'call' | 'readAt'>,
   what: string,
   value: string | number | boolean | null | undefined,
 ): Evidence => ({

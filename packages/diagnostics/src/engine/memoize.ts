@@ -11,13 +11,13 @@ const nothing: readonly never[] = Object.freeze([])
  * need the same results: with thousands of guests, reparsing their configurations for each rule would dominate the run
  * time.
  */
-export function remember<Key extends object, Value>(make: (key: Key) => Value): (key: Key) => Value {
+export function memoizeByObject<Key extends object, Value>(make: (key: Key) => Value): (key: Key) => Value {
   const maker = makers
   makers += 1
   return (key) => {
     let held = made.get(key)
     if (held === undefined) made.set(key, (held = []))
-    if (!(maker in held)) held[maker] = compact(make(key))
+    if (!(maker in held)) held[maker] = trimArrayCapacity(make(key))
     // Only this function stores values at this index, so the type is known.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return held[maker] as Value
@@ -28,14 +28,14 @@ export function remember<Key extends object, Value>(make: (key: Key) => Value): 
  * Trims an array to its length. V8 reserves 17 slots for an array that grew by pushing, and each guest has several
  * arrays, mostly with one entry or none.
  */
-export const compact = <Value>(value: Value): Value | readonly unknown[] =>
+export const trimArrayCapacity = <Value>(value: Value): Value | readonly unknown[] =>
   Array.isArray(value) ? (value.length === 0 ? nothing : value.slice()) : value
 
 /** Memoizes a function of two objects for as long as both exist. */
-export function rememberBoth<A extends object, B extends object, Value>(
+export function memoizeByObjectPair<A extends object, B extends object, Value>(
   make: (a: A, b: B) => Value,
 ): (a: A, b: B) => Value {
-  const ofFirst = remember((a: A) => {
+  const ofFirst = memoizeByObject((a: A) => {
     let last: { b: B; value: Value } | null = null
     return (b: B) => {
       if (last?.b !== b) last = { b, value: make(a, b) }

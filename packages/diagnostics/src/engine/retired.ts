@@ -1,5 +1,5 @@
 /** Ids of removed rules. They are never reused, because users may have them in their list of ignored problems. */
-export const retired: readonly string[] = [
+export const retiredRuleIds: readonly string[] = [
   // A backup job without a schedule cannot exist: PVE requires one, and drops such a section (pve-guest-common:
   // src/PVE/VZDump/JobBase.pm).
   'backup-schedule-missing',

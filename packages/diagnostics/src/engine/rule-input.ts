@@ -3,8 +3,8 @@ import type {
   NodeRow,
   PveMessage,
   QuorumStatus,
-  SteadyGuest,
-  SteadyNode,
+  GuestWithoutMetrics,
+  NodeWithoutMetrics,
   StorageRow,
   TaskRow,
 } from '@steward/contracts'
@@ -36,19 +36,25 @@ import type {
 export type * from '@steward/pve-format'
 
 /** Why an input is missing. The runner reports the rule as "not checked", never as "fine". */
-export type Missing = { reason: 'not-read-yet' | 'no-right' | 'read-failed' | 'not-in-this-version'; message: string }
+export type MissingInput = {
+  reason: 'not-read-yet' | 'no-right' | 'read-failed' | 'not-in-this-version'
+  message: string
+}
 /** An input with the time of its reading (Unix seconds) and the call that returned it. */
-export type Read<T> = { value: T; readAt: number; call: string }
+export type InputReading<T> = { value: T; readAt: number; call: string }
 
 /** An input that is read per node or guest. Each entry has its own read time, or its own reason for being missing. */
-export type ByKey<T> = { read: ReadonlyMap<string, Read<T>>; missing: ReadonlyMap<string, Missing> }
+export type KeyedReadings<T> = {
+  read: ReadonlyMap<string, InputReading<T>>
+  missing: ReadonlyMap<string, MissingInput>
+}
 
 /** A guest's configuration from PVE's file (all values are strings), with pending changes. */
 export type GuestConfig = {
   values: ConfigValues
   pending: readonly PendingRow[]
 }
-export type Agent = {
+export type GuestAgentStatus = {
   answers: boolean
   /** PVE's error message if the guest agent does not respond. */
   message: string | null
@@ -71,7 +77,7 @@ export type CephStatus = {
   osdsUp: number | null
 }
 /** The state of pvestatd, which records a node's usage, and the shared storages that it is waiting for. */
-export type Pvestatd = { node: string; runs: boolean; waitsFor: readonly string[] }
+export type PvestatdStatus = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
 /** The time of each guest's newest backup on one storage that has not failed verification (Unix seconds). */
@@ -86,7 +92,7 @@ export type ZfsPoolStatus = ZfsPool & {
 export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
 export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
 /** When Steward first observed each current state (Unix seconds). Saved across restarts. */
-export type Observed = {
+export type ObservedSince = {
   lockSince: ReadonlyMap<string, number>
   nodeOfflineSince: ReadonlyMap<string, number>
   /** Since when each node has not responded to Steward although the cluster sees it. Not saved. */
@@ -114,7 +120,7 @@ export type FailingTarget = {
 }
 
 /** A capacity limit that this Steward server exceeds. For the heap, `value` is the required size in MiB. */
-export type Overload = { of: 'clusters' | 'guests' | 'heap'; value: number; max: number }
+export type CapacityOverload = { of: 'clusters' | 'guests' | 'heap'; value: number; max: number }
 
 export type RemovedGuest = {
   run: number
@@ -130,86 +136,86 @@ export type RemovedGuest = {
 
 /** All inputs that a rule can request. The first lists are the live cluster state; the rest are read only for rules. */
 export type RuleInput = {
-  guests: Read<readonly SteadyGuest[]>
-  nodes: Read<readonly SteadyNode[]>
+  guests: InputReading<readonly GuestWithoutMetrics[]>
+  nodes: InputReading<readonly NodeWithoutMetrics[]>
   /**
    * The guest and node lists including usage metrics. A rule that needs these runs after every poll, and other rules
    * only after a change.
    */
-  guestUsage: Read<readonly GuestRow[]>
-  nodeUsage: Read<readonly NodeRow[]>
-  storages: Read<readonly StorageRow[]>
-  tasks: Read<readonly TaskRow[]>
-  quorum: Read<QuorumStatus>
-  ha: Read<readonly PveHaRow[]>
-  haResources: Read<readonly HaResource[]>
-  clusterNodes: Read<readonly PveConfigNode[]>
-  backupJobs: Read<readonly BackupJob[]>
-  notBackedUp: Read<readonly NotBackedUp[]>
-  storageConfig: Read<readonly StorageConfig[]>
+  guestUsage: InputReading<readonly GuestRow[]>
+  nodeUsage: InputReading<readonly NodeRow[]>
+  storages: InputReading<readonly StorageRow[]>
+  tasks: InputReading<readonly TaskRow[]>
+  quorum: InputReading<QuorumStatus>
+  ha: InputReading<readonly PveHaRow[]>
+  haResources: InputReading<readonly HaResource[]>
+  clusterNodes: InputReading<readonly PveConfigNode[]>
+  backupJobs: InputReading<readonly BackupJob[]>
+  notBackedUp: InputReading<readonly NotBackedUp[]>
+  storageConfig: InputReading<readonly StorageConfig[]>
   /** Removed storages that guests still refer to. */
-  goneStorages: Read<readonly string[]>
+  goneStorages: InputReading<readonly string[]>
   /** The Ceph status; null if Ceph is not installed. */
-  ceph: Read<CephStatus | null>
-  clusterOptions: Read<Readonly<Record<string, unknown>>>
-  vnets: Read<readonly Vnet[]>
-  users: Read<readonly User[]>
+  ceph: InputReading<CephStatus | null>
+  clusterOptions: InputReading<Readonly<Record<string, unknown>>>
+  vnets: InputReading<readonly Vnet[]>
+  users: InputReading<readonly User[]>
   /** Names of removed nodes that are online and still have this cluster's configuration. */
-  strangers: Read<readonly string[]>
-  guestConfigs: ByKey<GuestConfig>
-  snapshots: ByKey<readonly Snapshot[]>
-  agents: ByKey<Agent>
+  strangers: InputReading<readonly string[]>
+  guestConfigs: KeyedReadings<GuestConfig>
+  snapshots: KeyedReadings<readonly Snapshot[]>
+  agents: KeyedReadings<GuestAgentStatus>
   /** Backups that failed verification, by storage. Only Proxmox Backup Server verifies backups. */
-  brokenBackups: ByKey<readonly BrokenBackup[]>
+  brokenBackups: KeyedReadings<readonly BrokenBackup[]>
   /** Keyed by storage name for a shared storage, and otherwise by `node/storage`. */
-  newestBackups: ByKey<NewestBackups>
+  newestBackups: KeyedReadings<NewestBackups>
   /** Whether a VM's QEMU process responds. Only checked if the VM's usage metrics suggest that it is frozen. */
-  qemuAnswers: ByKey<boolean>
+  qemuAnswers: KeyedReadings<boolean>
   /** The current content of each cloud-init drive, and the content that PVE would write now. */
-  cloudInit: ByKey<readonly PendingRow[]>
+  cloudInit: KeyedReadings<readonly PendingRow[]>
   /** What is known about why a node's usage metrics have stopped updating. */
-  pvestatd: Read<readonly Pvestatd[]>
-  nodeStatus: ByKey<PveNodeStatus>
-  nodeServices: ByKey<readonly Service[]>
-  nodeDisks: ByKey<readonly (NodeDisk & { celsius?: number | null })[]>
-  nodeZfs: ByKey<readonly ZfsPoolStatus[]>
-  nodeThinPools: ByKey<readonly ThinPool[]>
-  nodeNetwork: ByKey<NodeNetwork>
-  nodeCertificates: ByKey<readonly Certificate[]>
-  nodePackages: ByKey<readonly Package[]>
-  nodeRepositories: ByKey<Repositories>
-  nodeSubscription: ByKey<Subscription>
-  nodeTime: ByKey<NodeTime>
-  nodeReplication: ByKey<readonly ReplicationJob[]>
-  observed: Read<Observed>
+  pvestatd: InputReading<readonly PvestatdStatus[]>
+  nodeStatus: KeyedReadings<PveNodeStatus>
+  nodeServices: KeyedReadings<readonly Service[]>
+  nodeDisks: KeyedReadings<readonly (NodeDisk & { celsius?: number | null })[]>
+  nodeZfs: KeyedReadings<readonly ZfsPoolStatus[]>
+  nodeThinPools: KeyedReadings<readonly ThinPool[]>
+  nodeNetwork: KeyedReadings<NodeNetwork>
+  nodeCertificates: KeyedReadings<readonly Certificate[]>
+  nodePackages: KeyedReadings<readonly Package[]>
+  nodeRepositories: KeyedReadings<Repositories>
+  nodeSubscription: KeyedReadings<Subscription>
+  nodeTime: KeyedReadings<NodeTime>
+  nodeReplication: KeyedReadings<readonly ReplicationJob[]>
+  observed: InputReading<ObservedSince>
   /** Steward's failing notification targets. They belong to no cluster, so only the first cluster gets this input. */
-  failingTargets: Read<readonly FailingTarget[]>
+  failingTargets: InputReading<readonly FailingTarget[]>
   /** Releases of Steward that are newer than the running one; only read if the check is enabled. */
-  newerVersions: Read<readonly string[]>
+  newerVersions: InputReading<readonly string[]>
   /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
-  lockedDevices: Read<readonly { id: string; name: string }[]>
+  lockedDevices: InputReading<readonly { id: string; name: string }[]>
   /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
-  ownData: Read<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
+  ownData: InputReading<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
   /** The exceeded capacity limit, or null. Only the first cluster gets this input. */
-  overload: Read<Overload | null>
+  overload: InputReading<CapacityOverload | null>
   /** Scheduled changes that are waiting for a user or have failed. */
-  plannedChanges: Read<readonly { id: number; state: string }[]>
+  plannedChanges: InputReading<readonly { id: number; state: string }[]>
   /**
    * Guests that a change has removed in order to restore them, and that are not restored yet. `run` is the change's
    * number.
    */
-  removedGuests: Read<readonly RemovedGuest[]>
+  removedGuests: InputReading<readonly RemovedGuest[]>
   /**
    * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
    */
-  stoppingNodes: Read<readonly { run: number; node: string; reboots: boolean; since: number }[]>
+  stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]>
   /** Notifications that PVE has sent to Steward, without those about problems that Steward finds itself. */
-  pveMessages: Read<readonly PveMessage[]>
+  pveMessages: InputReading<readonly PveMessage[]>
 }
 export type InputName = keyof RuleInput
 
 /** The inputs that Steward has without querying PVE. */
-export type OwnInput = Pick<
+export type InternalRuleInput = Pick<
   RuleInput,
   | 'failingTargets'
   | 'newerVersions'
@@ -223,6 +229,6 @@ export type OwnInput = Pick<
 >
 
 /** The rule inputs as they were read. Any of them may be missing, with a reason. */
-export type RuleInputs = { [N in InputName]: RuleInput[N] | Missing }
+export type RuleInputs = { [N in InputName]: RuleInput[N] | MissingInput }
 
-export const isMissing = (part: object): part is Missing => 'reason' in part && 'message' in part
+export const isMissingInput = (part: object): part is MissingInput => 'reason' in part && 'message' in part

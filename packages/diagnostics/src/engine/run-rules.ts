@@ -2,44 +2,44 @@ import {
   subjectKey,
   type AnyRule,
   type RuleMatch,
-  type Params,
+  type MessageParams,
   type Profile,
   type Severity,
-  type Subject,
+  type ProblemSubject,
   type Evidence,
 } from './define-rule.ts'
-import { remember } from './memoize.ts'
-import { isMissing, type Missing, type InputName, type RuleInputs } from './rule-input.ts'
+import { memoizeByObject } from './memoize.ts'
+import { isMissingInput, type MissingInput, type InputName, type RuleInputs } from './rule-input.ts'
 
-export type Outcome =
+export type RuleOutcome =
   | ({ rule: string; state: 'ok' } & Looked)
-  | ({ rule: string; state: 'found'; findings: Judged[] } & Looked)
-  | { rule: string; state: 'not-checked'; part: string; missing: Missing }
+  | ({ rule: string; state: 'found'; findings: DetectedProblem[] } & Looked)
+  | { rule: string; state: 'not-checked'; part: string; missing: MissingInput }
   | { rule: string; state: 'off' }
   | { rule: string; state: 'crashed'; message: string }
 type Looked = {
   /** Keys (nodes, guests) that could not be checked, with the reason. */
-  unseen: Unseen[]
+  unseen: UncheckedObject[]
   /** When the result may change without new input (Unix seconds). */
   againAt?: number
 }
-export type Unseen = { part: string; key: string; missing: Missing }
+export type UncheckedObject = { part: string; key: string; missing: MissingInput }
 
 /** A problem as one run of a rule reports it, without history. It is identified by rule and subject. */
-export type Judged = {
+export type DetectedProblem = {
   id: string
   rule: string
-  subject: Subject
+  subject: ProblemSubject
   severity: Severity
-  params: Params
+  params: MessageParams
   evidence: readonly Evidence[]
-  explains: readonly Subject[]
+  explains: readonly ProblemSubject[]
   /** See `RuleMatch.unsure`. */
   unsure?: boolean
   began?: number
 }
 
-export type RunSettings = {
+export type RuleRunSettings = {
   profile: Profile
   now: number
   /** Rules that a user has enabled or disabled, by rule id. */
@@ -47,22 +47,22 @@ export type RunSettings = {
   /** Thresholds that a user has set, keyed by `<rule>.<setting>`. */
   thresholds: ReadonlyMap<string, number>
   /** Whether a subject matches one of the user's ignore patterns, such as `tag:lab`, `name:test-*` or `guest/105`. */
-  ignores(rule: string, subject: Subject): boolean
+  ignores(rule: string, subject: ProblemSubject): boolean
 }
 
 /**
  * Runs the rules. A rule with a missing input is "not checked". A rule that throws is reported as a problem in Steward,
  * and does not stop the others.
  */
-export function runRules(rules: readonly AnyRule[], parts: RuleInputs, settings: RunSettings): Outcome[] {
+export function runRules(rules: readonly AnyRule[], parts: RuleInputs, settings: RuleRunSettings): RuleOutcome[] {
   return rules.map((rule) => runRule(rule, parts, settings))
 }
 
-export function runRule(rule: AnyRule, parts: RuleInputs, settings: RunSettings): Outcome {
-  if (!isOn(rule, settings)) return { rule: rule.id, state: 'off' }
+export function runRule(rule: AnyRule, parts: RuleInputs, settings: RuleRunSettings): RuleOutcome {
+  if (!isRuleEnabled(rule, settings)) return { rule: rule.id, state: 'off' }
   for (const name of rule.needs) {
     const part = parts[name]
-    if (isMissing(part)) return { rule: rule.id, state: 'not-checked', part: name, missing: part }
+    if (isMissingInput(part)) return { rule: rule.id, state: 'not-checked', part: name, missing: part }
   }
   const unseen = unseenOf(rule, parts)
   const { now, profile } = settings
@@ -93,30 +93,30 @@ function call(rule: AnyRule, parts: unknown, context: unknown): readonly RuleMat
   return (rule.check as (facts: unknown, context: unknown) => readonly RuleMatch[])(parts, context)
 }
 
-export const isOn = (rule: AnyRule, settings: Pick<RunSettings, 'switches' | 'profile'>) =>
+export const isRuleEnabled = (rule: AnyRule, settings: Pick<RuleRunSettings, 'switches' | 'profile'>) =>
   settings.switches.get(rule.id) ?? !(rule.offIn?.includes(settings.profile) ?? false)
 
 /**
  * Lists the nodes or guests that a rule could not check because they were not read. If none was read, the whole rule
  * counts as not checked.
  */
-const unseenOf = (rule: AnyRule, parts: RuleInputs): Unseen[] =>
+const unseenOf = (rule: AnyRule, parts: RuleInputs): UncheckedObject[] =>
   rule.needs.flatMap((name) => unseenIn(name, parts[name]))
 
 /** Cached, because many rules need the same input, and thousands of guests may be missing in it. */
-const listed = new WeakMap<object, Unseen[]>()
-function unseenIn(name: InputName, part: object): Unseen[] {
-  if (isMissing(part) || !('missing' in part) || !(part.missing instanceof Map)) return nothingUnseen
+const listed = new WeakMap<object, UncheckedObject[]>()
+function unseenIn(name: InputName, part: object): UncheckedObject[] {
+  if (isMissingInput(part) || !('missing' in part) || !(part.missing instanceof Map)) return nothingUnseen
   const held = listed.get(part)
   if (held) return held
-  const missingIn: ReadonlyMap<string, Missing> = part.missing
+  const missingIn: ReadonlyMap<string, MissingInput> = part.missing
   const made = [...missingIn].map(([key, missing]) => ({ part: name, key, missing }))
   listed.set(part, made)
   return made
 }
-const nothingUnseen: Unseen[] = []
+const nothingUnseen: UncheckedObject[] = []
 
-function thresholdsOf(rule: AnyRule, settings: RunSettings): Record<string, number> {
+function thresholdsOf(rule: AnyRule, settings: RuleRunSettings): Record<string, number> {
   return Object.fromEntries(
     Object.entries(rule.settings ?? {}).map(([name, setting]) => {
       const chosen = settings.thresholds.get(`${rule.id}.${name}`)
@@ -129,17 +129,18 @@ function thresholdsOf(rule: AnyRule, settings: RunSettings): Record<string, numb
 }
 
 /** Adds the guest's name for the headline, because some rules only know its VMID. */
-function paramsOf({ subject, params = {} }: RuleMatch, guests: RuleInputs['guests']): Params {
+function paramsOf({ subject, params = {} }: RuleMatch, guests: RuleInputs['guests']): MessageParams {
   if (subject.kind !== 'guest' || 'name' in params) return params
   // One rule may find several problems in a guest: `100/qmstart`.
   const [vmid = ''] = subject.id.split('/')
-  return { name: isMissing(guests) ? vmid : (namesIn(guests).get(vmid) ?? vmid), ...params }
+  return { name: isMissingInput(guests) ? vmid : (namesIn(guests).get(vmid) ?? vmid), ...params }
 }
-const namesIn = remember(
-  (guests: Exclude<RuleInputs['guests'], Missing>) => new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
+const namesIn = memoizeByObject(
+  (guests: Exclude<RuleInputs['guests'], MissingInput>) =>
+    new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
 )
 
-const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): Judged => ({
+const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): DetectedProblem => ({
   id: `${rule.id}:${subjectKey(found.subject)}`,
   rule: rule.id,
   subject: found.subject,
@@ -156,11 +157,13 @@ const weight: Record<Severity, number> = { critical: 3, warning: 2, notice: 1 }
 /**
  * Groups problems below the more serious one that causes them, so that each cause is shown once and nothing is lost.
  */
-export function fold(findings: readonly Judged[]): { cause: Judged; folded: Judged[] }[] {
+export function groupByCause(
+  findings: readonly DetectedProblem[],
+): { cause: DetectedProblem; folded: DetectedProblem[] }[] {
   const causes = findings
     .filter((finding) => finding.explains.length > 0)
     .toSorted((a, b) => weight[b.severity] - weight[a.severity])
-  const under = new Map<Judged, Judged>()
+  const under = new Map<DetectedProblem, DetectedProblem>()
   for (const cause of causes) {
     const explained = new Set(cause.explains.map(subjectKey))
     for (const finding of findings) {
@@ -175,7 +178,7 @@ export function fold(findings: readonly Judged[]): { cause: Judged; folded: Judg
     .map((cause) => ({ cause, folded: (byRoot.get(cause) ?? []).filter((finding) => finding !== cause) }))
 }
 
-function rootOf(finding: Judged, under: ReadonlyMap<Judged, Judged>): Judged {
+function rootOf(finding: DetectedProblem, under: ReadonlyMap<DetectedProblem, DetectedProblem>): DetectedProblem {
   let at = finding
   for (let next = under.get(at); next && next !== finding; next = under.get(at)) at = next
   return at

@@ -1,9 +1,9 @@
-import type { SteadyGuest } from '@steward/contracts'
-import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type BackupJob, type RuleInputs, type StorageConfig } from '../engine/rule-input.ts'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
+import { isMissingInput, type BackupJob, type RuleInputs, type StorageConfig } from '../engine/rule-input.ts'
 import { parseProperty } from '@steward/pve-format'
 
-export const jobSubject = (job: BackupJob): Subject => ({ kind: 'job', id: job.id })
+export const jobSubject = (job: BackupJob): ProblemSubject => ({ kind: 'job', id: job.id })
 
 /** Whether a retention setting limits the number of backups. PVE returns it as a property string or as an object. */
 function limits(prune: unknown): boolean {
@@ -22,14 +22,14 @@ function limits(prune: unknown): boolean {
  * Whether neither the job nor its storage limits the number of backups. A backup server prunes with its own jobs, which
  * are not visible here.
  */
-export function keepsAll(job: BackupJob, storages: readonly StorageConfig[]): boolean {
+export function hasNoRetentionLimit(job: BackupJob, storages: readonly StorageConfig[]): boolean {
   const storage = storages.find((one) => one.storage === job.storage)
   if (!storage || storage.type === 'pbs') return false
   return !limits(job['prune-backups']) && !limits(storage['prune-backups'])
 }
 
 /** Whether an enabled job backs this guest up. */
-export function covers(job: BackupJob, guest: SteadyGuest): boolean {
+export function jobCoversGuest(job: BackupJob, guest: GuestWithoutMetrics): boolean {
   const lists = (text: string | undefined) => text?.split(/[,;\s]+/).includes(guest.id) ?? false
   if (job.enabled === 0 || (job.node !== undefined && job.node !== guest.node)) return false
   if (job.all === 1) return !lists(job.exclude)
@@ -40,8 +40,8 @@ export function covers(job: BackupJob, guest: SteadyGuest): boolean {
  * Whether the job seems to wake a backup server that is off between backups, using a hook script that also enables the
  * storage. This is assumed to work unless the last backup failed.
  */
-export function wakesItsStorage(job: BackupJob, tasks: RuleInputs['tasks']): boolean {
-  if (job.enabled === 0 || job.script === undefined || isMissing(tasks)) return false
+export function jobWakesBackupServer(job: BackupJob, tasks: RuleInputs['tasks']): boolean {
+  if (job.enabled === 0 || job.script === undefined || isMissingInput(tasks)) return false
   const runs = tasks.value.filter(
     ({ type, node, state }) => type === 'vzdump' && state !== 'running' && node === (job.node ?? node),
   )

@@ -1,4 +1,4 @@
-import { remember } from '../engine/memoize.ts'
+import { memoizeByObject } from '../engine/memoize.ts'
 import type { GuestConfig } from '../engine/rule-input.ts'
 import { bootOrderOf, dataDisksOf } from './guest-config.ts'
 
@@ -12,7 +12,7 @@ export type BootOrder = {
  * Analyzes a VM's boot order. Returns null if none is set or it has the legacy format, with which PVE boots from the
  * first disk.
  */
-export const bootPlanOf = remember((config: GuestConfig): BootOrder | null => {
+export const analyzeBootOrder = memoizeByObject((config: GuestConfig): BootOrder | null => {
   const order = bootOrderOf(config)
   if (order === null) return null
   const disks = new Set(dataDisksOf(config).map((disk) => disk.key))

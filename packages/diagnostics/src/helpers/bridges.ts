@@ -1,13 +1,16 @@
-import type { RuleInput, NetworkInterface, Read, NodeNetwork } from '../engine/rule-input.ts'
-import type { Inspected } from './inspected-guests.ts'
+import type { RuleInput, NetworkInterface, InputReading, NodeNetwork } from '../engine/rule-input.ts'
+import type { GuestWithConfig } from './inspected-guests.ts'
 
-type Interfaces = { part: Read<NodeNetwork>; find(name: string): NetworkInterface | undefined }
+type Interfaces = { part: InputReading<NodeNetwork>; find(name: string): NetworkInterface | undefined }
 
 /**
  * The interfaces of a guest's node, if the list can be trusted for this guest. PVE's list includes pending changes, and
  * omits bridges from included files; a running guest proves that its bridges exist.
  */
-export function interfacesFor(item: Inspected, { nodeNetwork }: Pick<RuleInput, 'nodeNetwork'>): Interfaces | null {
+export function nodeInterfacesForGuest(
+  item: GuestWithConfig,
+  { nodeNetwork }: Pick<RuleInput, 'nodeNetwork'>,
+): Interfaces | null {
   if (item.guest.state !== 'stopped') return null
   const part = nodeNetwork.read.get(item.guest.node)
   if (!part || part.value.interfaces.length === 0 || (part.value.changes ?? '') !== '') return null
@@ -18,4 +21,5 @@ export function interfacesFor(item: Inspected, { nodeNetwork }: Pick<RuleInput, 
  * Whether a bridge has one of PVE's standard names. Other names may be SDN networks, which the node's interface list
  * omits.
  */
-export const isPlainBridge = (bridge: string | null): bridge is string => bridge !== null && /^vmbr\d+$/.test(bridge)
+export const isStandardBridgeName = (bridge: string | null): bridge is string =>
+  bridge !== null && /^vmbr\d+$/.test(bridge)

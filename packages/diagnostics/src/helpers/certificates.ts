@@ -1,21 +1,26 @@
-import type { SteadyNode } from '@steward/contracts'
-import type { Subject } from '../engine/define-rule.ts'
-import type { ByKey, Certificate, RuleInput, Read } from '../engine/rule-input.ts'
-import { nodeSubject, readOnline } from './nodes.ts'
+import type { NodeWithoutMetrics } from '@steward/contracts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
+import type { KeyedReadings, Certificate, RuleInput, InputReading } from '../engine/rule-input.ts'
+import { nodeSubject, readingsOfOnlineNodes } from './nodes.ts'
 
 /** Lists the certificates of the nodes. The cluster's CA is the same file on every node, so it is listed once. */
 export function certificatesOf(
-  part: ByKey<readonly Certificate[]>,
+  part: KeyedReadings<readonly Certificate[]>,
   nodes: RuleInput['nodes'],
-): { node: SteadyNode; part: Read<readonly Certificate[]>; certificate: Certificate; subject: Subject }[] {
-  const all = readOnline(part, nodes).flatMap(({ node, part: read }) =>
+): {
+  node: NodeWithoutMetrics
+  part: InputReading<readonly Certificate[]>
+  certificate: Certificate
+  subject: ProblemSubject
+}[] {
+  const all = readingsOfOnlineNodes(part, nodes).flatMap(({ node, part: read }) =>
     read.value.map((certificate) => ({
       node,
       part: read,
       certificate,
       subject:
         certificate.filename === authority
-          ? ({ kind: 'cluster', id: authority } satisfies Subject)
+          ? ({ kind: 'cluster', id: authority } satisfies ProblemSubject)
           : nodeSubject(node.name, certificate.filename),
     })),
   )

@@ -1,21 +1,21 @@
 import type { RuleInput, GuestConfig } from '../engine/rule-input.ts'
-import { parseProperty, type Disk, type Network } from '@steward/pve-format'
-import { remember } from '../engine/memoize.ts'
-import { disksOf, netsOf } from './guest-config.ts'
-import { vmsOf, type Inspected } from './inspected-guests.ts'
+import { parseProperty, type Disk, type GuestNetworkCard } from '@steward/pve-format'
+import { memoizeByObject } from '../engine/memoize.ts'
+import { disksOf, networkCardsOf } from './guest-config.ts'
+import { vmsWithConfig, type GuestWithConfig } from './inspected-guests.ts'
 
-export type WithDrive = Inspected & { drive: Disk }
+export type CloudInitVm = GuestWithConfig & { drive: Disk }
 
 /** The VMs that have a cloud-init drive. Without one, cloud-init settings have no effect. */
-export const cloudInitVmsOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => withDrive(vmsOf(facts))
-const withDrive = remember((machines: readonly Inspected[]): readonly WithDrive[] =>
+export const cloudInitVmsOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => withDrive(vmsWithConfig(facts))
+const withDrive = memoizeByObject((machines: readonly GuestWithConfig[]): readonly CloudInitVm[] =>
   machines.flatMap((item) => {
-    const drive = driveOf(item.config)
+    const drive = cloudInitDriveOf(item.config)
     return drive ? [{ ...item, drive }] : []
   }),
 )
 /** The cloud-init drive of a VM; null if there is none. */
-export const driveOf = remember(
+export const cloudInitDriveOf = memoizeByObject(
   (config: GuestConfig): Disk | null => disksOf(config).find(({ role }) => role === 'cloudinit') ?? null,
 )
 
@@ -23,7 +23,7 @@ export const driveOf = remember(
  * The custom snippets in `cicustom`, by section. Each replaces the section that PVE would generate, so the settings for
  * that section have no effect.
  */
-export function customPartsOf({ values }: GuestConfig): Readonly<Record<string, string>> {
+export function customSnippetsOf({ values }: GuestConfig): Readonly<Record<string, string>> {
   const text = values['cicustom']
   return text === undefined ? noParts : parseProperty(text).options
 }
@@ -36,12 +36,12 @@ export type IpConfig = {
   gw: string | null
   ip6: string | null
   gw6: string | null
-  net: Network | undefined
+  net: GuestNetworkCard | undefined
 }
 
 /** Parses a VM's `ipconfigN` settings, such as "ip=192.0.2.7/24,gw=192.0.2.1", and pairs each with its interface. */
-export const ipConfigsOf = remember((config: GuestConfig): readonly IpConfig[] => {
-  const nets = new Map(netsOf(config).map((net) => [net.key, net]))
+export const ipConfigsOf = memoizeByObject((config: GuestConfig): readonly IpConfig[] => {
+  const nets = new Map(networkCardsOf(config).map((net) => [net.key, net]))
   return Object.entries(config.values).flatMap(([key, raw]) => {
     const index = /^ipconfig(\d+)$/.exec(key)?.[1]
     if (index === undefined) return []
@@ -53,9 +53,10 @@ export const ipConfigsOf = remember((config: GuestConfig): readonly IpConfig[] =
 })
 
 /** VMs whose network configuration PVE generates from the settings. */
-export const networkedOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => networked(cloudInitVmsOf(facts))
-const networked = remember((machines: readonly WithDrive[]) =>
+export const vmsWithGeneratedNetwork = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) =>
+  networked(cloudInitVmsOf(facts))
+const networked = memoizeByObject((machines: readonly CloudInitVm[]) =>
   machines
-    .filter(({ config }) => customPartsOf(config)['network'] === undefined)
+    .filter(({ config }) => customSnippetsOf(config)['network'] === undefined)
     .map((item) => ({ ...item, ipConfigs: ipConfigsOf(item.config) })),
 )

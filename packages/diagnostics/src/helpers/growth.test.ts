@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { fullIn } from './growth.ts'
+import { forecastDaysUntilFull } from './growth.ts'
 
 const day = 86_400
 const points = (used: (index: number) => number, count = 14) =>
   Array.from({ length: count }, (_, index) => ({ at: index * day, used: used(index) }))
 
 test('a straight line has no margin', () => {
-  const found = fullIn(
+  const found = forecastDaysUntilFull(
     points((index) => 100 + index),
     125,
   )
@@ -17,7 +17,7 @@ test('a straight line has no margin', () => {
 
 test('scattered points have a margin around the same middle, which grows with the scatter', () => {
   const band = (by: number) => {
-    const found = fullIn(
+    const found = forecastDaysUntilFull(
       points((index) => 100 + index * 2 + (index % 2) * by),
       160,
     )
@@ -31,30 +31,30 @@ test('scattered points have a margin around the same middle, which grows with th
 
 test('if growth itself is uncertain, there is no latest day', () => {
   const seen = [0, 30, 10, 40, 20, 50].map((used, index) => ({ at: index * 0.6 * day, used }))
-  expect(fullIn(seen, 100)).toMatchObject({ to: null })
+  expect(forecastDaysUntilFull(seen, 100)).toMatchObject({ to: null })
 })
 
 test('returns nothing without growth, without enough history, or if the points make no sense', () => {
   expect(
-    fullIn(
+    forecastDaysUntilFull(
       points(() => 100),
       125,
     ),
   ).toBeNull()
   expect(
-    fullIn(
+    forecastDaysUntilFull(
       points((index) => 100 - index),
       125,
     ),
   ).toBeNull()
   expect(
-    fullIn(
+    forecastDaysUntilFull(
       points((index) => index, 3),
       125,
     ),
   ).toBeNull()
   expect(
-    fullIn(
+    forecastDaysUntilFull(
       points((index) => (index % 2) * 50),
       125,
     ),

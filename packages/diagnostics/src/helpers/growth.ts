@@ -3,7 +3,7 @@ type Point = { at: number; used: number }
  * A forecast of the days until a storage is full, with the earliest and latest estimate. `to` is null if it may never
  * fill up.
  */
-export type FullIn = { days: number; from: number; to: number | null }
+export type FillForecast = { days: number; from: number; to: number | null }
 
 const daySec = 86_400
 
@@ -12,7 +12,7 @@ const daySec = 86_400
  * errors. Returns null with less than three days or six points of history, without growth, or if the points scatter too
  * much.
  */
-export function fullIn(points: readonly Point[], max: number): FullIn | null {
+export function forecastDaysUntilFull(points: readonly Point[], max: number): FillForecast | null {
   const first = points[0]
   const last = points.at(-1)
   if (!first || !last || points.length < 6 || last.at - first.at < 3 * daySec) return null

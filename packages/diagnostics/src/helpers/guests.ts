@@ -1,7 +1,7 @@
-import type { SteadyGuest } from '@steward/contracts'
-import type { Subject } from '../engine/define-rule.ts'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
 
-export const guestSubject = (guest: SteadyGuest, within?: string): Subject => ({
+export const guestSubject = (guest: GuestWithoutMetrics, within?: string): ProblemSubject => ({
   kind: 'guest',
   id: within === undefined ? guest.id : `${guest.id}/${within}`,
 })
@@ -9,7 +9,7 @@ export const guestSubject = (guest: SteadyGuest, within?: string): Subject => ({
 /**
  * Message parameters for a guest: its VMID, name (untrusted) and node, and the terms that PVE's tools use for its type.
  */
-export const guestParams = (guest: SteadyGuest) => ({
+export const guestParams = (guest: GuestWithoutMetrics) => ({
   guest: guest.id,
   name: guest.name ?? guest.id,
   node: guest.node,

@@ -1,10 +1,10 @@
-import type { Subject } from '../engine/define-rule.ts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
 import type { PveHaRow } from '../engine/rule-input.ts'
 
-export type HaService = PveHaRow & { sid: string; vmid: string; subject: Subject }
+export type HaService = PveHaRow & { sid: string; vmid: string; subject: ProblemSubject }
 
 /** The guests that HA manages, from rows such as "service:vm:510". */
-export const servicesOf = (rows: readonly PveHaRow[]): HaService[] =>
+export const haServicesOf = (rows: readonly PveHaRow[]): HaService[] =>
   rows.flatMap((row) => {
     const sid = row.sid ?? ''
     const vmid = /^(?:vm|ct):(\d+)$/.exec(sid)?.[1]
@@ -14,13 +14,13 @@ export const servicesOf = (rows: readonly PveHaRow[]): HaService[] =>
   })
 
 /** The HA services that HA moves and restarts. Excludes "ignored" services and those being removed from HA. */
-export const activeOf = (rows: readonly PveHaRow[]) =>
-  servicesOf(rows).filter(
+export const activeHaServicesOf = (rows: readonly PveHaRow[]) =>
+  haServicesOf(rows).filter(
     (service) => service.request_state !== 'ignored' && !['ignored', 'deleting'].includes(service.state ?? ''),
   )
 
-export const isDead = (row: PveHaRow) => /old timestamp/.test(row.status ?? '')
-export const isDisarmed = (rows: readonly PveHaRow[]) =>
+export const isHaManagerDead = (row: PveHaRow) => /old timestamp/.test(row.status ?? '')
+export const isHaDisarmed = (rows: readonly PveHaRow[]) =>
   rows.some((row) => row.type === 'fencing' && (row['armed-state'] ?? '').startsWith('disarm'))
 
 /**

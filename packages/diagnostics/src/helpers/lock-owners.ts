@@ -1,7 +1,7 @@
-import type { SteadyGuest, TaskRow } from '@steward/contracts'
-import { remember } from '../engine/memoize.ts'
+import type { GuestWithoutMetrics, TaskRow } from '@steward/contracts'
+import { memoizeByObject } from '../engine/memoize.ts'
 import type { RuleInput } from '../engine/rule-input.ts'
-import { mayLock } from './task-kinds.ts'
+import { taskMayLockGuest } from './task-kinds.ts'
 
 type Lock = {
   word: string
@@ -11,7 +11,7 @@ type Lock = {
   halfMade: boolean
 }
 export type LockOwner = {
-  guest: SteadyGuest
+  guest: GuestWithoutMetrics
   lock: Lock
   /** The running task that owns the lock, "none", or "unseen" if that cannot be determined. */
   owner: TaskRow | 'none' | 'unseen'
@@ -26,7 +26,7 @@ const making = new Set(['create', 'clone', 'import', 'restore'])
 /** Whether a lock marks a deliberate long-term state, such as hibernation. */
 const isLasting = (word: string) => lasting.has(word)
 /** Whether a lock is one that PVE takes while creating a guest. */
-export const isMaking = (word: string) => making.has(word)
+export const isCreationLock = (word: string) => making.has(word)
 
 /** All locked guests, each with the running task that may own the lock. */
 export function lockOwners({
@@ -38,11 +38,11 @@ export function lockOwners({
   const living = tasks.value.filter((task) => task.state === 'running' && !task.unconfirmed)
   return lockedOf(guests).flatMap((guest) => {
     const word = guest.lock ?? ''
-    const task = living.find((one) => mayLock(one, guest))
+    const task = living.find((one) => taskMayLockGuest(one, guest))
     return [
       {
         guest,
-        lock: { word, lasting: isLasting(word), halfMade: isMaking(word) },
+        lock: { word, lasting: isLasting(word), halfMade: isCreationLock(word) },
         owner: task ?? (seesTasks(guest, nodes) ? 'none' : 'unseen'),
         since: observed.value.lockSince.get(`${guest.id}:${word}`) ?? null,
         brokeOffAt: brokeOffAt(guest.id, word, tasks.value),
@@ -69,12 +69,12 @@ function brokeOffAt(id: string, lock: string, tasks: readonly TaskRow[]): number
   return last && (last.state === 'failed' || last.state === 'unknown') ? last.endedAt : null
 }
 
-const lockedOf = remember((guests: RuleInput['guests']) =>
+const lockedOf = memoizeByObject((guests: RuleInput['guests']) =>
   guests.value.filter(({ lock }) => lock !== null && lock !== ''),
 )
 
 /** Reading a node's usage requires the same permission as reading the tasks of other users there. */
-function seesTasks(guest: SteadyGuest, nodes: RuleInput['nodes']): boolean {
+function seesTasks(guest: GuestWithoutMetrics, nodes: RuleInput['nodes']): boolean {
   const all = nodes.value.filter((node) => !node.ghost)
   const own = all.find((node) => node.name === guest.node)
   return own?.state === 'online' && all.every((node) => node.state !== 'online' || node.unknown !== 'no-right')

@@ -1,8 +1,8 @@
-import { portsOf } from '@steward/pve-format'
+import { parsePortList } from '@steward/pve-format'
 import type { NetworkInterface } from '../engine/rule-input.ts'
 
 /** Resolves a bridge, bond or VLAN to the physical network cards underneath it. */
-export function cardsUnder(
+export function physicalCardsOf(
   iface: string,
   interfaces: readonly NetworkInterface[],
   above: readonly string[] = [],
@@ -12,12 +12,12 @@ export function cardsUnder(
   const item = interfaces.find((one) => one.iface === iface)
   const below = item ? belowOf(item) : [iface.split(/[.:]/)[0] ?? iface].filter((name) => name !== iface)
   if (below.length === 0) return item === undefined || item.type === 'eth' ? [iface] : []
-  return [...new Set(below.flatMap((name) => cardsUnder(name, interfaces, [...above, iface])))]
+  return [...new Set(below.flatMap((name) => physicalCardsOf(name, interfaces, [...above, iface])))]
 }
 
 function belowOf(item: NetworkInterface): string[] {
-  if (item.bridge_ports !== undefined) return portsOf(item.bridge_ports)
-  if (item.slaves !== undefined) return portsOf(item.slaves)
+  if (item.bridge_ports !== undefined) return parsePortList(item.bridge_ports)
+  if (item.slaves !== undefined) return parsePortList(item.slaves)
   const raw = item['vlan-raw-device'] ?? item.iface.split(/[.:]/)[0] ?? item.iface
   return raw === item.iface ? [] : [raw]
 }
@@ -29,7 +29,7 @@ const card = /^(?:(?:eth|en|ib|usb|wl)\w+|(?:nic|if)\d+)$/
  * Whether a port refers to a network card that does not exist. PVE lists every card of the host; one that is only in
  * the configuration is either not listed, or has neither `exists` nor `active` (pve-common: src/PVE/INotify.pm).
  */
-export function isMissing(port: string, interfaces: readonly NetworkInterface[]): boolean {
+export function isPortMissing(port: string, interfaces: readonly NetworkInterface[]): boolean {
   const found = interfaces.find((item) => item.iface === port)
   if (!found) return card.test(port)
   if (found.exists === 0) return !found.active

@@ -5,7 +5,7 @@ import type { Service } from '../engine/rule-input.ts'
  * Whether a systemd service is down unexpectedly. A unit that is not installed, masked or disabled is off on purpose,
  * and one that is starting does not count.
  */
-export function isDown(service: Service): boolean {
+export function isServiceDown(service: Service): boolean {
   const unit = service['unit-state']
   if (unit === undefined) return service.state === 'failed'
   if (!unit.startsWith('enabled')) return false
@@ -29,8 +29,8 @@ const weights: Readonly<Record<string, Severity>> = {
  * The severity of a stopped service; null if it is running or not needed. `members` is the number of nodes in the
  * cluster.
  */
-export function missedSeverity(service: Service, members: number): Severity | null {
+export function stoppedServiceSeverity(service: Service, members: number): Severity | null {
   // A standalone node does not need corosync.
-  if (!isDown(service) || (service.service === 'corosync' && members < 2)) return null
+  if (!isServiceDown(service) || (service.service === 'corosync' && members < 2)) return null
   return weights[service.service] ?? null
 }

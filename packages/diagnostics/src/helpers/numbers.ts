@@ -2,8 +2,8 @@
 export const percentOf = (part: number | null | undefined, whole: number | null | undefined): number | null =>
   typeof part === 'number' && typeof whole === 'number' && part >= 0 && whole > 0 ? (part * 100) / whole : null
 
-export { inGib as gib } from '@steward/pve-format'
+export { bytesToGib as gib } from '@steward/pve-format'
 /** Joins names in sorted order. PVE's order changes with each reading, which must not make a problem look new. */
-export const listed = (names: Iterable<string>) => [...names].toSorted().join(', ')
-export const byName = <T>(items: readonly T[], nameOf: (item: T) => string) =>
+export const joinSorted = (names: Iterable<string>) => [...names].toSorted().join(', ')
+export const sortByName = <T>(items: readonly T[], nameOf: (item: T) => string) =>
   items.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : nameOf(a) > nameOf(b) ? 1 : 0))

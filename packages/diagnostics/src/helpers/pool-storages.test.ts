@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, storage } from '../testing/inputs.ts'
+import { testReading, storage } from '../testing/inputs.ts'
 import { storagesOnThinPool, storagesOnZfsPool } from './pool-storages.ts'
 
 const configs = [
@@ -12,8 +12,10 @@ const configs = [
   { storage: 'slow', type: 'lvmthin', vgname: 'hdd', thinpool: 'data' },
 ]
 const input = {
-  storageConfig: read(configs),
-  storages: read(['a', 'b'].flatMap((node) => configs.map((one) => storage(node, one.storage, { kind: one.type })))),
+  storageConfig: testReading(configs),
+  storages: testReading(
+    ['a', 'b'].flatMap((node) => configs.map((one) => storage(node, one.storage, { kind: one.type }))),
+  ),
 }
 
 test('finds the storages of one node on a ZFS pool', () => {

@@ -1,5 +1,5 @@
-import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
+import { isMissingInput, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
 
 type Input = Pick<RuleInputs, 'storages' | 'storageConfig'>
 
@@ -7,10 +7,10 @@ function storagesOn(
   node: string,
   { storages, storageConfig }: Input,
   isOnPool: (config: StorageConfig) => boolean,
-): Subject[] {
-  if (isMissing(storages) || isMissing(storageConfig)) return []
+): ProblemSubject[] {
+  if (isMissingInput(storages) || isMissingInput(storageConfig)) return []
   const names = new Set(storageConfig.value.filter(isOnPool).map(({ storage }) => storage))
-  return storages.value.flatMap((row): Subject[] =>
+  return storages.value.flatMap((row): ProblemSubject[] =>
     row.node === node && names.has(row.storage) ? [{ kind: 'storage', id: row.id }] : [],
   )
 }
@@ -21,16 +21,16 @@ export function storagesOnThinPool(
   { vg, lv }: ThinPool,
   pools: readonly ThinPool[],
   input: Input,
-): Subject[] {
+): ProblemSubject[] {
   const named = storagesOn(node, input, ({ vgname, thinpool }) => vgname === vg && thinpool === lv)
-  if (named.length > 0 || isMissing(input.storages)) return named
+  if (named.length > 0 || isMissingInput(input.storages)) return named
   // Without the storage configuration, the match is only certain if the node has one thin pool and one thin storage.
   const thin = input.storages.value.filter((row) => row.node === node && row.kind === 'lvmthin')
-  return pools.length === 1 && thin.length === 1 ? thin.map(({ id }): Subject => ({ kind: 'storage', id })) : []
+  return pools.length === 1 && thin.length === 1 ? thin.map(({ id }): ProblemSubject => ({ kind: 'storage', id })) : []
 }
 
 /** The storages of a node on this ZFS pool: its datasets, and directories below its default mount point. */
-export const storagesOnZfsPool = (node: string, name: string, input: Input): Subject[] =>
+export const storagesOnZfsPool = (node: string, name: string, input: Input): ProblemSubject[] =>
   storagesOn(node, input, ({ type, pool, path }) => {
     if (type === 'zfspool') return pool?.split('/')[0] === name
     // The installer puts the system on rpool, including the storage `local`.

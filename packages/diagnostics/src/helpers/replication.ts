@@ -1,21 +1,24 @@
-import type { SteadyNode } from '@steward/contracts'
-import type { Subject } from '../engine/define-rule.ts'
-import type { ByKey, RuleInput, Read, ReplicationJob } from '../engine/rule-input.ts'
-import { readOnline } from './nodes.ts'
+import type { NodeWithoutMetrics } from '@steward/contracts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
+import type { KeyedReadings, RuleInput, InputReading, ReplicationJob } from '../engine/rule-input.ts'
+import { readingsOfOnlineNodes } from './nodes.ts'
 
-export type ListedJob = {
+export type NodeReplicationJob = {
   job: ReplicationJob
-  part: Read<readonly ReplicationJob[]>
+  part: InputReading<readonly ReplicationJob[]>
   guest: string
   source: string
-  target: SteadyNode | undefined
-  subject: Subject
+  target: NodeWithoutMetrics | undefined
+  subject: ProblemSubject
 }
 
 /** The replication jobs of online nodes. Each node lists the jobs for which it is the source. */
-export function jobsOf(part: ByKey<readonly ReplicationJob[]>, nodes: RuleInput['nodes']): ListedJob[] {
+export function replicationJobsOf(
+  part: KeyedReadings<readonly ReplicationJob[]>,
+  nodes: RuleInput['nodes'],
+): NodeReplicationJob[] {
   const byName = new Map(nodes.value.map((node) => [node.name, node]))
-  return readOnline(part, nodes).flatMap(({ node, part: read }) =>
+  return readingsOfOnlineNodes(part, nodes).flatMap(({ node, part: read }) =>
     read.value
       .filter((job) => job.source === undefined || job.source === node.name)
       .map((job) => ({
@@ -30,4 +33,5 @@ export function jobsOf(part: ByKey<readonly ReplicationJob[]>, nodes: RuleInput[
 }
 
 /** Whether a replication job is only waiting for an offline target, which is reported as a separate problem. */
-export const waitsForTarget = ({ target }: ListedJob) => target !== undefined && target.state === 'offline'
+export const waitsForOfflineTarget = ({ target }: NodeReplicationJob) =>
+  target !== undefined && target.state === 'offline'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, read } from '../testing/inputs.ts'
-import { scanConfigs, scanVms, some } from './scan-configs.ts'
+import { keyedTestReadings, guest, testReading } from '../testing/inputs.ts'
+import { scanConfigs, scanVms, nullIfEmpty } from './scan-configs.ts'
 
 const config = (values: Record<string, string>) => ({ values, pending: [] })
 const facts = {
-  guests: read([guest(102), guest(101), guest(103, { kind: 'lxc' }), guest(104, { template: true })]),
-  guestConfigs: byKey({
+  guests: testReading([guest(102), guest(101), guest(103, { kind: 'lxc' }), guest(104, { template: true })]),
+  guestConfigs: keyedTestReadings({
     '101': config({ args: 'x' }),
     '102': config({}),
     '103': config({ args: 'y' }),
@@ -33,7 +33,7 @@ test('each configuration is scanned once, however often the lists change', () =>
     return null
   })
   expect(counting(facts)).toEqual([])
-  expect(counting({ ...facts, guests: read([...facts.guests.value]) })).toEqual([])
+  expect(counting({ ...facts, guests: testReading([...facts.guests.value]) })).toEqual([])
   expect(looks).toBe(3)
 })
 
@@ -41,7 +41,7 @@ test('a scan that throws only affects its own rule', () => {
   const broken = scanConfigs(() => {
     throw new Error('torn')
   })
-  const whole = scanConfigs(({ values }) => some(Object.keys(values)))
+  const whole = scanConfigs(({ values }) => nullIfEmpty(Object.keys(values)))
   expect(() => broken(facts)).toThrow('torn')
   expect(whole(facts)).toHaveLength(2)
 })

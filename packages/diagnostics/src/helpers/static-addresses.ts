@@ -1,10 +1,10 @@
 import type { RuleInput } from '../engine/rule-input.ts'
-import { customPartsOf, driveOf, ipConfigsOf } from './cloud-init.ts'
-import { type Network, plainAddress } from '@steward/pve-format'
-import { remember } from '../engine/memoize.ts'
-import { netsOf } from './guest-config.ts'
-import type { Inspected } from './inspected-guests.ts'
-import { scanContainers, scanVms, some, type Scanned } from './scan-configs.ts'
+import { customSnippetsOf, cloudInitDriveOf, ipConfigsOf } from './cloud-init.ts'
+import { type GuestNetworkCard, normalizeAddress } from '@steward/pve-format'
+import { memoizeByObject } from '../engine/memoize.ts'
+import { networkCardsOf } from './guest-config.ts'
+import type { GuestWithConfig } from './inspected-guests.ts'
+import { scanContainers, scanVms, nullIfEmpty, type ConfigScanMatch } from './scan-configs.ts'
 
 type Fixed = {
   key: string
@@ -12,10 +12,10 @@ type Fixed = {
   /** One notation for each address. */ plain: string
   /** Bridge and VLAN. */ place: string
 }
-export type StaticAddress = Fixed & { item: Inspected }
+export type StaticAddress = Fixed & { item: GuestWithConfig }
 
-function fixed(key: string, ip: string | null | undefined, net: Network | undefined): Fixed[] {
-  const plain = ip?.includes('/') ? plainAddress(ip) : null
+function fixed(key: string, ip: string | null | undefined, net: GuestNetworkCard | undefined): Fixed[] {
+  const plain = ip?.includes('/') ? normalizeAddress(ip) : null
   if (net === undefined || plain === null) return []
   return [
     { key, plain, address: (ip ?? '').split('/')[0] ?? '', place: `${net.bridge ?? ''} ${net.options['tag'] ?? ''}` },
@@ -23,14 +23,20 @@ function fixed(key: string, ip: string | null | undefined, net: Network | undefi
 }
 
 const ofMachines = scanVms((config) =>
-  driveOf(config) === null || customPartsOf(config)['network'] !== undefined
+  cloudInitDriveOf(config) === null || customSnippetsOf(config)['network'] !== undefined
     ? null
-    : some(ipConfigsOf(config).flatMap(({ key, ip, ip6, net }) => [ip, ip6].flatMap((one) => fixed(key, one, net)))),
+    : nullIfEmpty(
+        ipConfigsOf(config).flatMap(({ key, ip, ip6, net }) => [ip, ip6].flatMap((one) => fixed(key, one, net))),
+      ),
 )
 const ofContainers = scanContainers((config) =>
-  some(netsOf(config).flatMap((net) => ['ip', 'ip6'].flatMap((option) => fixed(net.key, net.options[option], net)))),
+  nullIfEmpty(
+    networkCardsOf(config).flatMap((net) =>
+      ['ip', 'ip6'].flatMap((option) => fixed(net.key, net.options[option], net)),
+    ),
+  ),
 )
-const spread = remember((all: readonly Scanned<readonly Fixed[]>[]): readonly StaticAddress[] =>
+const spread = memoizeByObject((all: readonly ConfigScanMatch<readonly Fixed[]>[]): readonly StaticAddress[] =>
   all.flatMap(({ item, held }) => held.map((one) => ({ ...one, item }))),
 )
 

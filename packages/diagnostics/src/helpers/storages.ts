@@ -1,19 +1,25 @@
-import type { SteadyGuest, StorageRow } from '@steward/contracts'
-import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type ByKey, type GuestConfig, type RuleInputs, type Read } from '../engine/rule-input.ts'
+import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
+import type { ProblemSubject } from '../engine/define-rule.ts'
+import {
+  isMissingInput,
+  type KeyedReadings,
+  type GuestConfig,
+  type RuleInputs,
+  type InputReading,
+} from '../engine/rule-input.ts'
 import { dataDisksOf } from './guest-config.ts'
 
 /** Identifies a storage across the cluster: by name if it is shared, and by node and name if it is local. */
 export const storageId = (row: StorageRow) => (row.shared ? row.storage : row.id)
 
-export const storageSubject = (row: StorageRow, within?: string): Subject => ({
+export const storageSubject = (row: StorageRow, within?: string): ProblemSubject => ({
   kind: 'storage',
   id: within === undefined ? storageId(row) : `${storageId(row)}/${within}`,
 })
 export const storageParams = (row: StorageRow) => ({ storage: row.storage, node: row.node })
 
 /** Keeps one row per storage: that of the first node, by name, that has usage data for it. */
-export function oncePerStorage(rows: readonly StorageRow[]): StorageRow[] {
+export function uniqueStorages(rows: readonly StorageRow[]): StorageRow[] {
   const chosen = new Map<string, StorageRow>()
   for (const row of rows.toSorted((a, b) => a.id.localeCompare(b.id))) {
     const before = chosen.get(storageId(row))
@@ -23,11 +29,11 @@ export function oncePerStorage(rows: readonly StorageRow[]): StorageRow[] {
 }
 
 /** The guests on a storage's node that have a disk on it, as far as their configurations have been read. */
-export function usersOf(
+export function guestsUsingStorage(
   row: StorageRow,
-  guests: Read<readonly SteadyGuest[]>,
-  configs: ByKey<GuestConfig>,
-): readonly SteadyGuest[] {
+  guests: InputReading<readonly GuestWithoutMetrics[]>,
+  configs: KeyedReadings<GuestConfig>,
+): readonly GuestWithoutMetrics[] {
   return guests.value.filter((guest) => {
     const config = configs.read.get(guest.id)
     return (
@@ -39,7 +45,7 @@ export function usersOf(
 }
 
 /** Whether a storage blocks its node, if that was checked. */
-export const hungIn =
+export const isStorageHanging =
   (pvestatd: RuleInputs['pvestatd']) =>
   ({ node, storage }: StorageRow): boolean =>
-    !isMissing(pvestatd) && pvestatd.value.some((one) => one.node === node && one.waitsFor.includes(storage))
+    !isMissingInput(pvestatd) && pvestatd.value.some((one) => one.node === node && one.waitsFor.includes(storage))

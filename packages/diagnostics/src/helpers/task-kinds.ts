@@ -1,21 +1,21 @@
 /** Console tasks run while a window is open, and end with an error when it is closed. */
 const consoles = new Set(['vncproxy', 'vncshell', 'termproxy', 'spiceproxy', 'spiceshell'])
-export const isConsole = (type: string) => consoles.has(type)
+export const isConsoleTask = (type: string) => consoles.has(type)
 
 /** Whether a task's exit message shows that a user or a service restart interrupted it (docs/pve-behaviour.md §4.3). */
-export const wasStopped = (exit: string | null) =>
+export const wasTaskInterrupted = (exit: string | null) =>
   /received interrupt|interrupted by signal|unexpected status|aborted/i.test(exit ?? '')
 
-export const isOfGuest = (type: string, subject: string) => /^\d+$/.test(subject) && /^(qm|vz|ha|pct)/.test(type)
+export const isGuestTask = (type: string, subject: string) => /^\d+$/.test(subject) && /^(qm|vz|ha|pct)/.test(type)
 
 const shutdowns = new Set(['qmshutdown', 'qmreboot', 'vzshutdown', 'vzreboot'])
 const starts = new Set(['qmstart', 'vzstart'])
-export const isStart = (type: string) => starts.has(type)
+export const isStartTask = (type: string) => starts.has(type)
 const ends = new Set(['qmstop', 'vzstop', 'qmreset', 'qmsuspend', 'vzsuspend', 'qmresume', 'vzresume'])
 /** Whether a task type changes the power state of one guest. */
-export const isPower = (type: string) => isStart(type) || isShutdown(type) || ends.has(type)
+export const isPowerTask = (type: string) => isStartTask(type) || isShutdownTask(type) || ends.has(type)
 
-export const isShutdown = (type: string) => shutdowns.has(type)
+export const isShutdownTask = (type: string) => shutdowns.has(type)
 
 /**
  * The locks that a backup takes. The snapshot locks only apply to containers (pve-container: src/PVE/VZDump/LXC.pm).
@@ -27,11 +27,11 @@ const ofBackups = new Set(['backup', 'snapshot', 'snapshot-delete'])
  * source) or migration on any node, and a job for many guests, which names none of them. Except for cluster-wide bulk
  * actions, tasks work on the guests of their own node (docs/pve-behaviour.md §5.1). A console locks nothing.
  */
-export function mayLock(
+export function taskMayLockGuest(
   task: { type: string; subject: string; node: string },
   guest: { id: string; node: string; lock: string | null },
 ): boolean {
-  if (isConsole(task.type)) return false
+  if (isConsoleTask(task.type)) return false
   if (task.subject === guest.id) return true
   if (guest.lock === 'clone' && task.type.endsWith('clone')) return true
   if (guest.lock === 'migrate' && task.type.endsWith('migrate')) return true

@@ -1,12 +1,12 @@
 import { usageRatio } from '@steward/pve-format'
-import { isMissing } from '../engine/rule-input.ts'
+import { isMissingInput } from '../engine/rule-input.ts'
 import { agentEnabled } from '../helpers/guest-config.ts'
-import { isShutdown, isStart, mayLock } from '../helpers/task-kinds.ts'
-import { haStanceOf, haStateOf } from './ha-stance.ts'
-import type { ActiveTask, Station, StationName, StuckInputs } from './inputs.ts'
+import { isShutdownTask, isStartTask, taskMayLockGuest } from '../helpers/task-kinds.ts'
+import { haHandlingOf, haStateOf } from './ha-stance.ts'
+import type { ActiveTask, StuckCheckResult, StuckCheckName, StuckInputs } from './inputs.ts'
 
-type Parts = Partial<Omit<Station, 'name'>> & { say: string }
-const station = (name: StationName, parts: Parts): Station => ({
+type Parts = Partial<Omit<StuckCheckResult, 'name'>> & { say: string }
+const station = (name: StuckCheckName, parts: Parts): StuckCheckResult => ({
   name,
   state: 'fine',
   params: {},
@@ -14,29 +14,29 @@ const station = (name: StationName, parts: Parts): Station => ({
   readAt: null,
   ...parts,
 })
-const notChecked = (name: StationName, message: string): Station =>
+const notChecked = (name: StuckCheckName, message: string): StuckCheckResult =>
   station(name, { state: 'not-checked', say: 'not-checked', params: { why: message } })
 
 /**
  * Finds the task that is working on a guest. `suspects` are tasks that might be, because they do not name their guests.
  */
-export function tasksOn(facts: StuckInputs): { own: ActiveTask | null; suspects: ActiveTask[] } {
-  if (isMissing(facts.activeTasks)) return { own: null, suspects: [] }
+export function findGuestTasks(facts: StuckInputs): { own: ActiveTask | null; suspects: ActiveTask[] } {
+  if (isMissingInput(facts.activeTasks)) return { own: null, suspects: [] }
   const { guest } = facts
   const here = facts.activeTasks.value.map((task) => ({ task, node: guest.node }))
   const elsewhere = facts.elsewhere
     .filter((task) => !task.unconfirmed)
     .map((task) => ({ task: toActive(task), node: task.node }))
   const holders = [...here, ...elsewhere]
-    .filter(({ task, node }) => mayLock({ type: task.type, subject: task.id, node }, guest))
+    .filter(({ task, node }) => taskMayLockGuest({ type: task.type, subject: task.id, node }, guest))
     .map(({ task }) => task)
   const own = holders.filter((task) => task.id === guest.id).toSorted((a, b) => a.startedAt - b.startedAt)[0] ?? null
   return { own, suspects: holders.filter((task) => task !== own) }
 }
 
 /** A task that may lock this guest, but whose node is offline, so that it cannot be confirmed. */
-export const unconfirmedOn = ({ elsewhere, guest }: StuckInputs) =>
-  elsewhere.find((task) => task.unconfirmed && mayLock(task, guest) && task.subject !== '')
+export const findUnconfirmedTask = ({ elsewhere, guest }: StuckInputs) =>
+  elsewhere.find((task) => task.unconfirmed && taskMayLockGuest(task, guest) && task.subject !== '')
 
 const toActive = ({ id, type, subject, user, startedAt }: StuckInputs['elsewhere'][number]): ActiveTask => ({
   upid: id,
@@ -47,7 +47,7 @@ const toActive = ({ id, type, subject, user, startedAt }: StuckInputs['elsewhere
   lastLine: null,
 })
 
-export function quorumStation({ quorum }: StuckInputs): Station {
+export function checkQuorum({ quorum }: StuckInputs): StuckCheckResult {
   if (quorum.state === 'single-node') return station('quorum', { state: 'not-needed', say: 'single-node' })
   if (quorum.state === 'unknown') return notChecked('quorum', 'the quorum is not known')
   const params = { present: quorum.present ?? '?', expected: quorum.expected ?? '?', needed: quorum.needed ?? '?' }
@@ -74,11 +74,11 @@ const passing = new Set([
   'clearing error flag',
 ])
 
-export function haStation(facts: StuckInputs): Station {
+export function checkHa(facts: StuckInputs): StuckCheckResult {
   const { ha, guest } = facts
-  if (isMissing(ha)) return notChecked('ha', ha.message)
+  if (isMissingInput(ha)) return notChecked('ha', ha.message)
   const { service, manager } = ha
-  const stance = haStanceOf(facts)
+  const stance = haHandlingOf(facts)
   if (!service) return station('ha', { state: 'not-needed', say: 'not-managed' })
   if (stance === 'none') return station('ha', { state: 'not-needed', say: 'ignored' })
   const state = haStateOf(facts)
@@ -97,14 +97,14 @@ export function haStation(facts: StuckInputs): Station {
   })
 }
 
-export function taskStation(facts: StuckInputs): Station {
-  if (isMissing(facts.activeTasks)) return notChecked('task', facts.activeTasks.message)
-  const { own, suspects } = tasksOn(facts)
+export function checkTasks(facts: StuckInputs): StuckCheckResult {
+  if (isMissingInput(facts.activeTasks)) return notChecked('task', facts.activeTasks.message)
+  const { own, suspects } = findGuestTasks(facts)
   const readAt = facts.activeTasks.readAt
   if (own)
     return station('task', {
-      state: isFreshShutdown(own, facts.now) ? 'fine' : 'held',
-      say: isShutdown(own.type) ? 'shutdown' : 'runs',
+      state: isRecentShutdown(own, facts.now) ? 'fine' : 'held',
+      say: isShutdownTask(own.type) ? 'shutdown' : 'runs',
       params: { type: own.type, user: own.user, seconds: Math.max(0, facts.now - own.startedAt) },
       evidence: own.upid,
       readAt,
@@ -124,12 +124,12 @@ export function taskStation(facts: StuckInputs): Station {
 
 /** A guest that reacts to a shutdown is off within seconds. */
 const shutdownPatienceSec = 30
-export const isFreshShutdown = ({ type, startedAt }: ActiveTask, now: number): boolean =>
-  isShutdown(type) && now - startedAt <= shutdownPatienceSec
+export const isRecentShutdown = ({ type, startedAt }: ActiveTask, now: number): boolean =>
+  isShutdownTask(type) && now - startedAt <= shutdownPatienceSec
 
-export function lockStation(facts: StuckInputs): Station {
-  const lock = isMissing(facts.config) ? facts.guest.lock : (facts.config.value['lock'] ?? null)
-  const readAt = isMissing(facts.config) ? null : facts.config.readAt
+export function checkLock(facts: StuckInputs): StuckCheckResult {
+  const lock = isMissingInput(facts.config) ? facts.guest.lock : (facts.config.value['lock'] ?? null)
+  const readAt = isMissingInput(facts.config) ? null : facts.config.readAt
   const flock = facts.recent.find(
     (task) =>
       task.state === 'failed' && facts.now - (task.endedAt ?? 0) < 1800 && /can't lock file/.test(task.exit ?? ''),
@@ -162,12 +162,17 @@ export function lockStation(facts: StuckInputs): Station {
   })
 }
 
-export function runStation(facts: StuckInputs): Station {
+export function checkRunState(facts: StuckInputs): StuckCheckResult {
   const { current, guest } = facts
-  if (isMissing(current)) return notChecked('run-state', current.message)
+  if (isMissingInput(current)) return notChecked('run-state', current.message)
   const { status, qmpstatus, qemuAnswers } = current.value
   const params = { status, qmp: qmpstatus ?? status }
-  if (guest.kind === 'qemu' && status === 'running' && !qemuAnswers && isStart(tasksOn(facts).own?.type ?? ''))
+  if (
+    guest.kind === 'qemu' &&
+    status === 'running' &&
+    !qemuAnswers &&
+    isStartTask(findGuestTasks(facts).own?.type ?? '')
+  )
     return station('run-state', { say: 'starting', params, readAt: current.readAt })
   if (guest.kind === 'qemu' && status === 'running' && !qemuAnswers)
     return station('run-state', { state: 'cause', say: 'frozen', params, readAt: current.readAt })
@@ -183,12 +188,12 @@ export function runStation(facts: StuckInputs): Station {
   })
 }
 
-export function agentStation(facts: StuckInputs): Station {
+export function checkAgent(facts: StuckInputs): StuckCheckResult {
   if (facts.guest.kind === 'lxc') return station('agent', { state: 'not-needed', say: 'container' })
   if (facts.guest.state === 'stopped') return station('agent', { state: 'not-needed', say: 'stopped' })
-  if (!isMissing(facts.config) && !agentEnabled({ values: facts.config.value, pending: [] }))
+  if (!isMissingInput(facts.config) && !agentEnabled({ values: facts.config.value, pending: [] }))
     return station('agent', { state: 'not-in-use', say: 'off', readAt: facts.config.readAt })
-  if (isMissing(facts.agent)) return notChecked('agent', facts.agent.message)
+  if (isMissingInput(facts.agent)) return notChecked('agent', facts.agent.message)
   return facts.agent.value.answers
     ? station('agent', { say: 'answers', readAt: facts.agent.readAt })
     : station('agent', {
@@ -199,7 +204,7 @@ export function agentStation(facts: StuckInputs): Station {
       })
 }
 
-export function storageStation({ storages, node }: StuckInputs): Station {
+export function checkStorages({ storages, node }: StuckInputs): StuckCheckResult {
   const stalled = node?.stalledSince !== null && node?.stalledSince !== undefined
   const away = storages.find((storage) => storage.state === 'unknown')
   if (away) return station('storage', { state: 'held', say: 'away', params: { storage: away.storage } })

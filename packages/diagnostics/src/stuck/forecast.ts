@@ -1,16 +1,16 @@
-import type { SteadyGuest } from '@steward/contracts'
-import { isAtLeast, isEnabled, parseStartup } from '@steward/pve-format'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import { isVersionAtLeast, isSettingEnabled, parseStartup } from '@steward/pve-format'
 import { agentEnabled } from '../helpers/guest-config.ts'
-import type { HaStance } from './ha-stance.ts'
+import type { HaHandling } from './ha-stance.ts'
 
-export type ForecastInputs = {
-  guest: SteadyGuest
+export type ShutdownForecastInputs = {
+  guest: GuestWithoutMetrics
   /** null if the configuration could not be read. */
   config: Readonly<Record<string, string>> | null
   /** null if the agent was not checked. */
   agentAnswers: boolean | null
   /** null if the HA status was not read. */
-  ha: HaStance | null
+  ha: HaHandling | null
   /** The PVE version, such as "9.2.11"; null if it is unknown. */
   version: string | null
   /** How many minutes ago the guest ignored a shutdown; null if it did not, or has been restarted since. */
@@ -25,7 +25,7 @@ export type ForecastInputs = {
  * - `refused`: PVE would refuse it.
  * - `forced`: HA ends every shutdown with a stop.
  */
-export type Forecast = {
+export type ShutdownForecast = {
   will: 'works' | 'likely' | 'may-hang' | 'refused' | 'forced' | 'unknown'
   why: string
   waitsSec: number | null
@@ -36,14 +36,14 @@ const defaultWaitSec = 60
 /** Before qemu-server 8.3.4, PVE waited ten minutes for an agent that does not answer, without trying ACPI. */
 const oldAgentWaitSec = 600
 
-export function shutdownForecast(facts: ForecastInputs): Forecast {
+export function forecastShutdown(facts: ShutdownForecastInputs): ShutdownForecast {
   const { guest, config, agentAnswers, ha } = facts
   const say = (
-    will: Forecast['will'],
+    will: ShutdownForecast['will'],
     why: string,
     waitsSec: number | null = null,
-    params: Forecast['params'] = {},
-  ): Forecast => ({ will, why, waitsSec, params })
+    params: ShutdownForecast['params'] = {},
+  ): ShutdownForecast => ({ will, why, waitsSec, params })
   if (guest.state === 'unknown') return say('unknown', 'state-unknown')
   if (guest.state === 'stopped') return say('refused', 'not-running')
   if (guest.state === 'paused' || guest.state === 'prelaunch' || guest.state === 'suspended')
@@ -58,7 +58,7 @@ export function shutdownForecast(facts: ForecastInputs): Forecast {
   if (guest.state === 'io-error') return say('may-hang', 'io-error', waitOf(config))
   if (config === null) return say('unknown', 'config-unread')
   if (!agentEnabled({ values: config, pending: [] }))
-    return !isEnabled(config, 'acpi')
+    return !isSettingEnabled(config, 'acpi')
       ? say('may-hang', 'acpi-off', waitOf(config))
       : say('likely', 'acpi', waitOf(config))
   if (agentAnswers === true) return say('works', 'agent-answers', waitOf(config))
@@ -78,4 +78,4 @@ function waitOf(config: Readonly<Record<string, string>> | null): number {
 }
 
 /** PVE falls back to ACPI since qemu-server 8.3.4, in the updates of PVE 8.3. */
-const agentFallsBack = (version: string | null): boolean => version === null || isAtLeast(version, '8.4')
+const agentFallsBack = (version: string | null): boolean => version === null || isVersionAtLeast(version, '8.4')

@@ -1,5 +1,5 @@
-import { isMissing } from '../engine/rule-input.ts'
-import { isDead } from '../helpers/ha.ts'
+import { isMissingInput } from '../engine/rule-input.ts'
+import { isHaManagerDead } from '../helpers/ha.ts'
 import type { StuckInputs } from './inputs.ts'
 
 /**
@@ -7,22 +7,22 @@ import type { StuckInputs } from './inputs.ts'
  * While the node's manager is `dead`, requests end with "OK" but have no effect (pve-ha-manager: src/PVE/HA/Manager.pm,
  * src/PVE/API2/HA/Status.pm).
  */
-export type HaStance = 'none' | 'managed' | 'error' | 'frozen' | 'dead'
+export type HaHandling = 'none' | 'managed' | 'error' | 'frozen' | 'dead'
 
 /**
  * A guest's HA state. `state` is used because it has more values than `crm_state`: "ignored", "deleting" and "clearing
  * error flag".
  */
 export const haStateOf = ({ ha, guest }: Pick<StuckInputs, 'ha' | 'guest'>): string =>
-  isMissing(ha) ? '' : (ha.service?.state ?? ha.service?.crm_state ?? guest.ha ?? '')
+  isMissingInput(ha) ? '' : (ha.service?.state ?? ha.service?.crm_state ?? guest.ha ?? '')
 
 /** How HA would treat the guest now; null if the HA status could not be read. */
-export function haStanceOf(facts: Pick<StuckInputs, 'ha' | 'guest'>): HaStance | null {
+export function haHandlingOf(facts: Pick<StuckInputs, 'ha' | 'guest'>): HaHandling | null {
   const { ha } = facts
-  if (isMissing(ha)) return null
+  if (isMissingInput(ha)) return null
   const state = haStateOf(facts)
   if (ha.service === null || state === 'ignored' || ha.service.request_state === 'ignored') return 'none'
   if (state === 'error') return 'error'
-  if (ha.manager !== null && isDead(ha.manager)) return 'dead'
+  if (ha.manager !== null && isHaManagerDead(ha.manager)) return 'dead'
   return state === 'freeze' ? 'frozen' : 'managed'
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { guest, node, now, quorum, read, storage, task } from '../testing/inputs.ts'
+import { guest, node, now, quorum, testReading, storage, task } from '../testing/inputs.ts'
 import type { ActiveTask, StuckInputs } from './inputs.ts'
-import { whyStuck } from './why-stuck.ts'
+import { diagnoseStuckGuest } from './why-stuck.ts'
 
 const active = (values: Partial<ActiveTask> = {}): ActiveTask => ({
   upid: 'UPID:alder:1:1:1:qmshutdown:100:lena@pve:',
@@ -18,11 +18,11 @@ const facts = (values: Partial<StuckInputs> = {}): StuckInputs => ({
   node: node('alder'),
   quorum: quorum(),
   ha: { service: null, manager: null },
-  activeTasks: read([]),
+  activeTasks: testReading([]),
   seesAllTasks: true,
-  current: read({ status: 'running', qmpstatus: 'running', qemuAnswers: true, lock: null }),
-  config: read({ agent: '1' }),
-  agent: read({ answers: true, message: null }),
+  current: testReading({ status: 'running', qmpstatus: 'running', qemuAnswers: true, lock: null }),
+  config: testReading({ agent: '1' }),
+  agent: testReading({ answers: true, message: null }),
   storages: [storage('alder', 'local-lvm')],
   recent: [],
   elsewhere: [],
@@ -35,7 +35,7 @@ const facts = (values: Partial<StuckInputs> = {}): StuckInputs => ({
 const locked = (lock: string, values: Partial<StuckInputs> = {}) =>
   facts({
     guest: guest(100, { lock, state: 'stopped' }),
-    config: read({ agent: '1', lock }),
+    config: testReading({ agent: '1', lock }),
     lockSince: now - 7200,
     ...values,
   })
@@ -43,10 +43,10 @@ const missing = { reason: 'no-right', message: 'Permission check failed (/nodes/
 
 describe('a waiting shutdown', () => {
   test('is not received by the guest, because its agent does not answer', () => {
-    const answer = whyStuck(
+    const answer = diagnoseStuckGuest(
       facts({
-        activeTasks: read([active()]),
-        agent: read({ answers: false, message: 'QEMU guest agent is not running' }),
+        activeTasks: testReading([active()]),
+        agent: testReading({ answers: false, message: 'QEMU guest agent is not running' }),
       }),
     )
     expect(answer).toMatchObject({
@@ -57,43 +57,49 @@ describe('a waiting shutdown', () => {
     expect(answer.stations.find((station) => station.state === 'cause')?.name).toBe('agent')
   })
   test('has only just begun, so there is nothing to fix', () => {
-    const fresh = whyStuck(
-      facts({ activeTasks: read([active({ startedAt: now - 10 })]), agent: read({ answers: false, message: '' }) }),
+    const fresh = diagnoseStuckGuest(
+      facts({
+        activeTasks: testReading([active({ startedAt: now - 10 })]),
+        agent: testReading({ answers: false, message: '' }),
+      }),
     )
     expect(fresh).toMatchObject({ verdict: 'shutting-down', fix: null })
     expect(fresh.stations.filter(({ state }) => state === 'held' || state === 'cause')).toEqual([])
   })
   test('is being carried out, because the agent answers', () => {
-    expect(whyStuck(facts({ activeTasks: read([active()]) })).verdict).toBe('waiting-shutdown')
+    expect(diagnoseStuckGuest(facts({ activeTasks: testReading([active()]) })).verdict).toBe('waiting-shutdown')
   })
 })
 
 describe('a config lock', () => {
   test('with a running owner is in use, and never left over', () => {
-    expect(whyStuck(locked('backup', { activeTasks: read([active({ type: 'vzdump' })]) })).verdict).toBe('held-by-task')
+    expect(
+      diagnoseStuckGuest(locked('backup', { activeTasks: testReading([active({ type: 'vzdump' })]) })).verdict,
+    ).toBe('held-by-task')
     // A backup of many guests does not name them.
-    expect(whyStuck(locked('backup', { activeTasks: read([active({ type: 'vzdump', id: '' })]) })).verdict).toBe(
-      'held-by-task',
-    )
+    expect(
+      diagnoseStuckGuest(locked('backup', { activeTasks: testReading([active({ type: 'vzdump', id: '' })]) })).verdict,
+    ).toBe('held-by-task')
     // PVE lists a clone under its source.
-    expect(whyStuck(locked('clone', { activeTasks: read([active({ type: 'qmclone', id: '900' })]) })).verdict).toBe(
-      'held-by-task',
-    )
+    expect(
+      diagnoseStuckGuest(locked('clone', { activeTasks: testReading([active({ type: 'qmclone', id: '900' })]) }))
+        .verdict,
+    ).toBe('held-by-task')
   })
   test('is only left over if everything is proven', () => {
-    expect(whyStuck(locked('backup'))).toMatchObject({
+    expect(diagnoseStuckGuest(locked('backup'))).toMatchObject({
       verdict: 'left-over-lock',
       params: { lock: 'backup', seconds: 7200 },
       missing: [],
     })
-    expect(whyStuck(locked('backup', { seesAllTasks: false }))).toMatchObject({
+    expect(diagnoseStuckGuest(locked('backup', { seesAllTasks: false }))).toMatchObject({
       verdict: 'cannot-tell',
       missing: ['others-tasks'],
     })
-    expect(whyStuck(locked('backup', { activeTasks: missing })).verdict).toBe('cannot-tell')
-    expect(whyStuck(locked('backup', { config: missing })).verdict).toBe('cannot-tell')
+    expect(diagnoseStuckGuest(locked('backup', { activeTasks: missing })).verdict).toBe('cannot-tell')
+    expect(diagnoseStuckGuest(locked('backup', { config: missing })).verdict).toBe('cannot-tell')
     expect(
-      whyStuck(
+      diagnoseStuckGuest(
         locked('migrate', {
           ha: { service: { id: 'service:vm:100', type: 'service', crm_state: 'migrate' }, manager: null },
         }),
@@ -101,29 +107,29 @@ describe('a config lock', () => {
     ).toBe('cannot-tell')
   })
   test('"suspended" means hibernated and "mounted" means a mounted container: neither is stuck', () => {
-    expect(whyStuck(locked('suspended')).verdict).toBe('hibernated')
-    expect(whyStuck(locked('mounted')).verdict).toBe('mounted-container')
+    expect(diagnoseStuckGuest(locked('suspended')).verdict).toBe('hibernated')
+    expect(diagnoseStuckGuest(locked('mounted')).verdict).toBe('mounted-container')
   })
 })
 
 test('the task of an offline node is only listed as running', () => {
   const away = node('alder', { state: 'offline' })
   expect(
-    whyStuck(
+    diagnoseStuckGuest(
       facts({ node: away, recent: [task({ state: 'running', endedAt: null, unconfirmed: true, type: 'qmshutdown' })] }),
     ).verdict,
   ).toBe('task-unconfirmed')
-  expect(whyStuck(facts({ node: away })).verdict).toBe('node-away')
+  expect(diagnoseStuckGuest(facts({ node: away })).verdict).toBe('node-away')
 })
 
 test('nothing can be started without quorum', () => {
-  expect(whyStuck(facts({ quorum: quorum({ state: 'lost', present: 1 }) })).verdict).toBe('no-quorum')
+  expect(diagnoseStuckGuest(facts({ quorum: quorum({ state: 'lost', present: 1 }) })).verdict).toBe('no-quorum')
 })
 
 test('a start waits for a dead storage', () => {
-  const answer = whyStuck(
+  const answer = diagnoseStuckGuest(
     facts({
-      activeTasks: read([active({ type: 'qmstart' })]),
+      activeTasks: testReading([active({ type: 'qmstart' })]),
       storages: [storage('alder', 'nas', { state: 'unknown' })],
     }),
   )
@@ -132,20 +138,22 @@ test('a start waits for a dead storage', () => {
 
 test('reports a frozen QEMU, a full storage and a pause', () => {
   expect(
-    whyStuck(facts({ current: read({ status: 'running', qmpstatus: 'running', qemuAnswers: false, lock: null }) }))
-      .verdict,
+    diagnoseStuckGuest(
+      facts({ current: testReading({ status: 'running', qmpstatus: 'running', qemuAnswers: false, lock: null }) }),
+    ).verdict,
   ).toBe('qemu-frozen')
   expect(
-    whyStuck(
+    diagnoseStuckGuest(
       facts({
-        current: read({ status: 'running', qmpstatus: 'io-error', qemuAnswers: true, lock: null }),
+        current: testReading({ status: 'running', qmpstatus: 'io-error', qemuAnswers: true, lock: null }),
         storages: [storage('alder', 'local-lvm', { used: 1e12, max: 1e12 })],
       }),
     ),
   ).toMatchObject({ verdict: 'storage-full', params: { storage: 'local-lvm' } })
   expect(
-    whyStuck(facts({ current: read({ status: 'running', qmpstatus: 'paused', qemuAnswers: true, lock: null }) }))
-      .verdict,
+    diagnoseStuckGuest(
+      facts({ current: testReading({ status: 'running', qmpstatus: 'paused', qemuAnswers: true, lock: null }) }),
+    ).verdict,
   ).toBe('paused')
 })
 
@@ -156,10 +164,10 @@ test('right after a stop, PVE’s own clean-up may hold the lock file', () => {
     exit: "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout",
   })
   const stopped = task({ type: 'qmstop', endedAt: now - 20 })
-  expect(whyStuck(facts({ recent: [failed, stopped] })).verdict).toBe('cleanup-after-stop')
+  expect(diagnoseStuckGuest(facts({ recent: [failed, stopped] })).verdict).toBe('cleanup-after-stop')
   // No guest was stopped, so there is nothing to clean up.
-  expect(whyStuck(facts({ recent: [failed] })).verdict).toBe('lock-file-held')
-  expect(whyStuck(facts({ recent: [{ ...failed, endedAt: now - 900 }] })).verdict).toBe('cannot-tell')
+  expect(diagnoseStuckGuest(facts({ recent: [failed] })).verdict).toBe('lock-file-held')
+  expect(diagnoseStuckGuest(facts({ recent: [{ ...failed, endedAt: now - 900 }] })).verdict).toBe('cannot-tell')
 })
 
 test('later, if all tasks are visible and none is running, another process holds the lock file, and only the node can name it', () => {
@@ -168,8 +176,11 @@ test('later, if all tasks are visible and none is running, another process holds
     endedAt: now - 300,
     exit: "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout",
   })
-  expect(whyStuck(facts({ recent: [failed] }))).toMatchObject({ verdict: 'lock-file-held', fix: 'name-lock-holder' })
-  expect(whyStuck(facts({ recent: [failed], seesAllTasks: false })).verdict).toBe('cannot-tell')
+  expect(diagnoseStuckGuest(facts({ recent: [failed] }))).toMatchObject({
+    verdict: 'lock-file-held',
+    fix: 'name-lock-holder',
+  })
+  expect(diagnoseStuckGuest(facts({ recent: [failed], seesAllTasks: false })).verdict).toBe('cannot-tell')
 })
 
 test('if the node has named the holder of the lock file, that counts more than an earlier failure', () => {
@@ -179,12 +190,12 @@ test('if the node has named the holder of the lock file, that counts more than a
     exit: "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout",
   })
   const holder = { pid: 899, command: 'sleep' }
-  expect(whyStuck(facts({ lockHolders: read([holder]) }))).toMatchObject({
+  expect(diagnoseStuckGuest(facts({ lockHolders: testReading([holder]) }))).toMatchObject({
     verdict: 'held-by-process',
     params: holder,
     fix: 'end-lock-holder',
   })
-  expect(whyStuck(facts({ recent: [failed], lockHolders: read([]) }))).toMatchObject({
+  expect(diagnoseStuckGuest(facts({ recent: [failed], lockHolders: testReading([]) }))).toMatchObject({
     verdict: 'not-stuck',
     fix: null,
   })
@@ -192,9 +203,9 @@ test('if the node has named the holder of the lock file, that counts more than a
 
 test('with HA, an error waits for a user, and a dead manager for its node', () => {
   const service = { id: 'service:vm:100', type: 'service', crm_state: 'error', status: 'vm:100 (alder, error)' }
-  expect(whyStuck(facts({ ha: { service, manager: null } })).verdict).toBe('ha-error')
+  expect(diagnoseStuckGuest(facts({ ha: { service, manager: null } })).verdict).toBe('ha-error')
   expect(
-    whyStuck(
+    diagnoseStuckGuest(
       facts({
         ha: {
           service: { ...service, crm_state: 'request_stop' },
@@ -206,55 +217,57 @@ test('with HA, an error waits for a user, and a dead manager for its node', () =
 })
 
 test('nothing is wrong, and no input is missing', () => {
-  expect(whyStuck(facts())).toMatchObject({ verdict: 'not-stuck', missing: [] })
+  expect(diagnoseStuckGuest(facts())).toMatchObject({ verdict: 'not-stuck', missing: [] })
 })
 
 describe('a lock whose owner is running on another node', () => {
   const elsewhere = (values: Parameters<typeof task>[0] = {}) =>
     task({ node: 'birch', type: 'qmigrate', subject: '100', state: 'running', endedAt: null, exit: null, ...values })
   test('a migration: the guest is already on its new node, while the task is still running on the old one', () => {
-    expect(whyStuck(locked('migrate', { elsewhere: [elsewhere()] }))).toMatchObject({
+    expect(diagnoseStuckGuest(locked('migrate', { elsewhere: [elsewhere()] }))).toMatchObject({
       verdict: 'held-by-task',
       params: { type: 'qmigrate' },
     })
   })
   test('a clone is listed under its source, and runs on the source’s node', () => {
     const clone = elsewhere({ type: 'qmclone', subject: '900' })
-    expect(whyStuck(locked('clone', { elsewhere: [clone] })).verdict).toBe('held-by-task')
+    expect(diagnoseStuckGuest(locked('clone', { elsewhere: [clone] })).verdict).toBe('held-by-task')
   })
   test('if the node is offline or tasks are hidden, nothing is proven', () => {
     const gone = elsewhere({ unconfirmed: true })
-    expect(whyStuck(locked('migrate', { elsewhere: [gone], awayNodes: ['birch'] }))).toMatchObject({
+    expect(diagnoseStuckGuest(locked('migrate', { elsewhere: [gone], awayNodes: ['birch'] }))).toMatchObject({
       verdict: 'task-unconfirmed',
       params: { node: 'birch' },
     })
-    expect(whyStuck(locked('migrate', { awayNodes: ['birch'] }))).toMatchObject({
+    expect(diagnoseStuckGuest(locked('migrate', { awayNodes: ['birch'] }))).toMatchObject({
       verdict: 'cannot-tell',
       missing: ['away-nodes'],
     })
-    expect(whyStuck(locked('migrate', { seesElsewhere: false })).missing).toEqual(['tasks-elsewhere'])
-    expect(whyStuck(locked('backup', { seesElsewhere: false, awayNodes: ['birch'] })).verdict).toBe('left-over-lock')
+    expect(diagnoseStuckGuest(locked('migrate', { seesElsewhere: false })).missing).toEqual(['tasks-elsewhere'])
+    expect(diagnoseStuckGuest(locked('backup', { seesElsewhere: false, awayNodes: ['birch'] })).verdict).toBe(
+      'left-over-lock',
+    )
   })
   test('a backup of many guests on another node does not matter', () => {
     const other = elsewhere({ type: 'vzdump', subject: '' })
-    expect(whyStuck(locked('backup', { elsewhere: [other] })).verdict).toBe('left-over-lock')
+    expect(diagnoseStuckGuest(locked('backup', { elsewhere: [other] })).verdict).toBe('left-over-lock')
   })
 })
 
 test('removing the lock does not repair a guest whose creation has failed', () => {
   for (const word of ['create', 'clone', 'import'])
-    expect(whyStuck(locked(word))).toMatchObject({ verdict: 'half-made', fix: 'remove-half-made-guest' })
+    expect(diagnoseStuckGuest(locked(word))).toMatchObject({ verdict: 'half-made', fix: 'remove-half-made-guest' })
 })
 
 test('an open console holds no lock', () => {
   const console = active({ type: 'vncproxy', startedAt: now - 4000 })
-  expect(whyStuck(facts({ activeTasks: read([console]) })).verdict).toBe('not-stuck')
-  expect(whyStuck(facts({ activeTasks: read([console, active()]) })).verdict).toBe('waiting-shutdown')
+  expect(diagnoseStuckGuest(facts({ activeTasks: testReading([console]) })).verdict).toBe('not-stuck')
+  expect(diagnoseStuckGuest(facts({ activeTasks: testReading([console, active()]) })).verdict).toBe('waiting-shutdown')
 })
 
 test('an io-error is only explained by a full storage if there is one', () => {
-  const current = read({ status: 'running', qmpstatus: 'io-error', qemuAnswers: true, lock: null })
-  expect(whyStuck(facts({ current })).verdict).toBe('io-error')
+  const current = testReading({ status: 'running', qmpstatus: 'io-error', qemuAnswers: true, lock: null })
+  expect(diagnoseStuckGuest(facts({ current })).verdict).toBe('io-error')
 })
 
 test('with HA, an ignored service is not managed, and one whose error is being cleared has no error', () => {
@@ -262,6 +275,6 @@ test('with HA, an ignored service is not managed, and one whose error is being c
     service: { id: 'service:vm:100', type: 'service', crm_state: 'error', state },
     manager: null,
   })
-  expect(whyStuck(facts({ ha: of('ignored') })).verdict).toBe('not-stuck')
-  expect(whyStuck(facts({ ha: of('clearing error flag') })).verdict).toBe('ha-waits')
+  expect(diagnoseStuckGuest(facts({ ha: of('ignored') })).verdict).toBe('not-stuck')
+  expect(diagnoseStuckGuest(facts({ ha: of('clearing error flag') })).verdict).toBe('ha-waits')
 })

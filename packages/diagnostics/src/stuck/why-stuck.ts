@@ -1,34 +1,34 @@
-import { isMissing } from '../engine/rule-input.ts'
-import { isMaking } from '../helpers/lock-owners.ts'
-import { isShutdown } from '../helpers/task-kinds.ts'
+import { isMissingInput } from '../engine/rule-input.ts'
+import { isCreationLock } from '../helpers/lock-owners.ts'
+import { isShutdownTask } from '../helpers/task-kinds.ts'
 import {
-  agentStation,
-  haStation,
-  isFreshShutdown,
-  lockStation,
-  quorumStation,
-  runStation,
-  storageStation,
-  tasksOn,
-  taskStation,
-  unconfirmedOn,
+  checkAgent,
+  checkHa,
+  isRecentShutdown,
+  checkLock,
+  checkQuorum,
+  checkRunState,
+  checkStorages,
+  findGuestTasks,
+  checkTasks,
+  findUnconfirmedTask,
 } from './checks.ts'
-import type { Station, StuckAnswer, StuckInputs, StuckVerdict } from './inputs.ts'
+import type { StuckCheckResult, StuckDiagnosis, StuckInputs, StuckVerdict } from './inputs.ts'
 
 /**
  * Diagnoses why a guest is stuck. Checks quorum, HA, tasks, the configuration lock and its owner, signs of a held lock
  * file, run state, agent and storage, and names the cause. A lock is only declared left over if all conditions are
  * proven (docs/pve-behaviour.md §5.1); otherwise the result lists the missing inputs.
  */
-export function whyStuck(facts: StuckInputs): StuckAnswer {
+export function diagnoseStuckGuest(facts: StuckInputs): StuckDiagnosis {
   const stations = [
-    quorumStation(facts),
-    haStation(facts),
-    taskStation(facts),
-    lockStation(facts),
-    runStation(facts),
-    agentStation(facts),
-    storageStation(facts),
+    checkQuorum(facts),
+    checkHa(facts),
+    checkTasks(facts),
+    checkLock(facts),
+    checkRunState(facts),
+    checkAgent(facts),
+    checkStorages(facts),
   ]
   const answer = judge(facts, new Map(stations.map((station) => [station.name, station])))
   return {
@@ -40,11 +40,11 @@ export function whyStuck(facts: StuckInputs): StuckAnswer {
   }
 }
 
-type Stations = ReadonlyMap<Station['name'], Station>
-type Judgement = { verdict: StuckVerdict; params?: StuckAnswer['params'] }
+type Stations = ReadonlyMap<StuckCheckResult['name'], StuckCheckResult>
+type Judgement = { verdict: StuckVerdict; params?: StuckDiagnosis['params'] }
 
 function judge(facts: StuckInputs, stations: Stations): Judgement {
-  const state = (name: Station['name']) => stations.get(name)
+  const state = (name: StuckCheckResult['name']) => stations.get(name)
   return (
     byNode(facts) ??
     byTask(facts, state) ??
@@ -58,7 +58,7 @@ function judge(facts: StuckInputs, stations: Stations): Judgement {
   )
 }
 
-type StateOf = (name: Station['name']) => Station | undefined
+type StateOf = (name: StuckCheckResult['name']) => StuckCheckResult | undefined
 
 function byNode({ node, guest, recent }: StuckInputs): Judgement | null {
   if (node === null || node.state === 'online' || node.state === 'cut-off') return null
@@ -69,14 +69,14 @@ function byNode({ node, guest, recent }: StuckInputs): Judgement | null {
 
 /** A running task explains everything else: locks, refused stops, waiting. */
 function byTask(facts: StuckInputs, state: StateOf): Judgement | null {
-  const { own } = tasksOn(facts)
+  const { own } = findGuestTasks(facts)
   if (!own) return null
   const params = { type: own.type, user: own.user, seconds: facts.now - own.startedAt, upid: own.upid }
   const storage = state('storage')
   if (['qmstart', 'vzstart'].includes(own.type) && storage?.state === 'held' && storage.say !== 'full')
     return { verdict: 'storage-hangs', params: { ...params, storage: String(storage.params['storage'] ?? '') } }
-  if (!isShutdown(own.type)) return { verdict: 'held-by-task', params }
-  if (isFreshShutdown(own, facts.now)) return { verdict: 'shutting-down', params }
+  if (!isShutdownTask(own.type)) return { verdict: 'held-by-task', params }
+  if (isRecentShutdown(own, facts.now)) return { verdict: 'shutting-down', params }
   const agent = state('agent')
   const ignores = facts.guest.kind === 'qemu' && (agent?.say === 'off' || agent?.say === 'silent')
   return { verdict: ignores ? 'guest-ignores-request' : 'waiting-shutdown', params }
@@ -89,21 +89,21 @@ function byLock(facts: StuckInputs, state: StateOf): Judgement | null {
   const params = { lock: word, seconds: Number(lock.params['seconds']) }
   if (word === 'suspended') return { verdict: 'hibernated', params }
   if (word === 'mounted') return { verdict: 'mounted-container', params }
-  const { suspects } = tasksOn(facts)
+  const { suspects } = findGuestTasks(facts)
   const suspect = suspects[0]
   if (suspect)
     return {
       verdict: 'held-by-task',
       params: { ...params, type: suspect.type, user: suspect.user, upid: suspect.upid },
     }
-  const unconfirmed = unconfirmedOn(facts)
+  const unconfirmed = findUnconfirmedTask(facts)
   if (unconfirmed)
     return { verdict: 'task-unconfirmed', params: { ...params, type: unconfirmed.type, node: unconfirmed.node } }
   // The lock is only proven to be left over if all tasks that could own it are visible, none does, and HA is not
   // active.
   const proven = missingOf(facts).length === 0 && facts.node?.state === 'online' && state('ha')?.state !== 'held'
   if (!proven) return { verdict: 'cannot-tell', params }
-  return { verdict: isMaking(word) ? 'half-made' : 'left-over-lock', params }
+  return { verdict: isCreationLock(word) ? 'half-made' : 'left-over-lock', params }
 }
 
 function byHa(state: StateOf): Judgement | null {
@@ -166,16 +166,16 @@ const ownedElsewhere = new Set(['clone', 'migrate'])
 function missingOf(facts: StuckInputs): string[] {
   const word = facts.guest.lock ?? ''
   return [
-    ...(isMissing(facts.activeTasks) ? ['tasks'] : facts.seesAllTasks ? [] : ['others-tasks']),
+    ...(isMissingInput(facts.activeTasks) ? ['tasks'] : facts.seesAllTasks ? [] : ['others-tasks']),
     ...(ownedElsewhere.has(word) && !facts.seesElsewhere ? ['tasks-elsewhere'] : []),
     ...(word === 'migrate' && facts.awayNodes.length > 0 ? ['away-nodes'] : []),
-    ...(isMissing(facts.config) ? ['config'] : []),
-    ...(isMissing(facts.current) ? ['run-state'] : []),
-    ...(isMissing(facts.ha) ? ['ha'] : []),
+    ...(isMissingInput(facts.config) ? ['config'] : []),
+    ...(isMissingInput(facts.current) ? ['run-state'] : []),
+    ...(isMissingInput(facts.ha) ? ['ha'] : []),
   ]
 }
 
-const causes: Partial<Record<StuckVerdict, Station['name']>> = {
+const causes: Partial<Record<StuckVerdict, StuckCheckResult['name']>> = {
   'no-quorum': 'quorum',
   'held-by-task': 'task',
   'waiting-shutdown': 'task',
@@ -195,7 +195,7 @@ const causes: Partial<Record<StuckVerdict, Station['name']>> = {
   'ha-waits': 'ha',
 }
 
-const markCause = (stations: readonly Station[], verdict: StuckVerdict): Station[] =>
+const markCause = (stations: readonly StuckCheckResult[], verdict: StuckVerdict): StuckCheckResult[] =>
   stations.map((station) =>
     station.name === causes[verdict]
       ? { ...station, state: 'cause' }

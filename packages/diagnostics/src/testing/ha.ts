@@ -1,6 +1,6 @@
 import type { PveHaRow } from '../engine/rule-input.ts'
 
-export const service = (vmid: number, more: Partial<PveHaRow> = {}): PveHaRow => ({
+export const haServiceRow = (vmid: number, more: Partial<PveHaRow> = {}): PveHaRow => ({
   id: `service:vm:${vmid}`,
   type: 'service',
   sid: `vm:${vmid}`,
@@ -10,19 +10,19 @@ export const service = (vmid: number, more: Partial<PveHaRow> = {}): PveHaRow =>
   request_state: 'started',
   ...more,
 })
-export const manager = (node: string, words = 'active, watchdog active'): PveHaRow => ({
+export const haManagerRow = (node: string, words = 'active, watchdog active'): PveHaRow => ({
   id: `lrm:${node}`,
   type: 'lrm',
   node,
   status: `${node} (${words}, Sun Nov 22 16:06:03 2026)`,
 })
-export const master = (node = 'alder', words = 'active'): PveHaRow => ({
+export const haMasterRow = (node = 'alder', words = 'active'): PveHaRow => ({
   id: 'master',
   type: 'master',
   node,
   status: `${node} (${words}, Sun Nov 22 16:06:03 2026)`,
 })
-export const fencing = (armed: string): PveHaRow => ({
+export const haFencingRow = (armed: string): PveHaRow => ({
   id: 'fencing',
   type: 'fencing',
   'armed-state': armed,

@@ -1,7 +1,14 @@
 import type { QuorumStatus, StorageRow, TaskRow } from '@steward/contracts'
-import type { AnyRule, Params, Profile } from '../engine/define-rule.ts'
-import type { ByKey, RuleInput, GuestConfig, Missing, RuleInputs, Read } from '../engine/rule-input.ts'
-import { runRule, type Judged, type Outcome } from '../engine/run-rules.ts'
+import type { AnyRule, MessageParams, Profile } from '../engine/define-rule.ts'
+import type {
+  KeyedReadings,
+  RuleInput,
+  GuestConfig,
+  MissingInput,
+  RuleInputs,
+  InputReading,
+} from '../engine/rule-input.ts'
+import { runRule, type DetectedProblem, type RuleOutcome } from '../engine/run-rules.ts'
 
 export { guestRow as guest, nodeRow as node } from '@steward/contracts/testing'
 
@@ -10,15 +17,15 @@ export { guestRow as guest, nodeRow as node } from '@steward/contracts/testing'
  * differ.
  */
 export const now = 1_800_000_000
-export const read = <T>(value: T, call = 'GET /test'): Read<T> => ({ value, readAt: now - 5, call })
-export const byKey = <T>(
+export const testReading = <T>(value: T, call = 'GET /test'): InputReading<T> => ({ value, readAt: now - 5, call })
+export const keyedTestReadings = <T>(
   values: Readonly<Record<string, T>>,
-  missing: Readonly<Record<string, Missing>> = {},
-): ByKey<T> => ({
-  read: new Map(Object.entries(values).map(([key, value]) => [key, read(value, `GET /nodes/${key}`)])),
+  missing: Readonly<Record<string, MissingInput>> = {},
+): KeyedReadings<T> => ({
+  read: new Map(Object.entries(values).map(([key, value]) => [key, testReading(value, `GET /nodes/${key}`)])),
   missing: new Map(Object.entries(missing)),
 })
-const notRead: Missing = { reason: 'not-read-yet', message: 'not read in this test' }
+const notRead: MissingInput = { reason: 'not-read-yet', message: 'not read in this test' }
 
 export const storage = (nodeName: string, name: string, values: Partial<StorageRow> = {}): StorageRow => ({
   id: `${nodeName}/${name}`,
@@ -136,7 +143,7 @@ export const outcomeOf = (
   rule: AnyRule,
   values: Partial<RuleInput>,
   { profile = 'home', thresholds = {} }: Options = {},
-): Outcome =>
+): RuleOutcome =>
   runRule(rule, inputsOf(values), {
     profile,
     now,
@@ -146,7 +153,7 @@ export const outcomeOf = (
   })
 
 /** The problems that a rule finds; throws if it was not checked or crashed, so that a test cannot pass by accident. */
-export function findingsOf(rule: AnyRule, values: Partial<RuleInput>, options?: Options): Judged[] {
+export function findingsOf(rule: AnyRule, values: Partial<RuleInput>, options?: Options): DetectedProblem[] {
   const outcome = outcomeOf(rule, values, options)
   if (outcome.state === 'ok') return []
   if (outcome.state === 'found') return outcome.findings
@@ -156,5 +163,5 @@ export function findingsOf(rule: AnyRule, values: Partial<RuleInput>, options?: 
 /** The subjects of a rule's problems, e.g. ["guest/100"]. */
 export const subjectsOf = (rule: AnyRule, values: Partial<RuleInput>, options?: Options): string[] =>
   findingsOf(rule, values, options).map((finding) => `${finding.subject.kind}/${finding.subject.id}`)
-export const paramsOf = (rule: AnyRule, values: Partial<RuleInput>, options?: Options): Params =>
+export const paramsOf = (rule: AnyRule, values: Partial<RuleInput>, options?: Options): MessageParams =>
   findingsOf(rule, values, options)[0]?.params ?? {}

@@ -1,9 +1,9 @@
 import type { RuleInput } from '../engine/rule-input.ts'
-import { guest, node, now, read, task } from './inputs.ts'
+import { guest, node, now, testReading, task } from './inputs.ts'
 
 /** The `observed` input for guest 101 with a lock that has been there for this many seconds. */
-export const lockSince = (seconds: number, word: string): RuleInput['observed'] =>
-  read({
+export const observedLock = (seconds: number, word: string): RuleInput['observed'] =>
+  testReading({
     lockSince: new Map([[`101:${word}`, now - seconds]]),
     nodeOfflineSince: new Map(),
     stateSince: new Map(),
@@ -16,11 +16,11 @@ export const lockInputs = (
   tasks: ReturnType<typeof task>[] = [],
   nodes = [node('alder')],
 ) => ({
-  guests: read([guest(101, { lock: word })]),
-  nodes: read(nodes),
-  tasks: read(tasks),
-  observed: lockSince(seconds, word ?? ''),
+  guests: testReading([guest(101, { lock: word })]),
+  nodes: testReading(nodes),
+  tasks: testReading(tasks),
+  observed: observedLock(seconds, word ?? ''),
 })
 /** A running backup of many guests, with overrides. */
-export const running = (more: Partial<ReturnType<typeof task>> = {}) =>
+export const runningBackupTask = (more: Partial<ReturnType<typeof task>> = {}) =>
   task({ state: 'running', endedAt: null, exit: null, type: 'vzdump', subject: '', ...more })

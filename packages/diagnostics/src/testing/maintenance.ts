@@ -1,9 +1,9 @@
 import type { Certificate, Repositories, Subscription } from '../engine/rule-input.ts'
-import { byKey, node, read } from './inputs.ts'
+import { keyedTestReadings, node, testReading } from './inputs.ts'
 
-export const certificates = (list: readonly Certificate[], names = ['alder']) => ({
-  nodes: read(names.map((name) => node(name))),
-  nodeCertificates: byKey(Object.fromEntries(names.map((name) => [name, list]))),
+export const certificateInputs = (list: readonly Certificate[], names = ['alder']) => ({
+  nodes: testReading(names.map((name) => node(name))),
+  nodeCertificates: keyedTestReadings(Object.fromEntries(names.map((name) => [name, list]))),
 })
 
 type Entry = { component: string; suite?: string; enabled?: number; uri?: string }
@@ -31,8 +31,8 @@ export const repositories = (
   ...more,
 })
 
-export const packageSources = (value: Repositories, subscription?: Subscription) => ({
-  nodes: read([node('alder')]),
-  nodeRepositories: byKey({ alder: value }),
-  nodeSubscription: byKey<Subscription>(subscription ? { alder: subscription } : {}),
+export const repositoryInputs = (value: Repositories, subscription?: Subscription) => ({
+  nodes: testReading([node('alder')]),
+  nodeRepositories: keyedTestReadings({ alder: value }),
+  nodeSubscription: keyedTestReadings<Subscription>(subscription ? { alder: subscription } : {}),
 })

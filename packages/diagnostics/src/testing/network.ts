@@ -1,12 +1,12 @@
 import type { NetworkInterface } from '../engine/rule-input.ts'
-import { byKey, node, read } from './inputs.ts'
+import { keyedTestReadings, node, testReading } from './inputs.ts'
 
 /** Rule inputs for one node with these interfaces. */
-export const network = (interfaces: readonly NetworkInterface[], changes: string | null = null, more = {}) => ({
-  nodes: read([node('alder', more)]),
-  nodeNetwork: byKey({ alder: { interfaces, changes } }),
+export const networkInputs = (interfaces: readonly NetworkInterface[], changes: string | null = null, more = {}) => ({
+  nodes: testReading([node('alder', more)]),
+  nodeNetwork: keyedTestReadings({ alder: { interfaces, changes } }),
 })
-export const card = (iface: string, more: Partial<NetworkInterface> = {}): NetworkInterface => ({
+export const networkCardRow = (iface: string, more: Partial<NetworkInterface> = {}): NetworkInterface => ({
   iface,
   type: 'eth',
   exists: 1,
@@ -14,7 +14,7 @@ export const card = (iface: string, more: Partial<NetworkInterface> = {}): Netwo
   method: 'manual',
   ...more,
 })
-export const bridge = (iface: string, ports: string, more: Partial<NetworkInterface> = {}): NetworkInterface => ({
+export const bridgeRow = (iface: string, ports: string, more: Partial<NetworkInterface> = {}): NetworkInterface => ({
   iface,
   type: 'bridge',
   active: 1,

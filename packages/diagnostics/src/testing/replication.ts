@@ -1,7 +1,7 @@
 import type { ReplicationJob } from '../engine/rule-input.ts'
-import { byKey, node, now, read } from './inputs.ts'
+import { keyedTestReadings, node, now, testReading } from './inputs.ts'
 
-export const job = (more: Partial<ReplicationJob> = {}): ReplicationJob => ({
+export const replicationJob = (more: Partial<ReplicationJob> = {}): ReplicationJob => ({
   id: '100-0',
   guest: 100,
   source: 'alder',
@@ -13,7 +13,11 @@ export const job = (more: Partial<ReplicationJob> = {}): ReplicationJob => ({
   fail_count: 0,
   ...more,
 })
-export const jobs = (list: readonly ReplicationJob[], target: 'online' | 'offline' = 'online', ghost = false) => ({
-  nodes: read([node('alder'), node('birch', { state: target, ghost })]),
-  nodeReplication: byKey({ alder: list }),
+export const replicationInputs = (
+  list: readonly ReplicationJob[],
+  target: 'online' | 'offline' = 'online',
+  ghost = false,
+) => ({
+  nodes: testReading([node('alder'), node('birch', { state: target, ghost })]),
+  nodeReplication: keyedTestReadings({ alder: list }),
 })

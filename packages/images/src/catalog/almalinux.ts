@@ -1,9 +1,9 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
-const almalinux = (version: string, build: 'x86_64' | 'x86_64_v2', own: Partial<Image>): Image => {
+const almalinux = (version: string, build: 'x86_64' | 'x86_64_v2', own: Partial<CloudImage>): CloudImage => {
   const folder = `https://repo.almalinux.org/almalinux/${version}/cloud/${build}/images/`
   return {
-    ...usual,
+    ...imageDefaults,
     id: `almalinux-${version}`,
     name: `AlmaLinux ${version}`,
     builds: {

@@ -1,10 +1,10 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 /** File names changed with 3.24.2, so the newest file must be looked up in the index. */
 const folder = 'https://dl-cdn.alpinelinux.org/alpine/v3.24/releases/cloud/'
 
-export const alpine: Image = {
-  ...usual,
+export const alpine: CloudImage = {
+  ...imageDefaults,
   id: 'alpine-3.24',
   name: 'Alpine Linux 3.24',
   builds: {

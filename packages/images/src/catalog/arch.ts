@@ -1,9 +1,9 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 const folder = 'https://geo.mirror.pkgbuild.com/images/'
 
-export const arch: Image = {
-  ...usual,
+export const arch: CloudImage = {
+  ...imageDefaults,
   id: 'arch',
   name: 'Arch Linux',
   builds: {

@@ -1,11 +1,11 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 /** The file with `x86_64` in the middle of its name boots with UEFI; the one without it only with BIOS. */
-const centos = (version: string, cpu: Image['cpu']): Image => {
+const centos = (version: string, cpu: CloudImage['cpu']): CloudImage => {
   const folder = `https://cloud.centos.org/centos/${version}-stream/x86_64/images/`
   const name = `CentOS-Stream-GenericCloud-x86_64-${version}-`
   return {
-    ...usual,
+    ...imageDefaults,
     id: `centos-stream-${version}`,
     name: `CentOS Stream ${version}`,
     builds: {

@@ -1,8 +1,8 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 /** `generic` has the full kernel: unlike `genericcloud`, it supports a display and USB. */
-const debian = (version: string, codename: string, download: number): Image => ({
-  ...usual,
+const debian = (version: string, codename: string, download: number): CloudImage => ({
+  ...imageDefaults,
   id: `debian-${version}`,
   name: `Debian ${version}`,
   builds: {

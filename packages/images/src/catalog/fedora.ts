@@ -1,10 +1,10 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 /** Avoids download.fedoraproject.org, which redirects to an arbitrary mirror. */
-const fedora = (version: string): Image => {
+const fedora = (version: string): CloudImage => {
   const folder = `https://dl.fedoraproject.org/pub/fedora/linux/releases/${version}/Cloud/x86_64/images/`
   return {
-    ...usual,
+    ...imageDefaults,
     id: `fedora-${version}`,
     name: `Fedora ${version}`,
     builds: {

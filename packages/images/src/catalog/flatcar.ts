@@ -1,10 +1,10 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 const folder = 'https://stable.release.flatcar-linux.net/amd64-usr/'
 
 /** The vendor's own build for PVE: it reads name, user, keys and network from the cloud-init drive. */
-export const flatcar: Image = {
-  ...usual,
+export const flatcar: CloudImage = {
+  ...imageDefaults,
   id: 'flatcar',
   name: 'Flatcar Container Linux',
   builds: {

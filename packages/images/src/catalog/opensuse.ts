@@ -1,10 +1,10 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
 /** openSUSE deletes builds with versioned names after a few days. */
-const opensuse = { ...usual, builds: null, sums: '{file}.sha256', console: 'serial' } as const
+const opensuse = { ...imageDefaults, builds: null, sums: '{file}.sha256', console: 'serial' } as const
 
 /** Leap 16 has a different default user from all other openSUSE images. */
-export const leap16: Image = {
+export const leap16: CloudImage = {
   ...opensuse,
   id: 'opensuse-leap-16.0',
   name: 'openSUSE Leap 16.0',
@@ -15,7 +15,7 @@ export const leap16: Image = {
   trouble: 'user-sles',
 }
 
-export const tumbleweed: Image = {
+export const tumbleweed: CloudImage = {
   ...opensuse,
   id: 'opensuse-tumbleweed',
   name: 'openSUSE Tumbleweed',

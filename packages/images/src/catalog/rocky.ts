@@ -1,9 +1,9 @@
-import { usual, type Image } from '../image.ts'
+import { imageDefaults, type CloudImage } from '../image.ts'
 
-const rocky = (version: string, own: Pick<Image, 'cpu' | 'download' | 'trouble'>): Image => {
+const rocky = (version: string, own: Pick<CloudImage, 'cpu' | 'download' | 'trouble'>): CloudImage => {
   const folder = `https://dl.rockylinux.org/pub/rocky/${version}/images/x86_64/`
   return {
-    ...usual,
+    ...imageDefaults,
     id: `rocky-${version}`,
     name: `Rocky Linux ${version}`,
     builds: {

@@ -12,19 +12,19 @@ import {
   Users,
   Version,
 } from '../schemas/access.ts'
-import { nothing } from '../wire.ts'
-import { define } from './define.ts'
+import { ignoredReply } from '../wire.ts'
+import { defineCall } from './define.ts'
 
 export const accessCalls = {
-  version: define({ method: 'GET', path: '/version', reply: Version }),
-  accessDomains: define({ method: 'GET', path: '/access/domains', reply: Domains }),
-  accessPermissions: define({
+  version: defineCall({ method: 'GET', path: '/version', reply: Version }),
+  accessDomains: defineCall({ method: 'GET', path: '/access/domains', reply: Domains }),
+  accessPermissions: defineCall({
     method: 'GET',
     path: '/access/permissions',
     params: { userid: 'string?', path: 'string?' },
     reply: Permissions,
   }),
-  accessTicket: define({
+  accessTicket: defineCall({
     method: 'POST',
     path: '/access/ticket',
     params: {
@@ -37,37 +37,37 @@ export const accessCalls = {
     },
     reply: TicketReply,
   }),
-  openIdAuthUrl: define({
+  openIdAuthUrl: defineCall({
     method: 'POST',
     path: '/access/openid/auth-url',
     params: { realm: 'string', 'redirect-url': 'string' },
     reply: AuthUrl,
   }),
-  openIdLogin: define({
+  openIdLogin: defineCall({
     method: 'POST',
     path: '/access/openid/login',
     params: { code: 'secret', state: 'secret', 'redirect-url': 'string' },
     reply: TicketReply,
   }),
-  users: define({ method: 'GET', path: '/access/users', params: { enabled: 'boolean?' }, reply: Users }),
-  userCreate: define({
+  users: defineCall({ method: 'GET', path: '/access/users', params: { enabled: 'boolean?' }, reply: Users }),
+  userCreate: defineCall({
     method: 'POST',
     path: '/access/users',
     params: { userid: 'string', comment: 'string?', enable: 'boolean?', expire: 'integer?', password: 'secret?' },
-    reply: nothing,
+    reply: ignoredReply,
   }),
-  userDelete: define({ method: 'DELETE', path: '/access/users/{userid}', reply: nothing }),
-  roles: define({ method: 'GET', path: '/access/roles', reply: Roles }),
-  roleCreate: define({
+  userDelete: defineCall({ method: 'DELETE', path: '/access/users/{userid}', reply: ignoredReply }),
+  roles: defineCall({ method: 'GET', path: '/access/roles', reply: Roles }),
+  roleCreate: defineCall({
     method: 'POST',
     path: '/access/roles',
     params: { roleid: 'string', privs: 'list?' },
-    reply: nothing,
+    reply: ignoredReply,
   }),
-  roleDelete: define({ method: 'DELETE', path: '/access/roles/{roleid}', reply: nothing }),
-  groups: define({ method: 'GET', path: '/access/groups', reply: Groups }),
-  acl: define({ method: 'GET', path: '/access/acl', reply: Acl }),
-  aclUpdate: define({
+  roleDelete: defineCall({ method: 'DELETE', path: '/access/roles/{roleid}', reply: ignoredReply }),
+  groups: defineCall({ method: 'GET', path: '/access/groups', reply: Groups }),
+  acl: defineCall({ method: 'GET', path: '/access/acl', reply: Acl }),
+  aclUpdate: defineCall({
     method: 'PUT',
     path: '/access/acl',
     params: {
@@ -79,15 +79,15 @@ export const accessCalls = {
       propagate: 'boolean?',
       delete: 'boolean?',
     },
-    reply: nothing,
+    reply: ignoredReply,
   }),
-  tokens: define({ method: 'GET', path: '/access/users/{userid}/token', reply: Tokens }),
-  tokenCreate: define({
+  tokens: defineCall({ method: 'GET', path: '/access/users/{userid}/token', reply: Tokens }),
+  tokenCreate: defineCall({
     method: 'POST',
     path: '/access/users/{userid}/token/{tokenid}',
     params: { comment: 'string?', expire: 'integer?', privsep: 'boolean?' },
     reply: NewToken,
   }),
-  tokenDelete: define({ method: 'DELETE', path: '/access/users/{userid}/token/{tokenid}', reply: nothing }),
-  pools: define({ method: 'GET', path: '/pools', reply: Pools }),
+  tokenDelete: defineCall({ method: 'DELETE', path: '/access/users/{userid}/token/{tokenid}', reply: ignoredReply }),
+  pools: defineCall({ method: 'GET', path: '/pools', reply: Pools }),
 }

@@ -1,9 +1,9 @@
 import * as cluster from '../schemas/cluster.ts'
-import { list, numeric } from '../wire.ts'
-import { define } from './define.ts'
+import { tolerantList, numeric } from '../wire.ts'
+import { defineCall } from './define.ts'
 
 export const clusterCalls = {
-  clusterResources: define({
+  clusterResources: defineCall({
     method: 'GET',
     path: '/cluster/resources',
     params: { type: { maybe: ['vm', 'storage', 'node', 'sdn'] } },
@@ -11,81 +11,89 @@ export const clusterCalls = {
     // About 600 bytes for each guest, and some clusters have thousands.
     maxBytes: 24 * 1024 * 1024,
   }),
-  clusterStatus: define({ method: 'GET', path: '/cluster/status', reply: cluster.ClusterStatus }),
-  clusterTasks: define({ method: 'GET', path: '/cluster/tasks', reply: list(cluster.TaskRow) }),
-  clusterHaStatus: define({ method: 'GET', path: '/cluster/ha/status/current', reply: list(cluster.HaStatusRow) }),
-  clusterHaManager: define({
+  clusterStatus: defineCall({ method: 'GET', path: '/cluster/status', reply: cluster.ClusterStatus }),
+  clusterTasks: defineCall({ method: 'GET', path: '/cluster/tasks', reply: tolerantList(cluster.TaskRow) }),
+  clusterHaStatus: defineCall({
+    method: 'GET',
+    path: '/cluster/ha/status/current',
+    reply: tolerantList(cluster.HaStatusRow),
+  }),
+  clusterHaManager: defineCall({
     method: 'GET',
     path: '/cluster/ha/status/manager_status',
     reply: cluster.HaManagerStatus,
   }),
-  clusterConfigNodes: define({ method: 'GET', path: '/cluster/config/nodes', reply: cluster.ConfigNodes }),
-  clusterConfigTotem: define({ method: 'GET', path: '/cluster/config/totem', reply: cluster.Totem }),
-  clusterConfigJoin: define({
+  clusterConfigNodes: defineCall({ method: 'GET', path: '/cluster/config/nodes', reply: cluster.ConfigNodes }),
+  clusterConfigTotem: defineCall({ method: 'GET', path: '/cluster/config/totem', reply: cluster.Totem }),
+  clusterConfigJoin: defineCall({
     method: 'GET',
     path: '/cluster/config/join',
     params: { node: 'string?' },
     reply: cluster.JoinInfo,
   }),
-  clusterConfigQdevice: define({ method: 'GET', path: '/cluster/config/qdevice', reply: cluster.Qdevice }),
-  clusterOptions: define({ method: 'GET', path: '/cluster/options', reply: cluster.ClusterOptions }),
-  clusterBackup: define({ method: 'GET', path: '/cluster/backup', reply: list(cluster.BackupJob) }),
+  clusterConfigQdevice: defineCall({ method: 'GET', path: '/cluster/config/qdevice', reply: cluster.Qdevice }),
+  clusterOptions: defineCall({ method: 'GET', path: '/cluster/options', reply: cluster.ClusterOptions }),
+  clusterBackup: defineCall({ method: 'GET', path: '/cluster/backup', reply: tolerantList(cluster.BackupJob) }),
   /** Lists the next times at which a calendar event fires. */
-  scheduleAnalyze: define({
+  scheduleAnalyze: defineCall({
     method: 'GET',
     path: '/cluster/jobs/schedule-analyze',
     params: { schedule: 'string', starttime: 'integer?', iterations: 'integer?' },
-    reply: list(cluster.ScheduledRun),
+    reply: tolerantList(cluster.ScheduledRun),
   }),
-  clusterNotBackedUp: define({
+  clusterNotBackedUp: defineCall({
     method: 'GET',
     path: '/cluster/backup-info/not-backed-up',
-    reply: list(cluster.NotBackedUp),
+    reply: tolerantList(cluster.NotBackedUp),
   }),
   /**
    * Lists the disks that a backup job covers. PVE reads them from the cluster file system, so unreachable nodes are
    * included.
    */
-  clusterBackupVolumes: define({
+  clusterBackupVolumes: defineCall({
     method: 'GET',
     path: '/cluster/backup/{id}/included_volumes',
     reply: cluster.BackupVolumes,
   }),
-  notificationWebhooks: define({
+  notificationWebhooks: defineCall({
     method: 'GET',
     path: '/cluster/notifications/endpoints/webhook',
-    reply: list(cluster.NotificationWebhook),
+    reply: tolerantList(cluster.NotificationWebhook),
     since: '8.3',
   }),
-  notificationMatchers: define({
+  notificationMatchers: defineCall({
     method: 'GET',
     path: '/cluster/notifications/matchers',
-    reply: list(cluster.NotificationMatcher),
+    reply: tolerantList(cluster.NotificationMatcher),
     since: '8.1',
   }),
-  clusterReplication: define({ method: 'GET', path: '/cluster/replication', reply: list(cluster.Replication) }),
-  clusterLog: define({
+  clusterReplication: defineCall({
+    method: 'GET',
+    path: '/cluster/replication',
+    reply: tolerantList(cluster.Replication),
+  }),
+  clusterLog: defineCall({
     method: 'GET',
     path: '/cluster/log',
     params: { max: 'integer?' },
-    reply: list(cluster.LogRow),
+    reply: tolerantList(cluster.LogRow),
   }),
-  clusterNextId: define({ method: 'GET', path: '/cluster/nextid', params: { vmid: 'integer?' }, reply: numeric }),
-  haResources: define({
+  clusterNextId: defineCall({ method: 'GET', path: '/cluster/nextid', params: { vmid: 'integer?' }, reply: numeric }),
+  haResources: defineCall({
     method: 'GET',
     path: '/cluster/ha/resources',
     params: { type: { maybe: ['ct', 'vm'] } },
-    reply: list(cluster.HaResource),
+    reply: tolerantList(cluster.HaResource),
   }),
-  haRules: define({
+  haRules: defineCall({
     method: 'GET',
     path: '/cluster/ha/rules',
     params: { type: { maybe: ['node-affinity', 'resource-affinity'] } },
-    reply: list(cluster.HaRule),
+    reply: tolerantList(cluster.HaRule),
     since: '9.0',
   }),
-  haGroups: define({ method: 'GET', path: '/cluster/ha/groups', reply: list(cluster.HaGroup) }),
+  haGroups: defineCall({ method: 'GET', path: '/cluster/ha/groups', reply: tolerantList(cluster.HaGroup) }),
   /** PVE only lists the VNets that the user may see. */
-  sdnVnets: define({ method: 'GET', path: '/cluster/sdn/vnets', reply: list(cluster.Vnet) }),
-  nodes: define({ method: 'GET', path: '/nodes', reply: list(cluster.NodeRow) }),
+  sdnVnets: defineCall({ method: 'GET', path: '/cluster/sdn/vnets', reply: tolerantList(cluster.Vnet) }),
+  nodes: defineCall({ method: 'GET', path: '/nodes', reply: tolerantList(cluster.NodeRow) }),
 }

@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 
-export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
+export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'DELETE'
 
 /**
  * The format of a parameter: `list` is joined by commas, `array` repeats its key, `secret` is a string that is masked
@@ -12,7 +12,7 @@ export type Params = Readonly<Record<string, ParamKind>>
 
 /** One call of PVE's API, as data. */
 export type CallDefinition<P extends string = string, Q extends Params = Params, R extends z.ZodType = z.ZodType> = {
-  readonly method: Method
+  readonly method: HttpMethod
   /** Relative to /api2/json, with the path's parameters in braces. */
   readonly path: P
   readonly params: Q
@@ -29,7 +29,7 @@ export type CallDefinition<P extends string = string, Q extends Params = Params,
 }
 
 /** Infers the types of an entry of the call table. Parameters default to none. */
-export function define<
+export function defineCall<
   const P extends string,
   const Q extends Params = Record<never, never>,
   R extends z.ZodType = z.ZodType,

@@ -1,61 +1,71 @@
 import * as guest from '../schemas/guest.ts'
 import { RrdPoint } from '../schemas/node.ts'
-import { list, text, upidText } from '../wire.ts'
-import { define } from './define.ts'
+import { tolerantList, text, upidText } from '../wire.ts'
+import { defineCall } from './define.ts'
 
 const rrd = { timeframe: ['hour', 'day', 'week', 'month', 'year'], cf: { maybe: ['AVERAGE', 'MAX'] } } as const
 const config = { current: 'boolean?', snapshot: 'string?' } as const
 
 export const guestCalls = {
   // `full` queries every QEMU process over QMP, and each one that hangs takes seconds.
-  qemuList: define({
+  qemuList: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu',
     params: { full: 'boolean?' },
-    reply: list(guest.QemuRow),
+    reply: tolerantList(guest.QemuRow),
   }),
-  lxcList: define({ method: 'GET', path: '/nodes/{node}/lxc', reply: list(guest.LxcRow) }),
-  qemuStatus: define({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/status/current', reply: guest.QemuStatus }),
-  lxcStatus: define({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/status/current', reply: guest.LxcStatus }),
-  qemuConfig: define({
+  lxcList: defineCall({ method: 'GET', path: '/nodes/{node}/lxc', reply: tolerantList(guest.LxcRow) }),
+  qemuStatus: defineCall({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/status/current', reply: guest.QemuStatus }),
+  lxcStatus: defineCall({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/status/current', reply: guest.LxcStatus }),
+  qemuConfig: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/config',
     params: config,
     reply: guest.GuestConfig,
   }),
-  lxcConfig: define({
+  lxcConfig: defineCall({
     method: 'GET',
     path: '/nodes/{node}/lxc/{vmid}/config',
     params: config,
     reply: guest.GuestConfig,
   }),
-  qemuPending: define({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/pending', reply: guest.Pending }),
-  lxcPending: define({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/pending', reply: guest.Pending }),
-  qemuSnapshots: define({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/snapshot', reply: guest.Snapshots }),
-  lxcSnapshots: define({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/snapshot', reply: guest.Snapshots }),
+  qemuPending: defineCall({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/pending', reply: guest.PendingChanges }),
+  lxcPending: defineCall({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/pending', reply: guest.PendingChanges }),
+  qemuSnapshots: defineCall({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/snapshot', reply: guest.Snapshots }),
+  lxcSnapshots: defineCall({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/snapshot', reply: guest.Snapshots }),
   /** Whether all disks of a guest support the feature on their present storage. */
-  qemuFeature: define({
+  qemuFeature: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/feature',
     params: { feature: ['snapshot', 'clone', 'copy'] },
-    reply: guest.Feature,
+    reply: guest.FeatureSupport,
   }),
-  lxcFeature: define({
+  lxcFeature: defineCall({
     method: 'GET',
     path: '/nodes/{node}/lxc/{vmid}/feature',
     params: { feature: ['snapshot', 'clone', 'copy'] },
-    reply: guest.Feature,
+    reply: guest.FeatureSupport,
   }),
-  qemuCloudinit: define({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/cloudinit', reply: guest.Cloudinit }),
-  qemuCloudinitDump: define({
+  qemuCloudinit: defineCall({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/cloudinit', reply: guest.Cloudinit }),
+  qemuCloudinitDump: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/cloudinit/dump',
     params: { type: ['user', 'network', 'meta'] },
     reply: text,
   }),
-  qemuRrd: define({ method: 'GET', path: '/nodes/{node}/qemu/{vmid}/rrddata', params: rrd, reply: list(RrdPoint) }),
-  lxcRrd: define({ method: 'GET', path: '/nodes/{node}/lxc/{vmid}/rrddata', params: rrd, reply: list(RrdPoint) }),
-  qemuMigratePreconditions: define({
+  qemuRrd: defineCall({
+    method: 'GET',
+    path: '/nodes/{node}/qemu/{vmid}/rrddata',
+    params: rrd,
+    reply: tolerantList(RrdPoint),
+  }),
+  lxcRrd: defineCall({
+    method: 'GET',
+    path: '/nodes/{node}/lxc/{vmid}/rrddata',
+    params: rrd,
+    reply: tolerantList(RrdPoint),
+  }),
+  qemuMigratePreconditions: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/migrate',
     params: { target: 'string?' },
@@ -63,128 +73,128 @@ export const guestCalls = {
     slow: true,
   }),
   /** Available since PVE 9. */
-  lxcMigratePreconditions: define({
+  lxcMigratePreconditions: defineCall({
     method: 'GET',
     path: '/nodes/{node}/lxc/{vmid}/migrate',
     params: { target: 'string?' },
     reply: guest.ContainerMigratePreconditions,
   }),
   // An agent that does not answer blocks one of the node's workers for 3 s with each call.
-  agentPing: define({
+  agentPing: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/agent/ping',
     reply: guest.AgentPing,
     slow: true,
   }),
-  agentInfo: define({
+  agentInfo: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/info',
     reply: guest.AgentInfo,
     slow: true,
   }),
-  agentFileRead: define({
+  agentFileRead: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/file-read',
     params: { file: 'string' },
     reply: guest.AgentFileRead,
     slow: true,
   }),
-  agentOsinfo: define({
+  agentOsinfo: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/get-osinfo',
     reply: guest.AgentOsinfo,
     slow: true,
   }),
-  agentFsinfo: define({
+  agentFsinfo: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/get-fsinfo',
     reply: guest.AgentFsinfo,
     slow: true,
   }),
-  agentNetworkInterfaces: define({
+  agentNetworkInterfaces: defineCall({
     method: 'GET',
     path: '/nodes/{node}/qemu/{vmid}/agent/network-get-interfaces',
     reply: guest.AgentNetworkInterfaces,
     slow: true,
   }),
-  lxcInterfaces: define({
+  lxcInterfaces: defineCall({
     method: 'GET',
     path: '/nodes/{node}/lxc/{vmid}/interfaces',
     reply: guest.LxcInterfaces,
     since: '8.0',
   }),
 
-  qemuStart: define({
+  qemuStart: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/start',
     params: { timeout: 'integer?' },
     reply: upidText,
   }),
-  qemuShutdown: define({
+  qemuShutdown: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/shutdown',
     params: { timeout: 'integer?', forceStop: 'boolean?' },
     reply: upidText,
   }),
   // `overrule-shutdown` exists since 8.2. PVE silently ignores it if the user may not stop the shutdown task.
-  qemuStop: define({
+  qemuStop: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/stop',
     params: { timeout: 'integer?', 'overrule-shutdown': 'boolean?' },
     reply: upidText,
   }),
-  qemuReboot: define({
+  qemuReboot: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/reboot',
     params: { timeout: 'integer?' },
     reply: upidText,
   }),
-  qemuReset: define({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/reset', reply: upidText }),
-  qemuSuspend: define({
+  qemuReset: defineCall({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/reset', reply: upidText }),
+  qemuSuspend: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/suspend',
     params: { todisk: 'boolean?', statestorage: 'string?' },
     reply: upidText,
   }),
-  qemuResume: define({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/resume', reply: upidText }),
-  lxcStart: define({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/start', reply: upidText }),
-  lxcShutdown: define({
+  qemuResume: defineCall({ method: 'POST', path: '/nodes/{node}/qemu/{vmid}/status/resume', reply: upidText }),
+  lxcStart: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/start', reply: upidText }),
+  lxcShutdown: defineCall({
     method: 'POST',
     path: '/nodes/{node}/lxc/{vmid}/status/shutdown',
     params: { timeout: 'integer?', forceStop: 'boolean?' },
     reply: upidText,
   }),
-  lxcStop: define({
+  lxcStop: defineCall({
     method: 'POST',
     path: '/nodes/{node}/lxc/{vmid}/status/stop',
     params: { 'overrule-shutdown': 'boolean?' },
     reply: upidText,
   }),
-  lxcReboot: define({
+  lxcReboot: defineCall({
     method: 'POST',
     path: '/nodes/{node}/lxc/{vmid}/status/reboot',
     params: { timeout: 'integer?' },
     reply: upidText,
   }),
-  lxcSuspend: define({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/suspend', reply: upidText }),
-  lxcResume: define({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/resume', reply: upidText }),
-  qemuConsole: define({
+  lxcSuspend: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/suspend', reply: upidText }),
+  lxcResume: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/status/resume', reply: upidText }),
+  qemuConsole: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/vncproxy',
     params: { websocket: 'boolean' },
-    reply: guest.ConsoleOffer,
+    reply: guest.ConsoleTicket,
   }),
-  qemuTerminal: define({
+  qemuTerminal: defineCall({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/termproxy',
     params: { serial: { maybe: ['serial0', 'serial1', 'serial2', 'serial3'] } },
-    reply: guest.TerminalOffer,
+    reply: guest.TerminalTicket,
   }),
-  lxcTerminal: define({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/termproxy', reply: guest.TerminalOffer }),
-  lxcConsole: define({
+  lxcTerminal: defineCall({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/termproxy', reply: guest.TerminalTicket }),
+  lxcConsole: defineCall({
     method: 'POST',
     path: '/nodes/{node}/lxc/{vmid}/vncproxy',
     params: { websocket: 'boolean' },
-    reply: guest.ConsoleOffer,
+    reply: guest.ConsoleTicket,
   }),
 }

@@ -1,10 +1,10 @@
 import * as z from 'zod'
-import { flag, maybe, numeric, text, list } from '../wire.ts'
+import { flag, optionalKey, numeric, text, tolerantList } from '../wire.ts'
 
 export const Version = z.object({ version: text, release: text, repoid: text })
 
-export const Domains = list(
-  z.object({ realm: text, type: text, comment: maybe(text), default: maybe(flag), tfa: maybe(text) }),
+export const Domains = tolerantList(
+  z.object({ realm: text, type: text, comment: optionalKey(text), default: optionalKey(flag), tfa: optionalKey(text) }),
 )
 
 /** ACL path → privilege → propagate. The key means "granted"; 0 only means "not inherited". */
@@ -15,46 +15,48 @@ export const AuthUrl = z.string()
 /** A complete ticket, or with `NeedTFA` a partial one that contains the challenge. */
 export const TicketReply = z.object({
   username: text,
-  ticket: maybe(z.string()),
-  CSRFPreventionToken: maybe(z.string()),
-  NeedTFA: maybe(flag),
-  clustername: maybe(text),
+  ticket: optionalKey(z.string()),
+  CSRFPreventionToken: optionalKey(z.string()),
+  NeedTFA: optionalKey(flag),
+  clustername: optionalKey(text),
   /** A rough summary of permissions by area, not exact for each path. */
-  cap: maybe(z.record(z.string(), z.record(z.string(), flag))),
+  cap: optionalKey(z.record(z.string(), z.record(z.string(), flag))),
 })
 
-export const Users = list(
+export const Users = tolerantList(
   z.object({
     userid: text,
-    enable: maybe(flag),
+    enable: optionalKey(flag),
     /** Unix seconds, 0: never. */
-    expire: maybe(numeric),
-    comment: maybe(text),
-    email: maybe(text),
-    firstname: maybe(text),
-    lastname: maybe(text),
-    'realm-type': maybe(text),
-    'tfa-locked-until': maybe(numeric),
-    'totp-locked': maybe(flag),
+    expire: optionalKey(numeric),
+    comment: optionalKey(text),
+    email: optionalKey(text),
+    firstname: optionalKey(text),
+    lastname: optionalKey(text),
+    'realm-type': optionalKey(text),
+    'tfa-locked-until': optionalKey(numeric),
+    'totp-locked': optionalKey(flag),
   }),
 )
 
 /** `privs` is one string, separated by commas. */
-export const Roles = list(z.object({ roleid: text, privs: maybe(text), special: maybe(flag) }))
+export const Roles = tolerantList(z.object({ roleid: text, privs: optionalKey(text), special: optionalKey(flag) }))
 
-export const Groups = list(z.object({ groupid: text, comment: maybe(text), users: maybe(text) }))
+export const Groups = tolerantList(z.object({ groupid: text, comment: optionalKey(text), users: optionalKey(text) }))
 
-export const Acl = list(z.object({ path: text, type: text, ugid: text, roleid: text, propagate: maybe(flag) }))
+export const Acl = tolerantList(
+  z.object({ path: text, type: text, ugid: text, roleid: text, propagate: optionalKey(flag) }),
+)
 
-export const Tokens = list(
-  z.object({ tokenid: text, privsep: maybe(flag), expire: maybe(numeric), comment: maybe(text) }),
+export const Tokens = tolerantList(
+  z.object({ tokenid: text, privsep: optionalKey(flag), expire: optionalKey(numeric), comment: optionalKey(text) }),
 )
 
 /** `value` is the secret, which PVE only returns here. */
 export const NewToken = z.object({
   'full-tokenid': text,
   value: z.string(),
-  info: z.object({ privsep: maybe(flag), expire: maybe(numeric) }),
+  info: z.object({ privsep: optionalKey(flag), expire: optionalKey(numeric) }),
 })
 
-export const Pools = list(z.object({ poolid: text, comment: maybe(text) }))
+export const Pools = tolerantList(z.object({ poolid: text, comment: optionalKey(text) }))

@@ -1,34 +1,36 @@
 import * as z from 'zod'
-import { flag, maybe, numeric, text } from '../wire.ts'
+import { flag, optionalKey, numeric, text } from '../wire.ts'
 
 /** A small part of `ceph status`. Its shape is Ceph's own and changes with its releases. */
 export const CephStatus = z.object({
   health: z.object({
     status: text,
-    checks: maybe(
+    checks: optionalKey(
       z.record(
         z.string(),
-        z.object({ severity: text, summary: maybe(z.object({ message: text })), muted: maybe(flag) }),
+        z.object({ severity: text, summary: optionalKey(z.object({ message: text })), muted: optionalKey(flag) }),
       ),
     ),
   }),
-  quorum_names: maybe(z.array(text)),
-  osdmap: maybe(z.object({ num_osds: maybe(numeric), num_up_osds: maybe(numeric), num_in_osds: maybe(numeric) })),
-  pgmap: maybe(
+  quorum_names: optionalKey(z.array(text)),
+  osdmap: optionalKey(
+    z.object({ num_osds: optionalKey(numeric), num_up_osds: optionalKey(numeric), num_in_osds: optionalKey(numeric) }),
+  ),
+  pgmap: optionalKey(
     z.object({
-      num_pgs: maybe(numeric),
+      num_pgs: optionalKey(numeric),
       /** A state is a list such as `active+undersized+degraded`. */
-      pgs_by_state: maybe(z.array(z.object({ state_name: text, count: numeric }))),
+      pgs_by_state: optionalKey(z.array(z.object({ state_name: text, count: numeric }))),
     }),
   ),
 })
 
 const Bucket = z.object({
-  id: maybe(numeric),
-  type: maybe(text),
-  host: maybe(text),
-  status: maybe(text),
-  in: maybe(flag),
+  id: optionalKey(numeric),
+  type: optionalKey(text),
+  host: optionalKey(text),
+  status: optionalKey(text),
+  in: optionalKey(flag),
   get children() {
     return z.array(Bucket).optional()
   },
@@ -45,12 +47,17 @@ const osdsIn = ({ id, type, host, status, in: isIn, children = [] }: Bucket): Ce
 
 /** PVE sends the CRUSH tree, which may have racks and rooms above the hosts. Only its OSDs are kept. */
 export const CephOsds = z
-  .object({ root: Bucket, flags: maybe(text) })
+  .object({ root: Bucket, flags: optionalKey(text) })
   .transform(({ root, flags }) => ({ osds: osdsIn(root), flags: flags?.split(',') ?? [] }))
 
-export const CephMonitor = z.object({ name: text, host: maybe(text), quorum: maybe(flag), state: maybe(text) })
+export const CephMonitor = z.object({
+  name: text,
+  host: optionalKey(text),
+  quorum: optionalKey(flag),
+  state: optionalKey(text),
+})
 
-export const CephSafety = z.object({ safe: flag, status: maybe(text) })
+export const CephSafety = z.object({ safe: flag, status: optionalKey(text) })
 
 /** `state` is Ceph's, such as `up:active` or `up:standby`, or else `stopped`. */
-export const CephMetadataServer = z.object({ name: text, host: maybe(text), state: maybe(text) })
+export const CephMetadataServer = z.object({ name: text, host: optionalKey(text), state: optionalKey(text) })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, list, longList, maybe, numeric, text } from '../wire.ts'
+import { flag, tolerantList, fastTolerantList, optionalKey, numeric, text } from '../wire.ts'
 
 /**
  * One row of /cluster/resources. The keys depend on `type` and on the age of the statistics (docs/pve-behaviour.md §7);
@@ -8,40 +8,40 @@ import { flag, list, longList, maybe, numeric, text } from '../wire.ts'
 export const Resource = z.object({
   id: text,
   type: text,
-  status: maybe(text),
-  node: maybe(text),
-  name: maybe(text),
-  vmid: maybe(numeric),
-  template: maybe(flag),
-  lock: maybe(text),
-  tags: maybe(text),
-  pool: maybe(text),
-  hastate: maybe(text),
+  status: optionalKey(text),
+  node: optionalKey(text),
+  name: optionalKey(text),
+  vmid: optionalKey(numeric),
+  template: optionalKey(flag),
+  lock: optionalKey(text),
+  tags: optionalKey(text),
+  pool: optionalKey(text),
+  hastate: optionalKey(text),
   /** Fraction of `maxcpu`. */
-  cpu: maybe(numeric),
-  maxcpu: maybe(numeric),
-  mem: maybe(numeric),
-  maxmem: maybe(numeric),
-  memhost: maybe(numeric),
-  disk: maybe(numeric),
-  maxdisk: maybe(numeric),
-  netin: maybe(numeric),
-  netout: maybe(numeric),
-  diskread: maybe(numeric),
-  diskwrite: maybe(numeric),
-  uptime: maybe(numeric),
-  level: maybe(text),
-  'cgroup-mode': maybe(numeric),
-  'host-arch': maybe(text),
-  storage: maybe(text),
-  plugintype: maybe(text),
-  content: maybe(text),
-  shared: maybe(flag),
-  sdn: maybe(text),
-  network: maybe(text),
-  'network-type': maybe(text),
-  protocol: maybe(text),
-  'zone-type': maybe(text),
+  cpu: optionalKey(numeric),
+  maxcpu: optionalKey(numeric),
+  mem: optionalKey(numeric),
+  maxmem: optionalKey(numeric),
+  memhost: optionalKey(numeric),
+  disk: optionalKey(numeric),
+  maxdisk: optionalKey(numeric),
+  netin: optionalKey(numeric),
+  netout: optionalKey(numeric),
+  diskread: optionalKey(numeric),
+  diskwrite: optionalKey(numeric),
+  uptime: optionalKey(numeric),
+  level: optionalKey(text),
+  'cgroup-mode': optionalKey(numeric),
+  'host-arch': optionalKey(text),
+  storage: optionalKey(text),
+  plugintype: optionalKey(text),
+  content: optionalKey(text),
+  shared: optionalKey(flag),
+  sdn: optionalKey(text),
+  network: optionalKey(text),
+  'network-type': optionalKey(text),
+  protocol: optionalKey(text),
+  'zone-type': optionalKey(text),
 })
 
 /** The types that PVE 8 and 9 send; `template` and `shared` are 0 or 1. */
@@ -88,7 +88,7 @@ const plainResource = {
 }
 
 /** All rows of /cluster/resources: thousands of them in a large cluster, every few seconds. */
-export const Resources = longList(plainResource, Resource)
+export const Resources = fastTolerantList(plainResource, Resource)
 
 function kinds<K extends 'string' | 'number'>(kind: K, keys: readonly string[]): Record<string, K> {
   return Object.fromEntries(keys.map((key) => [key, kind]))
@@ -100,14 +100,14 @@ const ClusterStatusRow = z.object({
   type: text,
   name: text,
   /** Only in the cluster's row: number of nodes, configuration version, quorum as seen by the answering node. */
-  nodes: maybe(numeric),
-  version: maybe(numeric),
-  quorate: maybe(flag),
-  nodeid: maybe(numeric),
-  online: maybe(flag),
-  local: maybe(flag),
-  ip: maybe(text),
-  level: maybe(text),
+  nodes: optionalKey(numeric),
+  version: optionalKey(numeric),
+  quorate: optionalKey(flag),
+  nodeid: optionalKey(numeric),
+  online: optionalKey(flag),
+  local: optionalKey(flag),
+  ip: optionalKey(text),
+  level: optionalKey(text),
 })
 
 /** Parsed strictly, because quorum would be misjudged if a row were dropped. */
@@ -118,70 +118,72 @@ export const TaskRow = z.object({
   upid: z.string(),
   node: text,
   type: text,
-  id: maybe(text),
+  id: optionalKey(text),
   user: text,
-  tokenid: maybe(text),
+  tokenid: optionalKey(text),
   starttime: numeric,
-  endtime: maybe(numeric),
-  status: maybe(text),
-  pid: maybe(numeric),
-  pstart: maybe(numeric),
-  saved: maybe(flag),
+  endtime: optionalKey(numeric),
+  status: optionalKey(text),
+  pid: optionalKey(numeric),
+  pstart: optionalKey(numeric),
+  saved: optionalKey(flag),
 })
 
 export const NodeRow = z.object({
   node: text,
   status: text,
-  id: maybe(text),
-  type: maybe(text),
-  level: maybe(text),
-  cpu: maybe(numeric),
-  maxcpu: maybe(numeric),
-  mem: maybe(numeric),
-  maxmem: maybe(numeric),
-  disk: maybe(numeric),
-  maxdisk: maybe(numeric),
-  uptime: maybe(numeric),
+  id: optionalKey(text),
+  type: optionalKey(text),
+  level: optionalKey(text),
+  cpu: optionalKey(numeric),
+  maxcpu: optionalKey(numeric),
+  mem: optionalKey(numeric),
+  maxmem: optionalKey(numeric),
+  disk: optionalKey(numeric),
+  maxdisk: optionalKey(numeric),
+  uptime: optionalKey(numeric),
   /** SHA-256 of the certificate of this node's API. */
-  ssl_fingerprint: maybe(text),
+  ssl_fingerprint: optionalKey(text),
 })
 
 /** The last status written by the HA manager and by each node's LRM. */
 export const HaManagerStatus = z.object({
   /** `maintenance_node`: the node to which HA moves the guest back after its maintenance. */
-  manager_status: maybe(
-    z.looseObject({ service_status: maybe(z.record(z.string(), z.looseObject({ maintenance_node: maybe(text) }))) }),
+  manager_status: optionalKey(
+    z.looseObject({
+      service_status: optionalKey(z.record(z.string(), z.looseObject({ maintenance_node: optionalKey(text) }))),
+    }),
   ),
-  lrm_status: maybe(z.record(z.string(), z.object({ state: maybe(text) }))),
+  lrm_status: optionalKey(z.record(z.string(), z.object({ state: optionalKey(text) }))),
 })
 
 /** One row of /cluster/ha/status/current; `type` is quorum, master, fencing, lrm or service. */
 export const HaStatusRow = z.object({
   id: text,
   type: text,
-  status: maybe(text),
-  node: maybe(text),
-  quorate: maybe(flag),
-  timestamp: maybe(numeric),
-  'armed-state': maybe(text),
-  resource_mode: maybe(text),
-  sid: maybe(text),
-  state: maybe(text),
-  crm_state: maybe(text),
-  request_state: maybe(text),
-  group: maybe(text),
-  comment: maybe(text),
-  max_restart: maybe(numeric),
-  max_relocate: maybe(numeric),
-  failback: maybe(flag),
+  status: optionalKey(text),
+  node: optionalKey(text),
+  quorate: optionalKey(flag),
+  timestamp: optionalKey(numeric),
+  'armed-state': optionalKey(text),
+  resource_mode: optionalKey(text),
+  sid: optionalKey(text),
+  state: optionalKey(text),
+  crm_state: optionalKey(text),
+  request_state: optionalKey(text),
+  group: optionalKey(text),
+  comment: optionalKey(text),
+  max_restart: optionalKey(numeric),
+  max_relocate: optionalKey(numeric),
+  failback: optionalKey(flag),
 })
 
 const ConfigNode = z.looseObject({
-  name: maybe(text),
+  name: optionalKey(text),
   node: text,
   nodeid: numeric,
-  quorum_votes: maybe(numeric),
-  ring0_addr: maybe(text),
+  quorum_votes: optionalKey(numeric),
+  ring0_addr: optionalKey(text),
 })
 
 /** Parsed strictly, because votes would be miscounted if a row were dropped. */
@@ -192,13 +194,13 @@ export const Totem = z
   .object({
     cluster_name: text,
     config_version: numeric,
-    version: maybe(numeric),
-    ip_version: maybe(text),
-    link_mode: maybe(text),
-    secauth: maybe(text),
-    token: maybe(numeric),
-    token_coefficient: maybe(numeric),
-    interface: maybe(z.record(z.string(), z.looseObject({ linknumber: maybe(numeric) }))),
+    version: optionalKey(numeric),
+    ip_version: optionalKey(text),
+    link_mode: optionalKey(text),
+    secauth: optionalKey(text),
+    token: optionalKey(numeric),
+    token_coefficient: optionalKey(numeric),
+    interface: optionalKey(z.record(z.string(), z.looseObject({ linknumber: optionalKey(numeric) }))),
   })
   .nullable()
 
@@ -209,10 +211,10 @@ export const JoinInfo = z.object({
     z.looseObject({
       name: text,
       nodeid: numeric,
-      quorum_votes: maybe(numeric),
-      ring0_addr: maybe(text),
-      pve_addr: maybe(text),
-      pve_fp: maybe(text),
+      quorum_votes: optionalKey(numeric),
+      ring0_addr: optionalKey(text),
+      pve_addr: optionalKey(text),
+      pve_fp: optionalKey(text),
     }),
   ),
   totem: Totem,
@@ -222,49 +224,55 @@ export const JoinInfo = z.object({
 export const Qdevice = z.record(z.string(), text)
 
 export const ClusterOptions = z.looseObject({
-  'allowed-tags': maybe(z.array(text)),
-  description: maybe(text),
-  ha: maybe(z.looseObject({ shutdown_policy: maybe(text) })),
-  'next-id': maybe(z.looseObject({ lower: maybe(numeric), upper: maybe(numeric) })),
-  'tag-style': maybe(z.looseObject({ 'case-sensitive': maybe(flag) })),
-  mac_prefix: maybe(text),
-  keyboard: maybe(text),
-  language: maybe(text),
+  'allowed-tags': optionalKey(z.array(text)),
+  description: optionalKey(text),
+  ha: optionalKey(z.looseObject({ shutdown_policy: optionalKey(text) })),
+  'next-id': optionalKey(z.looseObject({ lower: optionalKey(numeric), upper: optionalKey(numeric) })),
+  'tag-style': optionalKey(z.looseObject({ 'case-sensitive': optionalKey(flag) })),
+  mac_prefix: optionalKey(text),
+  keyboard: optionalKey(text),
+  language: optionalKey(text),
 })
 
 export const BackupJob = z.looseObject({
   id: text,
-  enabled: maybe(flag),
-  schedule: maybe(text),
-  storage: maybe(text),
-  mode: maybe(text),
-  all: maybe(flag),
-  vmid: maybe(text),
-  pool: maybe(text),
-  exclude: maybe(text),
-  node: maybe(text),
-  comment: maybe(text),
-  script: maybe(text),
-  'next-run': maybe(numeric),
-  'prune-backups': maybe(z.union([text, z.record(z.string(), text)])),
+  enabled: optionalKey(flag),
+  schedule: optionalKey(text),
+  storage: optionalKey(text),
+  mode: optionalKey(text),
+  all: optionalKey(flag),
+  vmid: optionalKey(text),
+  pool: optionalKey(text),
+  exclude: optionalKey(text),
+  node: optionalKey(text),
+  comment: optionalKey(text),
+  script: optionalKey(text),
+  'next-run': optionalKey(numeric),
+  'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),
 })
 
 export const ScheduledRun = z.object({ timestamp: numeric, utc: text })
 
-export const NotificationWebhook = z.looseObject({ name: text, url: text, disable: maybe(flag) })
-export const NotificationMatcher = z.looseObject({ name: text, target: maybe(z.array(text)), disable: maybe(flag) })
+export const NotificationWebhook = z.looseObject({ name: text, url: text, disable: optionalKey(flag) })
+export const NotificationMatcher = z.looseObject({
+  name: text,
+  target: optionalKey(z.array(text)),
+  disable: optionalKey(flag),
+})
 
-export const NotBackedUp = z.object({ vmid: numeric, type: text, name: maybe(text) })
+export const NotBackedUp = z.object({ vmid: numeric, type: text, name: optionalKey(text) })
 
 /** `name` of a disk is its volume; a guest in the job that does not exist has the type `unknown`. */
 export const BackupVolumes = z.object({
-  children: list(
+  children: tolerantList(
     z.looseObject({
       id: numeric,
       type: text,
-      name: maybe(text),
-      children: maybe(
-        z.array(z.looseObject({ id: text, name: maybe(text), included: maybe(flag), reason: maybe(text) })),
+      name: optionalKey(text),
+      children: optionalKey(
+        z.array(
+          z.looseObject({ id: text, name: optionalKey(text), included: optionalKey(flag), reason: optionalKey(text) }),
+        ),
       ),
     }),
   ),
@@ -274,11 +282,11 @@ export const Replication = z.looseObject({
   id: text,
   guest: numeric,
   target: text,
-  type: maybe(text),
-  source: maybe(text),
-  schedule: maybe(text),
-  disable: maybe(flag),
-  remove_job: maybe(text),
+  type: optionalKey(text),
+  source: optionalKey(text),
+  schedule: optionalKey(text),
+  disable: optionalKey(flag),
+  remove_job: optionalKey(text),
 })
 
 export const LogRow = z.object({
@@ -288,40 +296,40 @@ export const LogRow = z.object({
   msg: text,
   pri: numeric,
   time: numeric,
-  user: maybe(text),
-  pid: maybe(numeric),
-  id: maybe(text),
+  user: optionalKey(text),
+  pid: optionalKey(numeric),
+  id: optionalKey(text),
 })
 
 export const HaResource = z.looseObject({
   sid: text,
-  type: maybe(text),
-  state: maybe(text),
-  group: maybe(text),
-  comment: maybe(text),
-  max_restart: maybe(numeric),
-  max_relocate: maybe(numeric),
-  failback: maybe(flag),
-  digest: maybe(text),
+  type: optionalKey(text),
+  state: optionalKey(text),
+  group: optionalKey(text),
+  comment: optionalKey(text),
+  max_restart: optionalKey(numeric),
+  max_relocate: optionalKey(numeric),
+  failback: optionalKey(flag),
+  digest: optionalKey(text),
 })
 
 export const HaRule = z.looseObject({
   rule: text,
   type: text,
-  resources: maybe(text),
-  nodes: maybe(text),
-  affinity: maybe(text),
-  strict: maybe(flag),
-  disable: maybe(flag),
-  comment: maybe(text),
+  resources: optionalKey(text),
+  nodes: optionalKey(text),
+  affinity: optionalKey(text),
+  strict: optionalKey(flag),
+  disable: optionalKey(flag),
+  comment: optionalKey(text),
 })
 
 export const HaGroup = z.looseObject({
   group: text,
-  nodes: maybe(text),
-  restricted: maybe(flag),
-  nofailback: maybe(flag),
-  comment: maybe(text),
+  nodes: optionalKey(text),
+  restricted: optionalKey(flag),
+  nofailback: optionalKey(flag),
+  comment: optionalKey(text),
 })
 
-export const Vnet = z.object({ vnet: text, zone: maybe(text), vlanaware: maybe(flag) })
+export const Vnet = z.object({ vnet: text, zone: optionalKey(text), vlanaware: optionalKey(flag) })

@@ -1,74 +1,76 @@
 import * as z from 'zod'
-import { flag, maybe, numeric, text, list } from '../wire.ts'
+import { flag, optionalKey, numeric, text, tolerantList } from '../wire.ts'
 
 const pressure = {
-  pressurecpusome: maybe(numeric),
-  pressurecpufull: maybe(numeric),
-  pressureiosome: maybe(numeric),
-  pressureiofull: maybe(numeric),
-  pressurememorysome: maybe(numeric),
-  pressurememoryfull: maybe(numeric),
+  pressurecpusome: optionalKey(numeric),
+  pressurecpufull: optionalKey(numeric),
+  pressureiosome: optionalKey(numeric),
+  pressureiofull: optionalKey(numeric),
+  pressurememorysome: optionalKey(numeric),
+  pressurememoryfull: optionalKey(numeric),
 }
 
 const common = {
-  name: maybe(text),
+  name: optionalKey(text),
   /** Only `running` or `stopped`. */
   status: text,
-  lock: maybe(text),
-  tags: maybe(text),
-  template: maybe(flag),
-  uptime: maybe(numeric),
-  cpu: maybe(numeric),
-  cpus: maybe(numeric),
-  mem: maybe(numeric),
-  maxmem: maybe(numeric),
-  disk: maybe(numeric),
-  maxdisk: maybe(numeric),
-  netin: maybe(numeric),
-  netout: maybe(numeric),
-  diskread: maybe(numeric),
-  diskwrite: maybe(numeric),
-  pid: maybe(numeric),
+  lock: optionalKey(text),
+  tags: optionalKey(text),
+  template: optionalKey(flag),
+  uptime: optionalKey(numeric),
+  cpu: optionalKey(numeric),
+  cpus: optionalKey(numeric),
+  mem: optionalKey(numeric),
+  maxmem: optionalKey(numeric),
+  disk: optionalKey(numeric),
+  maxdisk: optionalKey(numeric),
+  netin: optionalKey(numeric),
+  netout: optionalKey(numeric),
+  diskread: optionalKey(numeric),
+  diskwrite: optionalKey(numeric),
+  pid: optionalKey(numeric),
   ...pressure,
 }
 
 const qemu = {
   ...common,
-  qmpstatus: maybe(text),
-  memhost: maybe(numeric),
-  balloon: maybe(numeric),
-  balloon_min: maybe(numeric),
-  shares: maybe(numeric),
-  freemem: maybe(numeric),
-  ballooninfo: maybe(
+  qmpstatus: optionalKey(text),
+  memhost: optionalKey(numeric),
+  balloon: optionalKey(numeric),
+  balloon_min: optionalKey(numeric),
+  shares: optionalKey(numeric),
+  freemem: optionalKey(numeric),
+  ballooninfo: optionalKey(
     z.looseObject({
-      actual: maybe(numeric),
-      max_mem: maybe(numeric),
-      free_mem: maybe(numeric),
-      total_mem: maybe(numeric),
-      last_update: maybe(numeric),
+      actual: optionalKey(numeric),
+      max_mem: optionalKey(numeric),
+      free_mem: optionalKey(numeric),
+      total_mem: optionalKey(numeric),
+      last_update: optionalKey(numeric),
     }),
   ),
-  blockstat: maybe(
+  blockstat: optionalKey(
     z.record(
       z.string(),
       z.looseObject({
-        failed_rd_operations: maybe(numeric),
-        failed_wr_operations: maybe(numeric),
-        account_failed: maybe(flag),
+        failed_rd_operations: optionalKey(numeric),
+        failed_wr_operations: optionalKey(numeric),
+        account_failed: optionalKey(flag),
       }),
     ),
   ),
-  nics: maybe(z.record(z.string(), z.looseObject({ netin: maybe(numeric), netout: maybe(numeric) }))),
-  'running-machine': maybe(text),
-  'running-qemu': maybe(text),
-  serial: maybe(flag),
+  nics: optionalKey(z.record(z.string(), z.looseObject({ netin: optionalKey(numeric), netout: optionalKey(numeric) }))),
+  'running-machine': optionalKey(text),
+  'running-qemu': optionalKey(text),
+  serial: optionalKey(flag),
 }
 
-const container = { ...common, type: maybe(text), swap: maybe(numeric), maxswap: maybe(numeric) }
+const container = { ...common, type: optionalKey(text), swap: optionalKey(numeric), maxswap: optionalKey(numeric) }
 
 /** `managed`: HA manages the guest; `state` is HA's own state, not the guest's. */
-const ha = maybe(z.looseObject({ managed: maybe(flag), state: maybe(text), group: maybe(text) }))
+const ha = optionalKey(
+  z.looseObject({ managed: optionalKey(flag), state: optionalKey(text), group: optionalKey(text) }),
+)
 
 export const QemuRow = z.object({ vmid: numeric, ...qemu })
 export const LxcRow = z.object({ vmid: numeric, ...container })
@@ -78,84 +80,91 @@ export const QemuStatus = z.object({
   ...qemu,
   ha,
   /** Whether the guest agent is enabled in the configuration, even if it does not respond. */
-  agent: maybe(flag),
-  spice: maybe(flag),
-  clipboard: maybe(text),
+  agent: optionalKey(flag),
+  spice: optionalKey(flag),
+  clipboard: optionalKey(text),
 })
 
-export const LxcStatus = z.object({ vmid: maybe(numeric), ...container, ha })
+export const LxcStatus = z.object({ vmid: optionalKey(numeric), ...container, ha })
 
 /**
  * A configuration as in PVE's file: every value is a string, whatever its JSON type, so that VMs ("memory":"128") and
  * containers ("memory":64) are alike. `lxc` has the raw lxc.* lines of a container as pairs.
  */
-export const GuestConfig = z.object({ lxc: maybe(z.array(z.array(text))) }).catchall(text)
+export const GuestConfig = z.object({ lxc: optionalKey(z.array(z.array(text))) }).catchall(text)
 
 /**
  * Changes that take effect at the next start. `pending` is a new value; `delete` is 1 for a removal and 2 for a forced
  * one.
  */
-export const Pending = list(z.object({ key: text, value: maybe(text), pending: maybe(text), delete: maybe(numeric) }))
+export const PendingChanges = tolerantList(
+  z.object({ key: text, value: optionalKey(text), pending: optionalKey(text), delete: optionalKey(numeric) }),
+)
 
-export const Feature = z.looseObject({ hasFeature: flag })
+export const FeatureSupport = z.looseObject({ hasFeature: flag })
 
-export const Snapshots = list(
+export const Snapshots = tolerantList(
   z.object({
     name: text,
-    description: maybe(text),
-    parent: maybe(text),
+    description: optionalKey(text),
+    parent: optionalKey(text),
     /** Unix seconds. */
-    snaptime: maybe(numeric),
-    vmstate: maybe(flag),
-    running: maybe(flag),
+    snaptime: optionalKey(numeric),
+    vmstate: optionalKey(flag),
+    running: optionalKey(flag),
     /** Set while the snapshot is being created or removed, and after that has failed. */
-    snapstate: maybe(text),
-    digest: maybe(text),
+    snapstate: optionalKey(text),
+    digest: optionalKey(text),
   }),
 )
 
-export const Cloudinit = list(z.object({ key: text, value: maybe(text), pending: maybe(text), delete: maybe(numeric) }))
+export const Cloudinit = tolerantList(
+  z.object({ key: text, value: optionalKey(text), pending: optionalKey(text), delete: optionalKey(numeric) }),
+)
 
 export const MigratePreconditions = z.looseObject({
   running: flag,
-  allowed_nodes: maybe(z.array(text)),
-  not_allowed_nodes: maybe(
+  allowed_nodes: optionalKey(z.array(text)),
+  not_allowed_nodes: optionalKey(
     z.record(
       z.string(),
       z.looseObject({
-        unavailable_storages: maybe(z.array(text)),
-        'unavailable-resources': maybe(z.array(text)),
-        'blocking-ha-resources': maybe(z.array(z.looseObject({ sid: text }))),
+        unavailable_storages: optionalKey(z.array(text)),
+        'unavailable-resources': optionalKey(z.array(text)),
+        'blocking-ha-resources': optionalKey(z.array(z.looseObject({ sid: text }))),
       }),
     ),
   ),
   local_disks: z.array(
     z.looseObject({
       volid: text,
-      size: maybe(numeric),
-      cdrom: maybe(flag),
-      drivename: maybe(text),
-      is_unused: maybe(flag),
-      is_vmstate: maybe(flag),
-      is_cloudinit: maybe(flag),
-      referenced_in_snapshot: maybe(z.record(z.string(), z.unknown())),
+      size: optionalKey(numeric),
+      cdrom: optionalKey(flag),
+      drivename: optionalKey(text),
+      is_unused: optionalKey(flag),
+      is_vmstate: optionalKey(flag),
+      is_cloudinit: optionalKey(flag),
+      referenced_in_snapshot: optionalKey(z.record(z.string(), z.unknown())),
     }),
   ),
   local_resources: z.array(text),
-  'dependent-ha-resources': maybe(z.array(text)),
-  'mapped-resources': maybe(z.array(text)),
-  'mapped-resource-info': maybe(z.record(z.string(), z.looseObject({ 'live-migration': maybe(flag) }))),
+  'dependent-ha-resources': optionalKey(z.array(text)),
+  'mapped-resources': optionalKey(z.array(text)),
+  'mapped-resource-info': optionalKey(z.record(z.string(), z.looseObject({ 'live-migration': optionalKey(flag) }))),
 })
 
 export const ContainerMigratePreconditions = z.looseObject({
-  'not-allowed-nodes': maybe(
-    z.record(z.string(), z.looseObject({ 'blocking-ha-resources': maybe(z.array(z.looseObject({ sid: text }))) })),
+  'not-allowed-nodes': optionalKey(
+    z.record(
+      z.string(),
+      z.looseObject({ 'blocking-ha-resources': optionalKey(z.array(z.looseObject({ sid: text }))) }),
+    ),
   ),
-  'dependent-ha-resources': maybe(z.array(text)),
+  'dependent-ha-resources': optionalKey(z.array(text)),
 })
 
 /** The agent's own errors arrive with status 200 (docs/pve-behaviour.md §9.2). */
-const AgentError = z.object({ error: z.looseObject({ class: maybe(text), desc: maybe(text) }) })
+const AgentError = z.object({ error: z.looseObject({ class: optionalKey(text), desc: optionalKey(text) }) })
 
 const agentReply = <S extends z.ZodType>(result: S) => z.object({ result: z.union([AgentError, result]) })
 
@@ -163,24 +172,24 @@ export const AgentPing = z.object({ result: z.looseObject({}) })
 
 export const AgentInfo = agentReply(
   z.object({
-    version: maybe(text),
-    supported_commands: maybe(z.array(z.looseObject({ name: text, enabled: maybe(flag) }))),
+    version: optionalKey(text),
+    supported_commands: optionalKey(z.array(z.looseObject({ name: text, enabled: optionalKey(flag) }))),
   }),
 )
 
 /** Unlike other agent calls, this one reports errors as PVE does: a missing file is a 500. */
-export const AgentFileRead = z.object({ content: text, truncated: maybe(flag) })
+export const AgentFileRead = z.object({ content: text, truncated: optionalKey(flag) })
 
 export const AgentOsinfo = agentReply(
   z.object({
-    id: maybe(text),
-    name: maybe(text),
-    'pretty-name': maybe(text),
-    version: maybe(text),
-    'version-id': maybe(text),
-    'kernel-release': maybe(text),
-    'kernel-version': maybe(text),
-    machine: maybe(text),
+    id: optionalKey(text),
+    name: optionalKey(text),
+    'pretty-name': optionalKey(text),
+    version: optionalKey(text),
+    'version-id': optionalKey(text),
+    'kernel-release': optionalKey(text),
+    'kernel-version': optionalKey(text),
+    machine: optionalKey(text),
   }),
 )
 
@@ -188,29 +197,39 @@ export const AgentFsinfo = agentReply(
   z.array(
     z.looseObject({
       name: text,
-      mountpoint: maybe(text),
-      type: maybe(text),
-      'total-bytes': maybe(numeric),
-      'used-bytes': maybe(numeric),
-      disk: maybe(z.array(z.looseObject({ dev: maybe(text), serial: maybe(text) }))),
+      mountpoint: optionalKey(text),
+      type: optionalKey(text),
+      'total-bytes': optionalKey(numeric),
+      'used-bytes': optionalKey(numeric),
+      disk: optionalKey(z.array(z.looseObject({ dev: optionalKey(text), serial: optionalKey(text) }))),
     }),
   ),
 )
 
-const IpAddress = z.looseObject({ 'ip-address': text, 'ip-address-type': maybe(text), prefix: maybe(numeric) })
+const IpAddress = z.looseObject({
+  'ip-address': text,
+  'ip-address-type': optionalKey(text),
+  prefix: optionalKey(numeric),
+})
 
 export const AgentNetworkInterfaces = agentReply(
-  z.array(z.looseObject({ name: text, 'hardware-address': maybe(text), 'ip-addresses': maybe(z.array(IpAddress)) })),
+  z.array(
+    z.looseObject({
+      name: text,
+      'hardware-address': optionalKey(text),
+      'ip-addresses': optionalKey(z.array(IpAddress)),
+    }),
+  ),
 )
 
-export const LxcInterfaces = list(
+export const LxcInterfaces = tolerantList(
   z.looseObject({
     name: text,
-    hwaddr: maybe(text),
-    inet: maybe(text),
-    inet6: maybe(text),
-    'hardware-address': maybe(text),
-    'ip-addresses': maybe(z.array(IpAddress)),
+    hwaddr: optionalKey(text),
+    inet: optionalKey(text),
+    inet6: optionalKey(text),
+    'hardware-address': optionalKey(text),
+    'ip-addresses': optionalKey(z.array(IpAddress)),
   }),
 )
 
@@ -218,6 +237,6 @@ export const LxcInterfaces = list(
  * The port and ticket of a console, which waits ten seconds for a connection. `password` is for VNC; older releases use
  * the ticket instead.
  */
-export const ConsoleOffer = z.object({ port: numeric, ticket: text, password: maybe(text) })
+export const ConsoleTicket = z.object({ port: numeric, ticket: text, password: optionalKey(text) })
 /** The port and ticket of a text console. The first line sent to it must be `user:ticket`. */
-export const TerminalOffer = z.object({ port: numeric, ticket: text, user: text })
+export const TerminalTicket = z.object({ port: numeric, ticket: text, user: text })

@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest'
 import type { PveEndpoint } from '../endpoint.ts'
 
 type Seen = { method: string; url: string; headers: IncomingMessage['headers']; body: string }
-export type Answer = (seen: Seen, response: ServerResponse, request: IncomingMessage) => void
+export type RequestHandler = (seen: Seen, response: ServerResponse, request: IncomingMessage) => void
 
 export type TestServer = {
   endpoint: PveEndpoint
@@ -17,20 +17,20 @@ export type TestServer = {
   seen: Seen[]
   /** Bytes received inside TLS. */
   bytes(): number
-  answer: Answer
+  answer: RequestHandler
   stop(): Promise<void>
 }
 
-export const ok =
-  (data: unknown, extra: object = {}): Answer =>
+export const respondOk =
+  (data: unknown, extra: object = {}): RequestHandler =>
   (_, response) => {
     response.writeHead(200, { 'content-type': 'application/json;charset=UTF-8' })
     response.end(JSON.stringify({ data, ...extra }))
   }
 
 /** Responds with an error as PVE does: the message is in the status line, and the connection is closed. */
-export const refuse =
-  (status: number, reason: string, body: object | '' = ''): Answer =>
+export const respondWithError =
+  (status: number, reason: string, body: object | '' = ''): RequestHandler =>
   (_, response) => {
     response.writeHead(status, reason, { connection: 'close' })
     response.end(body === '' ? '' : JSON.stringify(body))
@@ -55,7 +55,7 @@ async function createCertificate(): Promise<{ key: string; cert: string; fingerp
 }
 
 /** A small HTTPS server on loopback that stops at the end of the test. */
-export async function startServer(name: string, answer: Answer = ok(null)): Promise<TestServer> {
+export async function startServer(name: string, answer: RequestHandler = respondOk(null)): Promise<TestServer> {
   const { key, cert, fingerprint } = await createCertificate()
   let bytes = 0
   const seen: Seen[] = []

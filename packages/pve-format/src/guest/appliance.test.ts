@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { readAppliance } from './appliance.ts'
+import { parseAppliance } from './appliance.ts'
 
 const volid = 'local:import/site.ova'
 
 test('reads an appliance as PVE does, with its disks in the order of their slots', () => {
-  const found = readAppliance(volid, {
+  const found = parseAppliance(volid, {
     'create-args': { name: 'site', cores: '4', memory: '8192', ostype: 'win10', bios: 'ovmf' },
     disks: {
       scsi10: { volid: `${volid}/last.vmdk` },
@@ -28,7 +28,7 @@ test('reads an appliance as PVE does, with its disks in the order of their slots
 })
 
 test('an appliance cannot add other settings to a configuration', () => {
-  const found = readAppliance(volid, {
+  const found = parseAppliance(volid, {
     'create-args': { name: 'a,hookscript=x', cores: '-1', memory: { toString: '' }, ostype: '../x' },
     disks: {
       scsi0: { volid: `${volid}/a.vmdk,import-from=/etc/shadow` },

@@ -33,7 +33,10 @@ export type ImportMetadata = {
  * Parses an appliance's metadata. The file's author controls all of it, so values that are not in PVE's format are
  * dropped.
  */
-export function readAppliance(volid: string, { 'create-args': made, disks = {}, net = {} }: ImportMetadata): Appliance {
+export function parseAppliance(
+  volid: string,
+  { 'create-args': made, disks = {}, net = {} }: ImportMetadata,
+): Appliance {
   const text = (key: string, form: RegExp) => {
     const value = made[key]
     return (typeof value === 'string' || typeof value === 'number') && form.test(`${value}`) ? `${value}` : null
@@ -73,4 +76,4 @@ const modelOf = (card: unknown): string => {
 }
 
 /** PVE itself adds the storage to the name of an appliance (pve-storage: src/PVE/API2/Storage/Status.pm). */
-export const withoutStorage = (volid: string): string => volid.slice(volid.indexOf(':') + 1)
+export const stripStoragePrefix = (volid: string): string => volid.slice(volid.indexOf(':') + 1)

@@ -11,7 +11,7 @@ const decisive = [
 export type BootDifference = { option: string; own: string; wanted: string }
 
 /** The first setting that prevents a clone from booting like its source; null if they are the same. */
-export function bootDifference(own: ConfigValues, source: ConfigValues): BootDifference | null {
+export function findBootDifference(own: ConfigValues, source: ConfigValues): BootDifference | null {
   const differing = decisive.find(
     ([option, otherwise]) => kindOf(own, option, otherwise) !== kindOf(source, option, otherwise),
   )

@@ -1,5 +1,5 @@
 import { parseProperty } from '../property.ts'
-import { numbered, type ConfigValues } from './config.ts'
+import { sortedNumberedKeys, type ConfigValues } from './config.ts'
 import { isDataDisk, parseDisks } from './disks.ts'
 
 /** `order=scsi0;net0` → its devices; null for PVE's old format (`cdn`) and without an order. */
@@ -23,7 +23,7 @@ export function bootDevices(config: ConfigValues): string[] {
   const byLetter = new Map([
     ['c', drives.filter(({ key, role }) => role === 'disk' && key === config['bootdisk']).map(({ key }) => key)],
     ['d', drives.filter(({ role }) => role === 'cdrom').map(({ key }) => key)],
-    ['n', numbered(config, /^net\d+$/)],
+    ['n', sortedNumberedKeys(config, /^net\d+$/)],
   ])
   return [...new Set(first ?? options['legacy'] ?? 'cdn')].flatMap((letter) => byLetter.get(letter) ?? [])
 }

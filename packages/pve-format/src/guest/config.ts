@@ -2,7 +2,7 @@
 export type ConfigValues = Readonly<Record<string, string>>
 
 /** Keys that consist of a name and a number, sorted by number: net0, net1, net10. */
-export function numbered(values: ConfigValues, keys: RegExp): string[] {
+export function sortedNumberedKeys(values: ConfigValues, keys: RegExp): string[] {
   const nameOf = (key: string) => key.replace(/\d+$/, '')
   const numberOf = (key: string) => Number(/\d+$/.exec(key)?.[0] ?? 0)
   return Object.keys(values)

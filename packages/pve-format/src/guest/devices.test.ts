@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { devicesIn } from './devices.ts'
+import { listPassthroughDevices } from './devices.ts'
 
 test('mappings come first with their nodes, hubs are left out, and a hidden list does not hide the others', () => {
-  const devices = devicesIn({
+  const devices = listPassthroughDevices({
     usb: [
       { vendid: '1d6b', prodid: '0002', class: 9, product: 'root hub' },
       { vendid: '1a86', prodid: '55d4' },

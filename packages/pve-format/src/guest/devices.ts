@@ -22,7 +22,7 @@ export type PciRow = {
 export type MappingRow = { id: string; map?: readonly string[] | undefined }
 
 /** A device of a node that can be passed through to a VM. */
-export type Device = {
+export type PassthroughDevice = {
   /** `usb:1a86:55d4`, `pci:0000:01:00.0`, or a mapping by its name: `usb-mapping:stick`. */
   id: string
   kind: 'usb' | 'pci'
@@ -44,12 +44,12 @@ type Lists = {
 const hub = 9
 
 /** Mappings come first: they do not require root@pam, and a guest can move to another node that has one. */
-export const devicesIn = ({ usb, pci, usbMappings, pciMappings }: Lists): Device[] => [
+export const listPassthroughDevices = ({ usb, pci, usbMappings, pciMappings }: Lists): PassthroughDevice[] => [
   ...(usbMappings ?? []).map((row) => mapped('usb', row)),
   ...(pciMappings ?? []).map((row) => mapped('pci', row)),
   ...(usb ?? [])
     .filter((row) => row.class !== hub)
-    .map(({ vendid, prodid, manufacturer, product }): Device => ({
+    .map(({ vendid, prodid, manufacturer, product }): PassthroughDevice => ({
       id: `usb:${vendid}:${prodid}`,
       kind: 'usb',
       name: [manufacturer, product].filter(Boolean).join(' ') || `${vendid}:${prodid}`,
@@ -57,7 +57,7 @@ export const devicesIn = ({ usb, pci, usbMappings, pciMappings }: Lists): Device
       iommuGroup: null,
       type: null,
     })),
-  ...(pci ?? []).map((row): Device => ({
+  ...(pci ?? []).map((row): PassthroughDevice => ({
     id: `pci:${row.id}`,
     kind: 'pci',
     name: [row.vendor_name, row.device_name].filter(Boolean).join(' ') || row.id,
@@ -67,7 +67,7 @@ export const devicesIn = ({ usb, pci, usbMappings, pciMappings }: Lists): Device
   })),
 ]
 
-const mapped = (kind: Device['kind'], { id, map = [] }: MappingRow): Device => ({
+const mapped = (kind: PassthroughDevice['kind'], { id, map = [] }: MappingRow): PassthroughDevice => ({
   id: `${kind}-mapping:${id}`,
   kind,
   name: id,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseSize, printSize } from '../size.ts'
-import { baseOf, isCloudInitVolume, parseVolume, printVolume } from '../volume.ts'
+import { parseSize, formatPveSize } from '../size.ts'
+import { baseTemplateVmid, isCloudInitVolume, parseVolume, printVolume } from '../volume.ts'
 import { isDataDisk, parseDisks } from './disks.ts'
 import { parseNetworks } from './networks.ts'
 
@@ -55,10 +55,10 @@ test('reads sizes', () => {
     null,
     null,
   ])
-  expect(printSize(32 * 1024 ** 3)).toBe('32G')
+  expect(formatPveSize(32 * 1024 ** 3)).toBe('32G')
   fc.assert(
     fc.property(fc.maxSafeNat(), (bytes) => {
-      expect(parseSize(printSize(bytes))).toBe(bytes)
+      expect(parseSize(formatPveSize(bytes))).toBe(bytes)
     }),
   )
 })
@@ -88,5 +88,5 @@ test('a linked clone names the template whose disk it needs', () => {
     'tank:base-901-disk-1',
     'local-lvm:vm-143-disk-0',
   ]
-  expect(volumes.map(baseOf)).toEqual([900, 901, 902, null, null, null])
+  expect(volumes.map(baseTemplateVmid)).toEqual([900, 901, 902, null, null, null])
 })

@@ -1,7 +1,7 @@
 import { parseProperty } from '../property.ts'
 import { parseSize } from '../size.ts'
 import { isCloudInitVolume, parseVolume } from '../volume.ts'
-import { numbered, type ConfigValues } from './config.ts'
+import { sortedNumberedKeys, type ConfigValues } from './config.ts'
 
 export type DiskRole = 'disk' | 'cdrom' | 'cloudinit' | 'efi' | 'tpm' | 'unused' | 'root' | 'mount'
 
@@ -49,7 +49,7 @@ export function parseDisk(key: string, text: string): Disk {
 
 /** Parses all of a guest's disks, including CD and cloud-init drives, sorted by number. */
 export const parseDisks = (values: ConfigValues): Disk[] =>
-  numbered(values, diskKey).map((key) => parseDisk(key, values[key] ?? ''))
+  sortedNumberedKeys(values, diskKey).map((key) => parseDisk(key, values[key] ?? ''))
 
 /** Whether the disk holds the guest's data. */
 export const isDataDisk = ({ role, volume }: Pick<Disk, 'role' | 'volume'>): boolean =>

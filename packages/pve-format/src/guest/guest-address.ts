@@ -6,14 +6,14 @@ import { parseDisks } from './disks.ts'
 import { isNetworkKey, parseNetwork } from './networks.ts'
 
 /** The IPv4 address that PVE assigns to a guest: to a container directly, to a VM by cloud-init. */
-export function fixedAddress(values: ConfigValues): string | null {
+export function staticIpv4Of(values: ConfigValues): string | null {
   const line = 'rootfs' in values ? values['net0'] : hasCloudInit(values) ? values['ipconfig0'] : undefined
   const { ip } = parseProperty(line ?? '').options
   return parseCidr(ip) === null ? null : (ip?.split('/')[0] ?? null)
 }
 
 /** All addresses that PVE assigns to a guest, in the order of its network cards. IPv4 first. */
-export function fixedAddresses(values: ConfigValues): string[] {
+export function staticIpsOf(values: ConfigValues): string[] {
   const key = 'rootfs' in values ? /^net\d+$/ : /^ipconfig\d+$/
   const keys = Object.keys(values).filter((one) => key.test(one))
   if (keys.length === 0 || !('rootfs' in values || hasCloudInit(values))) return []
@@ -44,7 +44,7 @@ const mostAddresses = 8
  * The externally reachable addresses that a container or guest agent reports. Sorted by IPv4 first, then configured
  * network cards, then private addresses, because a router is managed from its LAN side.
  */
-export function agentAddresses(devices: readonly GuestInterface[], config: ConfigValues = {}): string[] {
+export function reachableAgentAddresses(devices: readonly GuestInterface[], config: ConfigValues = {}): string[] {
   const macs = new Set(
     Object.entries(config).flatMap(([key, line]) =>
       isNetworkKey(key) ? (parseNetwork(key, line).mac?.toLowerCase() ?? []) : [],

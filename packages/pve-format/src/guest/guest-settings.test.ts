@@ -1,19 +1,34 @@
 import { expect, test } from 'vitest'
 import { bootDevices, systemDisk } from './boot-order.ts'
 import { parseDisk } from './disks.ts'
-import { agentIsOn, isEnabled, memoryIn, parseAgent, parseCpuType, parseStartup } from './guest-settings.ts'
+import {
+  isAgentEnabled,
+  isSettingEnabled,
+  configuredMemoryMib,
+  parseAgent,
+  parseCpuType,
+  parseStartup,
+} from './guest-settings.ts'
 
 test('the guest agent is read in all its spellings', () => {
   const on = ['1', 'yes', 'TRUE', 'enabled=1', 'enabled=on,type=isa', 'type=isa,enabled=1', 'type=isa,1']
   const off = [undefined, '', '0', 'enabled=no', 'fstrim_cloned_disks=1']
-  expect([...on, ...off].filter(agentIsOn)).toEqual(on)
+  expect([...on, ...off].filter(isAgentEnabled)).toEqual(on)
   expect(parseAgent('type=isa,1').options).toEqual({ type: 'isa' })
 })
 
 test('an absent setting has its own default', () => {
-  expect([isEnabled({}, 'kvm'), isEnabled({}, 'ciupgrade'), isEnabled({}, 'onboot')]).toEqual([true, true, false])
-  expect([isEnabled({ kvm: 'no' }, 'kvm'), isEnabled({ onboot: 'yes' }, 'onboot')]).toEqual([false, true])
-  expect([memoryIn({}), memoryIn({ memory: '64' }), memoryIn({ memory: 'current=64' })]).toEqual(['512', '64', '64'])
+  expect([isSettingEnabled({}, 'kvm'), isSettingEnabled({}, 'ciupgrade'), isSettingEnabled({}, 'onboot')]).toEqual([
+    true,
+    true,
+    false,
+  ])
+  expect([isSettingEnabled({ kvm: 'no' }, 'kvm'), isSettingEnabled({ onboot: 'yes' }, 'onboot')]).toEqual([false, true])
+  expect([
+    configuredMemoryMib({}),
+    configuredMemoryMib({ memory: '64' }),
+    configuredMemoryMib({ memory: 'current=64' }),
+  ]).toEqual(['512', '64', '64'])
   expect(parseStartup('2,up=30')).toEqual({ order: '2', up: '30' })
 })
 

@@ -1,4 +1,4 @@
-import { isOff, isOn, parseProperty } from '../property.ts'
+import { isPveFalse, isPveTrue, parseProperty } from '../property.ts'
 import type { ConfigValues } from './config.ts'
 
 /**
@@ -34,39 +34,39 @@ const defaults = {
 } as const
 type Defaulted = keyof typeof defaults
 
-export const settingOf = (config: ConfigValues, key: Defaulted): string => config[key] ?? defaults[key]
+export const settingOrDefault = (config: ConfigValues, key: Defaulted): string => config[key] ?? defaults[key]
 
 /** Reads a boolean guest setting in any of PVE's spellings, or its default. */
-export const isEnabled = (config: ConfigValues, key: Exclude<Defaulted, 'agent'>): boolean =>
-  isOn(settingOf(config, key))
+export const isSettingEnabled = (config: ConfigValues, key: Exclude<Defaulted, 'agent'>): boolean =>
+  isPveTrue(settingOrDefault(config, key))
 
 export const isOffByDefault = (key: string): boolean =>
-  Object.entries(defaults).some(([name, value]) => name === key && isOff(value))
+  Object.entries(defaults).some(([name, value]) => name === key && isPveFalse(value))
 
 /** Extracts the CPU type from `host`, `cputype=host` or `host,flags=+aes`; null for PVE's default. */
 export const parseCpuType = (line: string | null | undefined): string | null =>
-  withDefaultKey(line ?? '', 'cputype').value || null
+  parseWithDefaultKey(line ?? '', 'cputype').value || null
 
 /** Parses the `agent` setting (`1`, `enabled=1` or `type=isa,enabled=yes`) into its switch and other options. */
 export function parseAgent(line: string | null | undefined): { enabled: boolean; options: ConfigValues } {
-  const { value, options } = withDefaultKey(line ?? '', 'enabled')
-  return { enabled: isOn(value), options }
+  const { value, options } = parseWithDefaultKey(line ?? '', 'enabled')
+  return { enabled: isPveTrue(value), options }
 }
 
-export const agentIsOn = (line: string | null | undefined): boolean => parseAgent(line).enabled
+export const isAgentEnabled = (line: string | null | undefined): boolean => parseAgent(line).enabled
 
 /** A guest's memory in MiB, as a string. Since PVE 8, a VM's memory can also be written as `current=4096`. */
-export const memoryIn = (config: ConfigValues): string =>
-  withDefaultKey(settingOf(config, 'memory'), 'current').value ?? ''
+export const configuredMemoryMib = (config: ConfigValues): string =>
+  parseWithDefaultKey(settingOrDefault(config, 'memory'), 'current').value ?? ''
 
 /** Parses the `startup` setting: `order=1,up=30,down=60` or `1,up=30`. */
 export function parseStartup(line: string | undefined): Partial<Record<'order' | 'up' | 'down', string>> {
-  const { value, options } = withDefaultKey(line ?? '', 'order')
+  const { value, options } = parseWithDefaultKey(line ?? '', 'order')
   return { ...(value !== undefined && { order: value }), ...options }
 }
 
 /** Parses a property string whose default option may be written without its name, at any position. */
-export function withDefaultKey(line: string, name: string): { value: string | undefined; options: ConfigValues } {
+export function parseWithDefaultKey(line: string, name: string): { value: string | undefined; options: ConfigValues } {
   const named = line.split(',').map((part) => (part === '' || part.includes('=') ? part : `${name}=${part}`))
   const { [name]: value, ...options } = parseProperty(named.join(',')).options
   return { value, options }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readConfigText } from './config-text.ts'
+import { parseGuestConfigFile } from './config-text.ts'
 import { isSameGuest } from './identity.ts'
 
 const vm = (name: string, seed: string) => ({
@@ -30,7 +30,7 @@ test.each([
 test("reads the configuration in a backup without its notes, its snapshots and vzdump's additions", () => {
   const text =
     '#name%3A notes\n#qmdump#map:scsi0:drive-scsi0:local-lvm:raw:\nname: web\r\nsmbios1: uuid=1\nscsi0: local-lvm:vm-1-disk-0,size=8G\n\n[before]\nname: older\n'
-  expect(readConfigText(text)).toEqual({
+  expect(parseGuestConfigFile(text)).toEqual({
     name: 'web',
     smbios1: 'uuid=1',
     scsi0: 'local-lvm:vm-1-disk-0,size=8G',

@@ -2,13 +2,13 @@ import { parseProperty } from '../property.ts'
 import type { ConfigValues } from './config.ts'
 import { parseNetworks } from './networks.ts'
 
-export const nameIn = (values: ConfigValues): string | null => values['name'] ?? values['hostname'] ?? null
+export const configuredGuestName = (values: ConfigValues): string | null => values['name'] ?? values['hostname'] ?? null
 
 const uuidOf = ({ smbios1 = '' }: ConfigValues) => parseProperty(smbios1).options['uuid']?.toLowerCase()
 const madeAt = ({ meta = '' }: ConfigValues) => parseProperty(meta).options['ctime']
 
 /** The lines of a configuration that identify a guest. */
-export const identityIn = (values: ConfigValues): ConfigValues =>
+export const guestIdentitySettings = (values: ConfigValues): ConfigValues =>
   Object.fromEntries(Object.entries(values).filter(([key]) => /^(name|hostname|smbios1|meta|net\d+)$/.test(key)))
 
 /**
@@ -19,7 +19,7 @@ export function isSameGuest(one: ConfigValues, other: ConfigValues): boolean | n
   const uuids = [uuidOf(one), uuidOf(other)]
   const macs = [one, other].map((values) => parseNetworks(values).flatMap(({ mac }) => mac ?? []))
   const [own = [], others = []] = macs
-  const hasOneName = nameIn(one) !== null && nameIn(one) === nameIn(other)
+  const hasOneName = configuredGuestName(one) !== null && configuredGuestName(one) === configuredGuestName(other)
   if (uuids[0] !== undefined && uuids[0] === uuids[1]) return true
   if (own.some((mac) => others.includes(mac))) return true
   // A guest that was deliberately given a new identity still has its name and creation time.

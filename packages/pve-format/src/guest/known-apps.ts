@@ -46,7 +46,7 @@ const pages: Readonly<Record<string, string>> = {
 }
 
 /** The usual page of the application that a guest is named after, such as `pi-hole2`; `*` stands for its address. */
-export function usualWebPage(name: string): string | null {
+export function defaultAppUrl(name: string): string | null {
   const words = (name.split('.')[0] ?? '').toLowerCase().split('-')
   // The database of an application has no page.
   if (words.some((word) => /^(db|database|postgres|redis)$/.test(word))) return null

@@ -1,8 +1,8 @@
 import { parseProperty } from '../property.ts'
-import { numbered, type ConfigValues } from './config.ts'
+import { sortedNumberedKeys, type ConfigValues } from './config.ts'
 
 /** One network card of a guest. */
-export type Network = {
+export type GuestNetworkCard = {
   /** net0 … */
   key: string
   /** virtio, e1000 …; veth in containers. null if it is missing. */
@@ -16,7 +16,7 @@ export type Network = {
 export const isNetworkKey = (key: string): boolean => /^net\d+$/.test(key)
 const macAddress = /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i
 
-export function parseNetwork(key: string, text: string): Network {
+export function parseNetwork(key: string, text: string): GuestNetworkCard {
   const { first, options } = parseProperty(text)
   // In a VM, the model is the key of the MAC address (virtio=BC:24:…); a container has the key hwaddr.
   const model = Object.keys(options).find((name) => name !== 'hwaddr' && macAddress.test(options[name] ?? ''))
@@ -30,5 +30,5 @@ export function parseNetwork(key: string, text: string): Network {
   }
 }
 
-export const parseNetworks = (values: ConfigValues): Network[] =>
-  numbered(values, /^net\d+$/).map((key) => parseNetwork(key, values[key] ?? ''))
+export const parseNetworks = (values: ConfigValues): GuestNetworkCard[] =>
+  sortedNumberedKeys(values, /^net\d+$/).map((key) => parseNetwork(key, values[key] ?? ''))

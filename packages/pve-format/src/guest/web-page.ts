@@ -1,4 +1,4 @@
-import { isPrivateAddress, plainAddress } from '../addresses.ts'
+import { isPrivateAddress, normalizeAddress } from '../addresses.ts'
 
 type Url = Record<'href' | 'hostname' | 'port' | 'pathname' | 'username' | 'password', string>
 /** Browsers and Node both have `URL`, but this package uses the type definitions of neither. */
@@ -7,7 +7,7 @@ declare const URL: { new (text: string): Url; canParse(text: string): boolean }
 const longest = 500
 
 /** Normalizes a link. Returns null unless it is http or https and has no user name or password. */
-export function toWebPage(text: string): string | null {
+export function normalizeWebPageUrl(text: string): string | null {
   if (!/^https?:\/\/[^\s/\\]\S*$/i.test(text) || !URL.canParse(text)) return null
   const url = new URL(text)
   return url.username === '' && url.password === '' && url.href.length <= longest ? url.href : null
@@ -17,10 +17,10 @@ export function toWebPage(text: string): string | null {
 const ownLine = /^Web page: <([^\s<>]*)>(?=[ \t\r]*$)/m
 
 /** Finds the "Web page:" link in a guest's notes, whether Steward or a user wrote it. */
-export const webPageIn = (notes: string): string | null => toWebPage(ownLine.exec(notes)?.[1] ?? '')
+export const findWebPageInNotes = (notes: string): string | null => normalizeWebPageUrl(ownLine.exec(notes)?.[1] ?? '')
 
 /** Sets or removes the web page link in a guest's notes, and leaves the rest unchanged. */
-export function withWebPage(notes: string, link: string | null): string {
+export function setWebPageInNotes(notes: string, link: string | null): string {
   const line = `Web page: <${link}>`
   const found = ownLine.exec(notes)
   if (!found) {
@@ -32,7 +32,7 @@ export function withWebPage(notes: string, link: string | null): string {
   if (link !== null) return `${before}${line}${after}`
   const rest = after.replace(/^[ \t\r]*\n?/, '')
   // Repeat, because a second link line would otherwise take the place of the removed one.
-  return withWebPage(rest === '' ? before.replace(/\n\n?$/, '') : `${before}${rest}`, null)
+  return setWebPageInNotes(rest === '' ? before.replace(/\n\n?$/, '') : `${before}${rest}`, null)
 }
 
 const anyLink = /https?:\/\/[^\s<>"'`)|*，。；）、]+/gi
@@ -43,9 +43,9 @@ const projectSite =
   /^(www|docs?|wiki|forums?|community|help|support|hub|gist|raw|cdn|img|downloads?|cloud-images|blog|pve|pbs|en|zh)\.|\.(github|gitlab|readthedocs|gitbook)\.io$|\.(github|githubusercontent|google|microsoft|proxmox|ubuntu)\.com$|\.debian\.org$/
 
 /** The link in a guest's notes that most likely leads to the guest itself. */
-export function likelyWebPage(notes: string, name: string): string | null {
+export function guessWebPageFromNotes(notes: string, name: string): string | null {
   const links = [...notes.matchAll(anyLink)].flatMap(({ 0: text, index }) => {
-    const link = toWebPage(text.replace(/[.,;:!?\]]+$/, ''))
+    const link = normalizeWebPageUrl(text.replace(/[.,;:!?\]]+$/, ''))
     const isImage = /(src=["']?|!\[[^\]]*\]\()$/i.test(notes.slice(Math.max(0, index - 100), index))
     const score = link === null || isImage ? 0 : scoreOf(new URL(link), name.toLowerCase())
     return score > 0 ? [{ link, score }] : []
@@ -59,7 +59,7 @@ export function likelyWebPage(notes: string, name: string): string | null {
  */
 function scoreOf({ hostname, pathname, port }: Url, name: string): number {
   if (file.test(pathname) || /^(localhost|127\.|0\.0\.0\.0|\[::1?\])/.test(hostname)) return 0
-  if (plainAddress(hostname) !== null) return isPrivateAddress(hostname) || port !== '' ? 2 : 1
+  if (normalizeAddress(hostname) !== null) return isPrivateAddress(hostname) || port !== '' ? 2 : 1
   const labels = hostname.split('.')
   const isNamed = labels[0] === name.split('.')[0]
   if (homeName.test(hostname)) return isNamed ? 4 : 2

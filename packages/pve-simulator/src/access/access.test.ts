@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { testBench, type TestBench } from '../testing/bench.ts'
-import { ottoCodes, ottoSecret } from '../world/accounts.ts'
-import { totpAt } from './totp.ts'
+import { demoRecoveryCodes, demoTotpSecret } from '../world/accounts.ts'
+import { totpCodeAt } from './totp.ts'
 
 let bench: TestBench
 beforeAll(async () => {
@@ -74,7 +74,7 @@ describe('signing in', () => {
 })
 
 describe('the second factor', () => {
-  const code = (): string => totpAt(ottoSecret, Math.floor(bench.world.seconds() / 30))
+  const code = (): string => totpCodeAt(demoTotpSecret, Math.floor(bench.world.seconds() / 30))
 
   it('returns a partial ticket that is valid for nothing else', async () => {
     const { data } = await bench.login('otto@pve')
@@ -94,8 +94,8 @@ describe('the second factor', () => {
     const good = code()
     expect((await answer(`totp:${good}`)).data).toHaveProperty('cap')
     expect((await answer(`totp:${good}`)).status).toBe(401)
-    expect((await answer(`recovery:${ottoCodes[0] ?? ''}`)).status).toBe(200)
-    expect((await answer(`recovery:${ottoCodes[0] ?? ''}`)).status).toBe(401)
+    expect((await answer(`recovery:${demoRecoveryCodes[0] ?? ''}`)).status).toBe(200)
+    expect((await answer(`recovery:${demoRecoveryCodes[0] ?? ''}`)).status).toBe(401)
   })
 })
 

@@ -1,12 +1,12 @@
-import type { Call } from '../protocol/context.ts'
-import { badParams, denied, failure } from '../protocol/errors.ts'
+import type { ApiCall } from '../protocol/context.ts'
+import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
 import type { Config } from '../world/guest.ts'
 
 /**
  * Throws unless the caller has privileges on the guest. A new guest inherits them from the pool in which it is created
  * (pve-access-control: src/PVE/RPCEnvironment.pm, check_vm_perm).
  */
-export function needOnGuest(call: Call, ...privileges: string[]): void {
+export function requireGuestPrivileges(call: ApiCall, ...privileges: string[]): void {
   const pool = call.text('pool')
   const path = `/vms/${call.vmid}`
   if (pool !== undefined && privileges.every((one) => call.may(`/pool/${pool}`, one))) return
@@ -20,10 +20,10 @@ const ownerOf = (volid: string): number | undefined => {
 }
 
 /** Checks access to an existing volume (pve-storage: src/PVE/Storage.pm, check_volume_access). */
-export function needVolume(call: Call, volid: string): void {
+export function requireVolumeAccess(call: ApiCall, volid: string): void {
   const [id, name = ''] = volid.split(/:(.*)/)
   if (!volid.includes(':')) {
-    if (call.authid !== 'root@pam') throw failure('Only root can pass arbitrary filesystem paths.')
+    if (call.authid !== 'root@pam') throw serverError('Only root can pass arbitrary filesystem paths.')
     return
   }
   const path = `/storage/${id}`
@@ -31,12 +31,12 @@ export function needVolume(call: Call, volid: string): void {
   const owner = ownerOf(name)
   if (/^(?:iso|vztmpl|import|snippets)\//.test(name)) {
     if (!call.may(path, 'Datastore.AllocateSpace', 'Datastore.Audit'))
-      throw denied(`${path}, Datastore.AllocateSpace|Datastore.Audit`)
+      throw permissionError(`${path}, Datastore.AllocateSpace|Datastore.Audit`)
   } else if (owner === call.vmid) return
   else if (name.startsWith('backup/') && owner !== undefined) {
     call.need(path, 'Datastore.AllocateSpace')
     call.need(`/vms/${owner}`, 'VM.Backup')
-  } else if (owner === undefined) throw failure(`missing privileges to access ${volid}`)
+  } else if (owner === undefined) throw serverError(`missing privileges to access ${volid}`)
   else {
     call.need(path, 'Datastore.Audit')
     call.need(`/vms/${owner}`, 'VM.Config.Disk')
@@ -47,7 +47,7 @@ export function needVolume(call: Call, volid: string): void {
  * Throws unless the caller may use a network card's bridge (pve-guest-common: src/PVE/GuestHelpers.pm,
  * check_vnet_access).
  */
-export function needBridge(call: Call, card: string): void {
+export function requireBridgeAccess(call: ApiCall, card: string): void {
   const bridge = /(?:^|,)bridge=([^,]+)/.exec(card)?.[1]
   if (bridge === undefined || call.authid === 'root@pam') return
   const zone = call.world.vnets.find(({ vnet }) => vnet === bridge)?.zone ?? 'localnetwork'
@@ -64,11 +64,11 @@ export function needBridge(call: Call, card: string): void {
  * Only root may use a node's device directly; others need a mapping (qemu-server: src/PVE/API2/Qemu.pm, check_usb_perm,
  * check_hostpci_perm).
  */
-export function needDevice(call: Call, key: string, value: string): void {
+export function requireDeviceAccess(call: ApiCall, key: string, value: string): void {
   if (call.authid === 'root@pam') return
   const mapping = /(?:^|,)mapping=([^,]+)/.exec(value)?.[1]
   if (mapping === undefined && !/(?:^|,)(?:host=)?spice(?:,|$)/i.test(value))
-    throw failure(`only root can set '${key}' config for ${key.startsWith('usb') ? 'real' : 'non-mapped'} devices`)
+    throw serverError(`only root can set '${key}' config for ${key.startsWith('usb') ? 'real' : 'non-mapped'} devices`)
   if (mapping !== undefined) call.need(`/mapping/${key.startsWith('usb') ? 'usb' : 'pci'}/${mapping}`, 'Mapping.Use')
 }
 
@@ -94,7 +94,12 @@ const drive = /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate)\d+)$/
  * Throws unless the caller has the privilege that each changed VM setting needs (qemu-server: src/PVE/API2/Qemu.pm,
  * check_vm_modify_config_perm and update_vm_api).
  */
-export function needMachineRights(call: Call, set: Config, removed: readonly string[] = [], before: Config = {}): void {
+export function requireVmConfigPrivileges(
+  call: ApiCall,
+  set: Config,
+  removed: readonly string[] = [],
+  before: Config = {},
+): void {
   for (const key of removed) needMachineRight(call, key, String(before[key] ?? ''))
   for (const [key, value] of Object.entries(set)) {
     if (before[key] !== undefined) needMachineRight(call, key, String(before[key]))
@@ -102,30 +107,30 @@ export function needMachineRights(call: Call, set: Config, removed: readonly str
   }
 }
 
-function needMachineRight(call: Call, key: string, value: string): void {
-  if (key === 'hookscript' && value !== '') throw badParams({ hookscript: `script '${value}' does not exist\n` })
+function needMachineRight(call: ApiCall, key: string, value: string): void {
+  if (key === 'hookscript' && value !== '') throw badParamsError({ hookscript: `script '${value}' does not exist\n` })
   if (call.authid === 'root@pam') return
   if (drive.test(key)) return needDriveRight(call, value)
   if (cloudInit.test(key)) {
     if (!call.may(`/vms/${call.vmid}`, 'VM.Config.Cloudinit', 'VM.Config.Network'))
-      needOnGuest(call, 'VM.Config.Cloudinit')
+      requireGuestPrivileges(call, 'VM.Config.Cloudinit')
     return
   }
   const privilege = ofMachine.find(([, pattern]) => pattern.test(key))?.[0]
-  if (privilege === undefined) throw failure(`only root can set '${key}' config`)
+  if (privilege === undefined) throw serverError(`only root can set '${key}' config`)
   if (/^serial\d+$/.test(key) && value !== '' && value !== 'socket')
-    throw failure(`only root can modify '${key}' config for real devices`)
-  needOnGuest(call, privilege)
+    throw serverError(`only root can modify '${key}' config for real devices`)
+  requireGuestPrivileges(call, privilege)
   if (key === 'startup') call.need('/', 'Sys.Modify')
-  if (/^net\d+$/.test(key)) needBridge(call, value)
-  if (/^(?:usb|hostpci)\d+$/.test(key) && value !== '') needDevice(call, key, value)
+  if (/^net\d+$/.test(key)) requireBridgeAccess(call, value)
+  if (/^(?:usb|hostpci)\d+$/.test(key) && value !== '') requireDeviceAccess(call, key, value)
   if (key === 'vmstatestorage' && value !== '') call.need(`/storage/${value}`, 'Datastore.AllocateSpace')
 }
 
-function needDriveRight(call: Call, value: string): void {
-  if (/cloudinit/.test(value)) needOnGuest(call, 'VM.Config.Cloudinit', 'VM.Config.CDROM')
-  else if (/media=cdrom|^none/.test(value)) needOnGuest(call, 'VM.Config.CDROM')
-  else needOnGuest(call, 'VM.Config.Disk')
+function needDriveRight(call: ApiCall, value: string): void {
+  if (/cloudinit/.test(value)) requireGuestPrivileges(call, 'VM.Config.Cloudinit', 'VM.Config.CDROM')
+  else if (/media=cdrom|^none/.test(value)) requireGuestPrivileges(call, 'VM.Config.CDROM')
+  else requireGuestPrivileges(call, 'VM.Config.Disk')
 }
 
 const ofContainer: readonly (readonly [privilege: string, pattern: RegExp])[] = [
@@ -144,33 +149,36 @@ interface Container {
  * Throws unless the caller has the privilege that each changed container setting needs (pve-container: src/PVE/LXC.pm,
  * check_ct_modify_config_perm).
  */
-export function needContainerRights(
-  call: Call,
+export function requireContainerConfigPrivileges(
+  call: ApiCall,
   set: Config,
   removed: readonly string[],
   { before = {}, unprivileged }: Container,
 ): void {
   if (call.authid === 'root@pam') return
   for (const [key, value] of [...Object.entries(set), ...removed.map((one): [string, null] => [one, null])]) {
-    if (/^dev\d+$/.test(key)) throw denied('configuring device passthrough is only allowed for root@pam')
-    if (key === 'hookscript') throw denied('changing the hookscript is only allowed for root@pam')
+    if (/^dev\d+$/.test(key)) throw permissionError('configuring device passthrough is only allowed for root@pam')
+    if (key === 'hookscript') throw permissionError('changing the hookscript is only allowed for root@pam')
     if (key === 'features') needFeatureRight(call, String(before[key] ?? ''), String(value ?? ''), unprivileged)
-    else needOnGuest(call, ofContainer.find(([, pattern]) => pattern.test(key))?.[0] ?? 'VM.Config.Options')
+    else requireGuestPrivileges(call, ofContainer.find(([, pattern]) => pattern.test(key))?.[0] ?? 'VM.Config.Options')
     if (/^net\d+$/.test(key))
-      for (const card of [before[key], value]) if (card !== null && card !== undefined) needBridge(call, String(card))
+      for (const card of [before[key], value])
+        if (card !== null && card !== undefined) requireBridgeAccess(call, String(card))
     if (/^mp\d+$/.test(key) && /^(?:volume=)?\//.test(String(value ?? '')))
-      throw denied('mount point type bind is only allowed for root@pam')
+      throw permissionError('mount point type bind is only allowed for root@pam')
   }
 }
 
-function needFeatureRight(call: Call, before: string, after: string, unprivileged: boolean): void {
-  if (!unprivileged) throw denied('changing feature flags for privileged container is only allowed for root@pam')
+function needFeatureRight(call: ApiCall, before: string, after: string, unprivileged: boolean): void {
+  if (!unprivileged)
+    throw permissionError('changing feature flags for privileged container is only allowed for root@pam')
   const rest = (text: string) =>
     text
       .split(',')
       .filter((part) => part !== '' && !part.startsWith('nesting='))
       .toSorted()
       .join(',')
-  if (rest(before) !== rest(after)) throw denied('changing feature flags (except nesting) is only allowed for root@pam')
-  if (before !== after) needOnGuest(call, 'VM.Allocate')
+  if (rest(before) !== rest(after))
+    throw permissionError('changing feature flags (except nesting) is only allowed for root@pam')
+  if (before !== after) requireGuestPrivileges(call, 'VM.Allocate')
 }

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 export type OpenIdAccount = { sub: string; preferred_username: string; email: string }
 
 /** The demo's OpenID users, who sign in by clicking their name. */
-export const demoPeople: readonly OpenIdAccount[] = [
+export const demoOpenIdAccounts: readonly OpenIdAccount[] = [
   { sub: '1001', preferred_username: 'lena', email: 'lena@home.example' },
   { sub: '1002', preferred_username: 'noah', email: 'noah@home.example' },
 ]
@@ -26,7 +26,7 @@ export class OpenIdProvider {
   /** Allowed redirect addresses; null allows any. */
   redirects: readonly string[] | null
 
-  constructor(accounts = demoPeople, redirects: readonly string[] | null = null) {
+  constructor(accounts = demoOpenIdAccounts, redirects: readonly string[] | null = null) {
     this.#accounts = accounts
     this.redirects = redirects
     this.#server = createServer((request, response) => {

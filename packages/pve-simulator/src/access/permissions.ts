@@ -1,5 +1,5 @@
-import { denied } from '../protocol/errors.ts'
-import { ownerOf, tokenIdOf, type AccessStore, type Acl } from './store.ts'
+import { permissionError } from '../protocol/errors.ts'
+import { tokenOwnerOf, tokenIdOf, type AccessStore, type Acl } from './store.ts'
 
 /** Maps each privilege held to whether it propagates to subpaths. */
 export type Privileges = ReadonlyMap<string, boolean>
@@ -38,7 +38,7 @@ export class Permissions {
   }
 
   need(authid: string, path: string, privilege: string): void {
-    if (!this.has(authid, path, privilege)) throw denied(`${path}, ${privilege}`)
+    if (!this.has(authid, path, privilege)) throw permissionError(`${path}, ${privilege}`)
   }
 
   #refresh(): void {
@@ -52,7 +52,7 @@ export class Permissions {
   }
 
   #evaluate(authid: string, path: string): Privileges {
-    const owner = ownerOf(authid)
+    const owner = tokenOwnerOf(authid)
     const tokenId = tokenIdOf(authid)
     const user = this.#store.users.get(owner)
     if (!user?.enable) return nothing

@@ -108,5 +108,5 @@ export class AccessStore {
 }
 
 /** The user who owns a token: `lena@pve` for `lena@pve!reading`. */
-export const ownerOf = (authid: string): string => authid.split('!')[0] ?? authid
+export const tokenOwnerOf = (authid: string): string => authid.split('!')[0] ?? authid
 export const tokenIdOf = (authid: string): string | undefined => authid.split('!')[1]

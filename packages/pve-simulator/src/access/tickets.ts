@@ -36,7 +36,7 @@ export function makeTicket(user: string, seconds: number, keys: string, secret =
 /**
  * Returns the user of a valid ticket. `secret` binds a partial ticket to the user whose second factor is still missing.
  */
-export function readTicket(ticket: string, now: number, keys: string, secret = ''): string | undefined {
+export function verifyTicket(ticket: string, now: number, keys: string, secret = ''): string | undefined {
   const [plain, signature] = ticket.split('::')
   if (plain === undefined || signature === undefined || !isSigned(plain + secret, signature, keys)) return undefined
   const [, user, time] = /^PVE:(.+):([0-9A-F]{8})$/.exec(plain) ?? []
@@ -45,7 +45,7 @@ export function readTicket(ticket: string, now: number, keys: string, secret = '
   return age > ticketLife || age < -clockGrace ? undefined : user
 }
 
-export function makeCsrf(user: string, seconds: number, keys: string): string {
+export function makeCsrfToken(user: string, seconds: number, keys: string): string {
   const time = hexTime(seconds)
   return `${time}:${csrfHash(user, time, keys)}`
 }
@@ -53,7 +53,7 @@ export function makeCsrf(user: string, seconds: number, keys: string): string {
 const csrfHash = (user: string, time: string, keys: string): string =>
   createHmac('sha256', processKey).update(`csrf ${keys} ${time}:${user}`).digest('base64').replace(/=+$/, '')
 
-export function isCsrf(token: string | undefined, user: string, now: number, keys: string): boolean {
+export function isValidCsrfToken(token: string | undefined, user: string, now: number, keys: string): boolean {
   const [time = '', hash = ''] = token?.split(':') ?? []
   const age = now - Number.parseInt(time, 16)
   return hash === csrfHash(user, time, keys) && age <= ticketLife && age >= -clockGrace

@@ -11,7 +11,7 @@ function fromBase32(text: string): Buffer {
 }
 
 /** Computes a TOTP code as PVE enrolls it: RFC 6238 with SHA-1, six digits and 30 s steps. */
-export function totpAt(secret: string, step: number): string {
+export function totpCodeAt(secret: string, step: number): string {
   const counter = Buffer.alloc(8)
   counter.writeBigUInt64BE(BigInt(step))
   const digest = createHmac('sha1', fromBase32(secret)).update(counter).digest()
@@ -20,7 +20,7 @@ export function totpAt(secret: string, step: number): string {
 }
 
 /** Finds the time step for which a TOTP code is valid. The previous and next steps are accepted too. */
-export function totpStep(secret: string, code: string, seconds: number): number | undefined {
+export function findTotpStep(secret: string, code: string, seconds: number): number | undefined {
   const now = Math.floor(seconds / 30)
-  return [now, now - 1, now + 1].find((step) => totpAt(secret, step) === code)
+  return [now, now - 1, now + 1].find((step) => totpCodeAt(secret, step) === code)
 }

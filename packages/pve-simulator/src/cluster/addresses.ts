@@ -1,4 +1,4 @@
-import { failure, type ApiError } from '../protocol/errors.ts'
+import { serverError, type ApiError } from '../protocol/errors.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
@@ -17,8 +17,8 @@ export function learnAddresses(node: Node): void {
   for (const name of node.members) seenSinceBoot.get(node)?.add(name)
 }
 
-export const lookupFailure = (name: string): ApiError =>
-  failure(
+export const hostLookupError = (name: string): ApiError =>
+  serverError(
     `hostname lookup '${name}' failed - failed to get address info for: ${name}: Temporary failure in name resolution`,
   )
 
@@ -26,6 +26,6 @@ export const lookupFailure = (name: string): ApiError =>
  * Throws if a node's address cannot be resolved. pmxcfs only has the addresses of nodes that it has seen; for others
  * PVE asks the resolver (pve-cluster: src/PVE/Cluster.pm, remote_node_ip).
  */
-export function needAddress(world: World, viewer: Node, name: string): void {
-  if (withoutDns.has(world) && seenSinceBoot.get(viewer)?.has(name) === false) throw lookupFailure(name)
+export function requireResolvableNode(world: World, viewer: Node, name: string): void {
+  if (withoutDns.has(world) && seenSinceBoot.get(viewer)?.has(name) === false) throw hostLookupError(name)
 }

@@ -1,16 +1,16 @@
+import { handleGuestExit } from '../guests/power.ts'
+import { startGuest } from '../guests/start.ts'
 import { logBoot } from '../journal/events.ts'
-import { start } from '../guests/start.ts'
-import { publish } from '../stats/publish.ts'
-import type { Worker } from '../tasks/task.ts'
+import { publishNodeMetrics } from '../stats/publish.ts'
+import type { TaskWorker } from '../tasks/task.ts'
 import { isRunning, isTemplate } from '../world/guest.ts'
-import { processEnds } from '../guests/power.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { forgetAddresses } from './addresses.ts'
-import { membershipChanges } from './membership.ts'
+import { scheduleMembershipUpdate } from './membership.ts'
 import { isReinstalled } from './reinstall.ts'
 
-export interface StartAll {
+export interface StartAllOptions {
   readonly force: boolean
   readonly vmids: readonly number[]
   readonly authid: string
@@ -20,7 +20,12 @@ export interface StartAll {
  * The `startall` task: waits for quorum, clears the locks of interrupted backups, then starts the guests one by one
  * (pve-manager: PVE/API2/Nodes.pm).
  */
-export async function startAllBody(world: World, node: Node, worker: Worker, wish: StartAll): Promise<void> {
+export async function runStartAllTask(
+  world: World,
+  node: Node,
+  worker: TaskWorker,
+  wish: StartAllOptions,
+): Promise<void> {
   if (!world.isWritable(node)) {
     worker.log('waiting for quorum ...')
     while (!world.isWritable(node)) await worker.sleep(1)
@@ -32,7 +37,7 @@ export async function startAllBody(world: World, node: Node, worker: Worker, wis
     worker.log(`Starting ${guest.type === 'lxc' ? 'CT' : 'VM'} ${guest.vmid}`)
     const type = guest.type === 'lxc' ? 'vzstart' : 'qmstart'
     const upid = world.tasks.start({ node: node.name, type, id: String(guest.vmid), authid: wish.authid }, (starter) =>
-      start(world, guest, starter),
+      startGuest(world, guest, starter),
     )
     const task = world.tasks.byUpid.get(upid)
     await worker.until(() => task?.endtime !== undefined, 300)
@@ -50,7 +55,7 @@ export function powerOff(world: World, node: Node): void {
   node.lostAt = world.now()
   node.apiOpen = false
   for (const guest of world.guestsOn(node.name)) {
-    processEnds(world, guest)
+    handleGuestExit(world, guest)
     while (guest.flock.owner) guest.flock.forget(guest.flock.owner)
   }
   world.tasks.losePower(node.name)
@@ -59,7 +64,7 @@ export function powerOff(world: World, node: Node): void {
   node.waitingCalls.length = 0
   node.heard.clear()
   world.onNodeChange(node)
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
 }
 
 /**
@@ -85,7 +90,7 @@ export function powerOn(world: World, node: Node): void {
     node.corosyncVersion = undefined
     for (const [name, state] of node.services) if (state === 'failed') node.services.set(name, 'running')
     world.tasks.boot(node.name)
-    membershipChanges(world)
+    scheduleMembershipUpdate(world)
     world.scheduler.after(5, () => openWhenQuorate(world, node, 80))
   })
 }
@@ -101,9 +106,9 @@ function openWhenQuorate(world: World, node: Node, left: number): void {
   // The guests that the cluster lists under a reinstalled node's name belong to the old installation.
   if (isReinstalled(node)) return
   removeBackupLocks(world, node)
-  publish(world, node)
+  publishNodeMetrics(world, node)
   world.tasks.start({ node: node.name, type: 'startall', id: '', authid: 'root@pam' }, (worker) =>
-    startAllBody(world, node, worker, { force: false, vmids: [], authid: 'root@pam' }),
+    runStartAllTask(world, node, worker, { force: false, vmids: [], authid: 'root@pam' }),
   )
 }
 
@@ -114,8 +119,8 @@ function removeBackupLocks(world: World, node: Node): void {
   world.touch()
 }
 
-export function hang(world: World, node: Node, hung: boolean): void {
+export function setNodeHung(world: World, node: Node, hung: boolean): void {
   node.hung = hung
   node.lostAt = hung ? world.now() : 0
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
 }

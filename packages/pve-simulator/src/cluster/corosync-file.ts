@@ -2,7 +2,7 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
 /** Renders corosync.conf as PVE writes it (pve-cluster: src/PVE/Corosync.pm). */
-export function corosyncText(world: World): string {
+export function renderCorosyncConf(world: World): string {
   const nodes = world
     .members()
     .map(

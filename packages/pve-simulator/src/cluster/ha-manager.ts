@@ -1,10 +1,10 @@
 import { takeFlock } from '../guests/files.ts'
-import { migrateBody } from '../guests/migrate.ts'
-import { shutDownContainer, shutDownMachine } from '../guests/power.ts'
-import { start } from '../guests/start.ts'
+import { runMigrationTask } from '../guests/migrate.ts'
+import { shutDownContainer, shutDownVm } from '../guests/power.ts'
+import { startGuest } from '../guests/start.ts'
 import type { TaskBody } from '../tasks/task.ts'
 import { isRunning, type Guest } from '../world/guest.ts'
-import { runs, type Node } from '../world/node.ts'
+import { isServiceRunning, type Node } from '../world/node.ts'
 import type { HaService, World } from '../world/world.ts'
 import { powerOff, powerOn } from './boot.ts'
 
@@ -25,7 +25,9 @@ export function startHa(world: World): void {
 }
 
 const master = (world: World): Node | undefined =>
-  world.members().find((node) => node.quorate && runs(node, 'pve-ha-crm') && runs(node, 'corosync'))
+  world
+    .members()
+    .find((node) => node.quorate && isServiceRunning(node, 'pve-ha-crm') && isServiceRunning(node, 'corosync'))
 
 function become(world: World, service: HaService, crm: string): void {
   if (service.crm === crm) return
@@ -82,7 +84,7 @@ function returnFromMaintenance(world: World, service: HaService, guest: Guest): 
 function leaveMaintenance(world: World, node: Node, service: HaService): void {
   const other = world
     .members()
-    .find((node) => node.name !== service.node && !node.maintenance && runs(node, 'corosync'))
+    .find((node) => node.name !== service.node && !node.maintenance && isServiceRunning(node, 'corosync'))
   // The local agent must first confirm the maintenance mode.
   if (world.age(node.maintenanceSince) < 15) return
   if (!other || service.request !== 'started') return
@@ -131,7 +133,7 @@ function act(world: World, service: HaService): void {
     !guest ||
     !node ||
     guest.node !== node.name ||
-    !runs(node, 'pve-ha-lrm') ||
+    !isServiceRunning(node, 'pve-ha-lrm') ||
     !node.quorate ||
     isBusy(world, service)
   )
@@ -153,7 +155,7 @@ function work(world: World, service: HaService, guest: Guest, what: 'start' | 's
   const type = what === 'migrate' ? (lxc ? 'vzmigrate' : 'qmigrate') : `${lxc ? 'vz' : 'qm'}${what}`
   const body: TaskBody = async (worker) => {
     try {
-      if (what === 'start') await start(world, guest, worker, true)
+      if (what === 'start') await startGuest(world, guest, worker, true)
       else if (what === 'shutdown') await forcedShutdown(world, service, guest, worker)
       else await moveService(world, service, guest, worker)
       service.failures = 0
@@ -175,9 +177,7 @@ const forcedShutdown: (
   worker.log('task started by HA resource agent')
   await takeFlock(worker, guest)
   const wish = { seconds: service.timeout ?? 60, force: true }
-  await (guest.type === 'lxc'
-    ? shutDownContainer(world, guest, worker, wish)
-    : shutDownMachine(world, guest, worker, wish))
+  await (guest.type === 'lxc' ? shutDownContainer(world, guest, worker, wish) : shutDownVm(world, guest, worker, wish))
 }
 
 const moveService: (
@@ -188,7 +188,7 @@ const moveService: (
 ) => Promise<void> = async (world, service, guest, worker) => {
   worker.log('task started by HA resource agent')
   const target = service.target ?? guest.node
-  await migrateBody(world, guest, worker, { target, online: true, withLocalDisks: true })
+  await runMigrationTask(world, guest, worker, { target, online: true, withLocalDisks: true })
   service.target = undefined
   service.node = guest.node
   become(world, service, service.request === 'started' ? 'started' : 'request_stop')

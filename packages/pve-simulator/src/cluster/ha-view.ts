@@ -1,5 +1,5 @@
-import { runs, type Node } from '../world/node.ts'
 import type { Guest } from '../world/guest.ts'
+import { isServiceRunning, type Node } from '../world/node.ts'
 import type { HaService, World } from '../world/world.ts'
 
 /**
@@ -8,11 +8,11 @@ import type { HaService, World } from '../world/world.ts'
  */
 export function hastateOf(world: World, guest: Guest): string | undefined {
   const service = world.haManaged(guest)
-  return service && shownState(service)
+  return service && displayedHaState(service)
 }
 
 /** Shows the requested state until the manager has processed the change. */
-export function shownState(service: HaService): string {
+export function displayedHaState(service: HaService): string {
   if (service.request === 'ignored') return 'ignored'
   if (service.crm === 'queued') return service.request
   return service.crm
@@ -21,5 +21,5 @@ export function shownState(service: HaService): string {
 export function nodeHastate(world: World, node: Node): string | undefined {
   if (![...world.services.values()].some((service) => service.crm !== 'queued')) return undefined
   if (node.maintenance) return 'maintenance'
-  return runs(node, 'corosync') ? 'online' : 'unknown'
+  return isServiceRunning(node, 'corosync') ? 'online' : 'unknown'
 }

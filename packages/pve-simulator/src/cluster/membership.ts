@@ -1,5 +1,5 @@
-import { logMembers } from '../journal/events.ts'
-import { isUp, runs, type Node } from '../world/node.ts'
+import { logMembershipChange } from '../journal/events.ts'
+import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { learnAddresses } from './addresses.ts'
 
@@ -7,11 +7,11 @@ import { learnAddresses } from './addresses.ts'
 const detection = 4.5
 
 /** Call this after a change of power, network or corosync. Each node notices it later, in its own view. */
-export function membershipChanges(world: World): void {
-  world.scheduler.after(detection, () => settleMembership(world))
+export function scheduleMembershipUpdate(world: World): void {
+  world.scheduler.after(detection, () => updateMembershipNow(world))
 }
 
-export function settleMembership(world: World): void {
+export function updateMembershipNow(world: World): void {
   for (const node of world.nodes.values()) settleNode(world, node)
 }
 
@@ -25,7 +25,7 @@ function settleNode(world: World, node: Node): void {
     node.shownQuorate = alone
     return
   }
-  if (!runs(node, 'corosync')) {
+  if (!isServiceRunning(node, 'corosync')) {
     // pmxcfs loses its quorum but keeps the last list of members.
     node.quorate = false
     node.shownQuorate = false
@@ -43,7 +43,7 @@ function settleNode(world: World, node: Node): void {
   node.quorate = hasQuorum(world, node, present)
   if (changed) {
     node.shownQuorate = node.quorate
-    logMembers(world, node, before)
+    logMembershipChange(world, node, before)
   }
   if (node.quorate) node.corosyncShared = undefined
 }
@@ -61,9 +61,9 @@ function shareState(world: World, node: Node, name: string): void {
  * Call this when the votes changed but the members did not. Corosync knows immediately, while /cluster/status still
  * shows the old state.
  */
-export function votesChange(world: World): void {
+export function applyVoteChange(world: World): void {
   for (const node of world.nodes.values()) {
-    if (!isUp(node) || !node.member || !runs(node, 'corosync')) continue
+    if (!isUp(node) || !node.member || !isServiceRunning(node, 'corosync')) continue
     node.quorate = hasQuorum(
       world,
       node,
@@ -75,8 +75,8 @@ export function votesChange(world: World): void {
 /**
  * Call this after corosync.conf was written (delnode, join, QDevice), which also reloads the API's cluster information.
  */
-export function configurationChanges(world: World): void {
-  votesChange(world)
+export function applyCorosyncConfigChange(world: World): void {
+  applyVoteChange(world)
   for (const node of world.nodes.values()) node.shownQuorate = node.quorate
 }
 
@@ -113,7 +113,7 @@ function qdeviceVotes(world: World): number {
 function hasQdeviceVote(world: World, node: Node, present: readonly Node[]): boolean {
   const qdevice = world.cluster?.qdevice
   if (!qdevice?.connected || qdevice.stoppedOn.has(node.name)) return false
-  const alive = world.members().filter((one) => runs(one, 'corosync'))
+  const alive = world.members().filter((one) => isServiceRunning(one, 'corosync'))
   const largest = Math.max(...alive.map((one) => alive.filter((other) => world.hears(one, other)).length))
   if (present.length < largest) return false
   const lowest = alive.toSorted((a, b) => a.id - b.id)[0]

@@ -8,13 +8,13 @@ const reinstalled = new WeakSet<Node>()
 
 export const isReinstalled = (node: Node): boolean => reinstalled.has(node)
 
-export const noteJoined = (node: Node): void => void reinstalled.delete(node)
+export const markNodeJoined = (node: Node): void => void reinstalled.delete(node)
 
 /**
  * Installs a fresh PVE with the same name and address on a node that is off. It has neither the cluster's keys nor its
  * guests.
  */
-export function reinstall(node: Node): void {
+export function reinstallNode(node: Node): void {
   reinstalled.add(node)
   node.former = undefined
   node.formerGhosts = []

@@ -6,10 +6,10 @@ export interface Latency {
   readonly path?: string | undefined
 }
 
-export type GarbageKind = 'half' | 'huge' | 'large' | 'not-json' | 'html' | 'slow' | 'reset'
+export type InvalidResponseKind = 'half' | 'huge' | 'large' | 'not-json' | 'html' | 'slow' | 'reset'
 
-export interface Garbage {
-  readonly kind: GarbageKind
+export interface InvalidResponse {
+  readonly kind: InvalidResponseKind
   readonly path: string
   readonly node?: string | undefined
   /** The response size for the kind `large`. */
@@ -23,9 +23,9 @@ const fits = (rule: { node?: string | undefined; path?: string | undefined }, no
  * Injects delays and invalid responses that PVE would not send, to test how a client copes. They only happen on
  * request.
  */
-export class Disturbances {
+export class FaultInjector {
   latencies: Latency[] = []
-  garbage: Garbage[] = []
+  garbage: InvalidResponse[] = []
 
   clear(): void {
     this.latencies = []

@@ -1,6 +1,6 @@
-import { drivesOf, lockOf, nameOf } from '../world/guest.ts'
 import { votesOf } from '../cluster/membership.ts'
-import { shownInterfaces } from '../world/interfaces.ts'
+import { drivesOf, lockOf, nameOf } from '../world/guest.ts'
+import { interfacesShownByApi } from '../world/interfaces.ts'
 import type { World } from '../world/world.ts'
 
 /** Dumps the true state of the world, which tests compare with the API's responses. */
@@ -33,7 +33,7 @@ export function dumpWorld(world: World): object {
       hangingStorages: [...node.hanging],
       maintenance: node.maintenance,
       services: Object.fromEntries(node.services),
-      network: shownInterfaces(node),
+      network: interfacesShownByApi(node),
     })),
     guests: [...world.guests.values()].map((guest) => ({
       vmid: guest.vmid,

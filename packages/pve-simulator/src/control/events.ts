@@ -1,36 +1,36 @@
-import { UsageError } from '../usage-error.ts'
 import type { Simulator } from '../simulator.ts'
-import type { GarbageKind } from './disturbances.ts'
-import { numberOf, textOf, type Fields } from './input.ts'
+import { UsageError } from '../usage-error.ts'
+import type { InvalidResponseKind } from './disturbances.ts'
+import { numberField, stringField, type JsonFields } from './input.ts'
 import { worldEvents } from './world-events.ts'
 
-type Event = (simulator: Simulator, body: Fields) => unknown
+type Event = (simulator: Simulator, body: JsonFields) => unknown
 
-const kinds: readonly GarbageKind[] = ['half', 'huge', 'large', 'not-json', 'html', 'slow', 'reset']
+const kinds: readonly InvalidResponseKind[] = ['half', 'huge', 'large', 'not-json', 'html', 'slow', 'reset']
 
 /** Invalid replies and delays that a client must cope with, although PVE does not send them. */
 const clientEvents: Readonly<Record<string, Event>> = {
   latency: ({ disturbances }, body) => {
-    const ms = numberOf(body, 'ms') ?? 0
+    const ms = numberField(body, 'ms') ?? 0
     if (ms === 0) disturbances.latencies = []
-    else disturbances.latencies.push({ ms, node: textOf(body, 'node'), path: textOf(body, 'path') })
+    else disturbances.latencies.push({ ms, node: stringField(body, 'node'), path: stringField(body, 'path') })
   },
-  'ssh-host-key-renew': (simulator, body) => simulator.renewSshKey(textOf(body, 'node') ?? ''),
+  'ssh-host-key-renew': (simulator, body) => simulator.renewSshKey(stringField(body, 'node') ?? ''),
   garbage: ({ disturbances }, body) => {
-    const kind = kinds.find((one) => one === textOf(body, 'kind'))
+    const kind = kinds.find((one) => one === stringField(body, 'kind'))
     if (kind === undefined) disturbances.garbage = []
     else
       disturbances.garbage.push({
         kind,
-        path: textOf(body, 'path') ?? '/',
-        node: textOf(body, 'node'),
-        megabytes: numberOf(body, 'megabytes'),
+        path: stringField(body, 'path') ?? '/',
+        node: stringField(body, 'node'),
+        megabytes: numberField(body, 'megabytes'),
       })
   },
 }
 
-export async function applyEvent(simulator: Simulator, body: Fields): Promise<object> {
-  const type = textOf(body, 'type') ?? ''
+export async function applyEvent(simulator: Simulator, body: JsonFields): Promise<object> {
+  const type = stringField(body, 'type') ?? ''
   const ofClient = clientEvents[type]
   const ofWorld = worldEvents[type]
   if (ofClient) await ofClient(simulator, body)

@@ -1,16 +1,16 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { isPve } from '../options.ts'
-import { UsageError } from '../usage-error.ts'
+import { isSimulatedPveVersion } from '../options.ts'
 import { listen } from '../protocol/ports.ts'
+import { simulatedPrograms } from '../shell/programs.ts'
 import type { Simulator } from '../simulator.ts'
-import { applyEvent } from './events.ts'
+import { UsageError } from '../usage-error.ts'
+import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
 import { dumpWorld } from './dump.ts'
-import { programs } from '../shell/programs.ts'
-import { fieldsOf, listOf, numberOf, textOf, type Fields } from './input.ts'
+import { applyEvent } from './events.ts'
+import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 import { patchWorld } from './patch.ts'
-import { connectOutside, isOutside, serveOutside } from '../vendors/proxy.ts'
 
-type Route = (simulator: Simulator, body: Fields) => unknown
+type Route = (simulator: Simulator, body: JsonFields) => unknown
 
 const routes: Readonly<Record<string, Route>> = {
   'GET /state': (simulator) => ({
@@ -20,7 +20,7 @@ const routes: Readonly<Record<string, Route>> = {
   }),
   'POST /scenario': changeScenario,
   'POST /time/advance': async (simulator, body) => {
-    await simulator.world.scheduler.advance(numberOf(body, 'seconds') ?? 0)
+    await simulator.world.scheduler.advance(numberField(body, 'seconds') ?? 0)
     return { now: simulator.world.now() / 1000 }
   },
   'POST /time/stop': (simulator) => {
@@ -39,39 +39,43 @@ const routes: Readonly<Record<string, Route>> = {
 }
 
 /** Runs a program on behalf of a simulated node's shell. */
-function runProgram(simulator: Simulator, body: Fields): unknown {
-  const node = simulator.world.nodes.get(textOf(body, 'node') ?? '')
-  const program = programs[textOf(body, 'program') ?? '']
+function runProgram(simulator: Simulator, body: JsonFields): unknown {
+  const node = simulator.world.nodes.get(stringField(body, 'node') ?? '')
+  const program = simulatedPrograms[stringField(body, 'program') ?? '']
   if (!node || !program) throw new UsageError('There is no such node or program.')
-  return program(simulator.world, node, listOf(body, 'words').map(String))
+  return program(simulator.world, node, arrayField(body, 'words').map(String))
 }
 
-function changeScenario(simulator: Simulator, body: Fields): Promise<object> {
-  const name = textOf(body, 'name') ?? simulator.world.scenario
+function changeScenario(simulator: Simulator, body: JsonFields): Promise<object> {
+  const name = stringField(body, 'name') ?? simulator.world.scenario
   if (!simulator.scenarios.includes(name)) throw new UsageError(`There is no scenario "${name}".`)
-  const pve = textOf(body, 'pve')
+  const pve = stringField(body, 'pve')
   return simulator.change(name, {
     quiet: body.quiet === true,
-    speed: numberOf(body, 'speed'),
-    pve: pve !== undefined && isPve(pve) ? pve : undefined,
+    speed: numberField(body, 'speed'),
+    pve: pve !== undefined && isSimulatedPveVersion(pve) ? pve : undefined,
   })
 }
 
 /** `world` replaces the world; other fields are written into the current one. */
-async function changeWorld(simulator: Simulator, body: Fields): Promise<object> {
+async function changeWorld(simulator: Simulator, body: JsonFields): Promise<object> {
   if (body.world !== undefined) {
     const { checkWorld } = await import('../world/world-file.ts')
     const description = checkWorld(body.world, 'This world', () => {})
-    const pve = textOf(body, 'pve')
-    const more = { speed: numberOf(body, 'speed'), pve: pve !== undefined && isPve(pve) ? pve : undefined, description }
-    return simulator.change(textOf(body, 'name') ?? 'given', more)
+    const pve = stringField(body, 'pve')
+    const more = {
+      speed: numberField(body, 'speed'),
+      pve: pve !== undefined && isSimulatedPveVersion(pve) ? pve : undefined,
+      description,
+    }
+    return simulator.change(stringField(body, 'name') ?? 'given', more)
   }
   patchWorld(simulator.world, body)
   return { ok: true }
 }
 
 async function serve(simulator: Simulator, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  if (isOutside(request)) return serveOutside(simulator.world, request, response)
+  if (isProxyRequest(request)) return serveProxyRequest(simulator.world, request, response)
   const path = (request.url ?? '').split('?')[0] ?? ''
   const route = routes[`${request.method ?? ''} ${path}`]
   try {
@@ -82,7 +86,7 @@ async function serve(simulator: Simulator, request: IncomingMessage, response: S
       return reply(response, 404, {
         error: `There is no ${request.method ?? ''} ${path}. There are: ${Object.keys(routes).join(', ')}.`,
       })
-    reply(response, 200, await route(simulator, fieldsOf(text === '' ? {} : JSON.parse(text))))
+    reply(response, 200, await route(simulator, jsonFieldsOf(text === '' ? {} : JSON.parse(text))))
   } catch (error) {
     reply(response, error instanceof UsageError || error instanceof SyntaxError ? 400 : 500, {
       error: error instanceof Error ? error.message : String(error),
@@ -98,11 +102,11 @@ function reply(response: ServerResponse, status: number, data: unknown): void {
 /**
  * Starts the control server. It uses plain HTTP on loopback only, because anyone who can reach it controls the world.
  */
-export async function startControl(simulator: Simulator, port: number): Promise<void> {
+export async function startControlServer(simulator: Simulator, port: number): Promise<void> {
   const server = createServer((request, response) => void serve(simulator, request, response))
   // Otherwise a busy client might send its next request into a connection that was just closed.
   server.keepAliveTimeout = 0
-  server.on('connect', (request, socket) => connectOutside(simulator.world, request, socket))
+  server.on('connect', (request, socket) => serveProxyConnect(simulator.world, request, socket))
   try {
     simulator.control = `http://127.0.0.1:${await listen(server, port)}`
   } catch {

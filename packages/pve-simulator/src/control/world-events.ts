@@ -1,36 +1,41 @@
-import { addUsed } from '../world/storage.ts'
 import { removeFromDns } from '../cluster/addresses.ts'
-import { hang, powerOff, powerOn } from '../cluster/boot.ts'
-import { corosyncText } from '../cluster/corosync-file.ts'
-import { configurationChanges, membershipChanges, settleMembership, votesChange } from '../cluster/membership.ts'
-import { reinstall } from '../cluster/reinstall.ts'
-import { removePath } from '../guests/host-paths.ts'
-import { holdFlock, powersItselfOff, processEnds, processStarts } from '../guests/power.ts'
-import { found } from '../handlers/cluster-config.ts'
-import { setService } from '../handlers/node-admin.ts'
-import { plugCard, restoreNetwork, stageInterface } from '../handlers/node-network.ts'
+import { setNodeHung, powerOff, powerOn } from '../cluster/boot.ts'
+import { renderCorosyncConf } from '../cluster/corosync-file.ts'
+import {
+  applyCorosyncConfigChange,
+  scheduleMembershipUpdate,
+  updateMembershipNow,
+  applyVoteChange,
+} from '../cluster/membership.ts'
+import { reinstallNode } from '../cluster/reinstall.ts'
+import { markHostPathMissing } from '../guests/host-paths.ts'
+import { holdFlock, powerOffFromInside, handleGuestExit, handleGuestStart } from '../guests/power.ts'
+import { createCluster } from '../handlers/cluster-config.ts'
+import { setServiceState } from '../handlers/node-admin.ts'
+import { plugInNetworkCard, restoreNetwork, stageInterface } from '../handlers/node-network.ts'
+import { publishNodeMetrics } from '../stats/publish.ts'
 import { UsageError } from '../usage-error.ts'
-import { publish } from '../stats/publish.ts'
-import { vendorTroubles } from '../vendors/troubles.ts'
+import { vendorFaultKinds } from '../vendors/troubles.ts'
 import { makeCeph } from '../world/ceph.ts'
 import { runStates } from '../world/description.ts'
 import { isRunning, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
+import { addUsedBytes } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { fieldsOf, listOf, numberOf, textOf, type Fields } from './input.ts'
+import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 
-export type WorldEvent = (world: World, body: Fields) => unknown
+export type WorldEvent = (world: World, body: JsonFields) => unknown
 
-function nodeOf(world: World, body: Fields): Node {
-  const name = textOf(body, 'node') ?? ''
+function nodeOf(world: World, body: JsonFields): Node {
+  const name = stringField(body, 'node') ?? ''
   const node = world.nodes.get(name)
   if (!node) throw new UsageError(`There is no node "${name}".`)
   return node
 }
 
-function guestOf(world: World, body: Fields): Guest {
-  const guest = world.guests.get(numberOf(body, 'vmid') ?? 0)
+function guestOf(world: World, body: JsonFields): Guest {
+  const guest = world.guests.get(numberField(body, 'vmid') ?? 0)
   if (!guest) throw new UsageError(`There is no guest ${String(body.vmid)}.`)
   return guest
 }
@@ -38,38 +43,38 @@ function guestOf(world: World, body: Fields): Guest {
 const service =
   (name: string, state: 'running' | 'dead'): WorldEvent =>
   (world, body) =>
-    setService(world, nodeOf(world, body), name, state)
+    setServiceState(world, nodeOf(world, body), name, state)
 
-function cutNetwork(world: World, body: Fields): void {
+function cutNetwork(world: World, body: JsonFields): void {
   world.networkGroup.clear()
-  listOf(body, 'groups').forEach((group, index) => {
+  arrayField(body, 'groups').forEach((group, index) => {
     if (Array.isArray(group)) for (const name of group) world.networkGroup.set(String(name), index + 1)
   })
   for (const node of world.nodes.values())
     if (world.networkGroup.size > 0) node.lostAt = node.power === 'on' ? world.now() : node.lostAt
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
 }
 
-function hangStorage(world: World, body: Fields): void {
-  const id = textOf(body, 'storage') ?? ''
+function hangStorage(world: World, body: JsonFields): void {
+  const id = stringField(body, 'storage') ?? ''
   if (!world.storages.has(id)) throw new UsageError(`There is no storage "${id}".`)
-  const only = textOf(body, 'node')
+  const only = stringField(body, 'node')
   for (const node of world.nodes.values()) if (only === undefined || only === node.name) node.hanging.add(id)
 }
 
-function recoverStorage(world: World, body: Fields): void {
-  const id = textOf(body, 'storage')
+function recoverStorage(world: World, body: JsonFields): void {
+  const id = stringField(body, 'storage')
   for (const node of world.nodes.values()) {
     if (id === undefined) node.hanging.clear()
     else node.hanging.delete(id)
-    world.scheduler.after(1, () => publish(world, node))
+    world.scheduler.after(1, () => publishNodeMetrics(world, node))
   }
 }
 
 /** Makes a distribution's download host misbehave. Without `how`, it works normally again. */
-function vendorTrouble(world: World, body: Fields): void {
-  const host = textOf(body, 'host') ?? ''
-  const how = vendorTroubles.find((one) => one === textOf(body, 'how'))
+function vendorTrouble(world: World, body: JsonFields): void {
+  const host = stringField(body, 'host') ?? ''
+  const how = vendorFaultKinds.find((one) => one === stringField(body, 'how'))
   if (how === undefined) world.vendorTroubles.delete(host)
   else world.vendorTroubles.set(host, how)
 }
@@ -78,43 +83,43 @@ function vendorTrouble(world: World, body: Fields): void {
  * Writes these fields into the guest: `state`, `lock` (null removes it), `behaviour`, `agent`, `node`, `disksOn`,
  * `config`.
  */
-function setGuest(world: World, body: Fields): void {
+function setGuest(world: World, body: JsonFields): void {
   const guest = guestOf(world, body)
-  const state = runStates.find((one) => one === textOf(body, 'state'))
-  if (state === 'stopped') processEnds(world, guest)
+  const state = runStates.find((one) => one === stringField(body, 'state'))
+  if (state === 'stopped') handleGuestExit(world, guest)
   else if (state !== undefined) {
-    if (!isRunning(guest)) processStarts(world, guest)
+    if (!isRunning(guest)) handleGuestStart(world, guest)
     guest.state = state
     if (state === 'io-error') guest.failedWrites = 3
   }
   if (body.lock === null) delete guest.config.lock
-  else if (textOf(body, 'lock') !== undefined) guest.config.lock = textOf(body, 'lock') ?? ''
-  for (const [key, value] of Object.entries(fieldsOf(body.config))) {
+  else if (stringField(body, 'lock') !== undefined) guest.config.lock = stringField(body, 'lock') ?? ''
+  for (const [key, value] of Object.entries(jsonFieldsOf(body.config))) {
     if (value === null) delete guest.config[key]
     else if (typeof value === 'string' || typeof value === 'number') guest.config[key] = value
   }
   const behaviours = ['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'] as const
-  guest.behaviour = behaviours.find((one) => one === textOf(body, 'behaviour')) ?? guest.behaviour
-  guest.agent = (['alive', 'refuses', 'dead'] as const).find((one) => one === textOf(body, 'agent')) ?? guest.agent
-  guest.node = textOf(body, 'node') ?? guest.node
-  guest.disksOn = textOf(body, 'disksOn') ?? guest.disksOn
+  guest.behaviour = behaviours.find((one) => one === stringField(body, 'behaviour')) ?? guest.behaviour
+  guest.agent = (['alive', 'refuses', 'dead'] as const).find((one) => one === stringField(body, 'agent')) ?? guest.agent
+  guest.node = stringField(body, 'node') ?? guest.node
+  guest.disksOn = stringField(body, 'disksOn') ?? guest.disksOn
   world.touch()
 }
 
-function startTask(world: World, body: Fields): { upid: string } {
+function startTask(world: World, body: JsonFields): { upid: string } {
   const node = nodeOf(world, body)
-  const seconds = numberOf(body, 'seconds')
-  const endsAs = textOf(body, 'endsAs')
-  const lines = listOf(body, 'log').map(String)
+  const seconds = numberField(body, 'seconds')
+  const endsAs = stringField(body, 'endsAs')
+  const lines = arrayField(body, 'log').map(String)
   const upid = world.tasks.start(
     {
       node: node.name,
-      type: textOf(body, 'taskType') ?? 'qmstart',
-      id: textOf(body, 'id') ?? '',
-      authid: textOf(body, 'user') ?? 'root@pam',
+      type: stringField(body, 'taskType') ?? 'qmstart',
+      id: stringField(body, 'id') ?? '',
+      authid: stringField(body, 'user') ?? 'root@pam',
     },
     async (worker) => {
-      const guest = world.guests.get(Number(textOf(body, 'id')))
+      const guest = world.guests.get(Number(stringField(body, 'id')))
       if (body.holdsLock === true && guest) await worker.lock(guest.flock, '')
       for (const line of lines) worker.log(line)
       if (seconds === undefined) await worker.forever()
@@ -125,10 +130,10 @@ function startTask(world: World, body: Fields): { upid: string } {
   return { upid }
 }
 
-function killTask(world: World, body: Fields): void {
-  const upid = textOf(body, 'upid')
-  const vmid = textOf(body, 'vmid')
-  const type = textOf(body, 'taskType')
+function killTask(world: World, body: JsonFields): void {
+  const upid = stringField(body, 'upid')
+  const vmid = stringField(body, 'vmid')
+  const type = stringField(body, 'taskType')
   const running = [...world.nodes.keys()].flatMap((node) => world.tasks.running(node))
   const chosen = running.filter(
     (task) =>
@@ -140,51 +145,55 @@ function killTask(world: World, body: Fields): void {
 }
 
 /** Simulates `pvecm expected` on a node, which also applies to all nodes that it can reach. */
-function expectVotes(world: World, body: Fields): void {
+function expectVotes(world: World, body: JsonFields): void {
   const node = nodeOf(world, body)
-  const votes = numberOf(body, 'votes')
+  const votes = numberField(body, 'votes')
   for (const other of world.members()) if (world.hears(node, other)) other.expected = votes
   if (!node.member) {
     node.expected = votes
     node.quorate = votes === 1
   }
-  votesChange(world)
+  applyVoteChange(world)
 }
 
 const qdevice =
-  (change: (device: { connected: boolean; stoppedOn: Set<string> }, body: Fields) => void): WorldEvent =>
+  (change: (device: { connected: boolean; stoppedOn: Set<string> }, body: JsonFields) => void): WorldEvent =>
   (world, body) => {
     const device = world.cluster?.qdevice
     if (!device) throw new UsageError('There is no QDevice.')
     change(device, body)
-    votesChange(world)
+    applyVoteChange(world)
   }
 
-function setUpQdevice(world: World, body: Fields): void {
+function setUpQdevice(world: World, body: JsonFields): void {
   if (!world.cluster) throw new UsageError('There is no cluster.')
-  world.cluster.qdevice = { host: textOf(body, 'host') ?? '192.168.1.9:5403', connected: true, stoppedOn: new Set() }
+  world.cluster.qdevice = {
+    host: stringField(body, 'host') ?? '192.168.1.9:5403',
+    connected: true,
+    stoppedOn: new Set(),
+  }
   world.cluster.version += 1
-  votesChange(world)
+  applyVoteChange(world)
 }
 
-function renewCertificate(world: World, body: Fields): void {
+function renewCertificate(world: World, body: JsonFields): void {
   const node = nodeOf(world, body)
   node.certificateSerial += 1
   world.onNodeChange(node)
 }
 
-function revokeToken(world: World, body: Fields): void {
-  const [user = '', token = ''] = (textOf(body, 'token') ?? '').split('!')
+function revokeToken(world: World, body: JsonFields): void {
+  const [user = '', token = ''] = (stringField(body, 'token') ?? '').split('!')
   if (!world.access.users.get(user)?.tokens.delete(token))
     throw new UsageError(`There is no token "${String(body.token)}".`)
   world.access.changed()
 }
 
 /** Removes all permissions of a user, and the user from all groups. */
-function clearAcl(world: World, body: Fields): void {
+function clearAcl(world: World, body: JsonFields): void {
   const { access } = world
-  access.acl = access.acl.filter((entry) => entry.ugid !== textOf(body, 'user'))
-  const user = access.users.get(textOf(body, 'user') ?? '')
+  access.acl = access.acl.filter((entry) => entry.ugid !== stringField(body, 'user'))
+  const user = access.users.get(stringField(body, 'user') ?? '')
   if (!user) throw new UsageError(`There is no user "${String(body.user)}".`)
   user.groups.clear()
   access.changed()
@@ -194,11 +203,11 @@ function clearAcl(world: World, body: Fields): void {
  * Writes a new /etc/pve/corosync.conf. Its votes and second link apply immediately. The main addresses stay, because
  * the API listens there.
  */
-function writeCorosync(world: World, body: Fields): void {
-  const text = textOf(body, 'text') ?? ''
+function writeCorosync(world: World, body: JsonFields): void {
+  const text = stringField(body, 'text') ?? ''
   const version = Number(/config_version: (\d+)/.exec(text)?.[1])
   if (!world.cluster || !(version > world.cluster.version)) return
-  const before = corosyncText(world)
+  const before = renderCorosyncConf(world)
   for (const node of world.members()) if (!node.quorate) node.corosyncShared ??= before
   const running = world.cluster.version
   world.cluster.version = version
@@ -212,14 +221,14 @@ function writeCorosync(world: World, body: Fields): void {
       for (const member of world.members()) member.corosyncVersion ??= running
     node.secondIp = secondIp
   }
-  configurationChanges(world)
+  applyCorosyncConfigChange(world)
 }
 
 /**
  * Simulates a manual repair of a cluster without quorum: corosync first starts everywhere with a new local file, then
  * the cluster's file gets the same text.
  */
-function repairCorosync(world: World, body: Fields): void {
+function repairCorosync(world: World, body: JsonFields): void {
   const { cluster } = world
   if (!cluster) return
   if (cluster.sharedVersion !== undefined) {
@@ -233,12 +242,12 @@ function repairCorosync(world: World, body: Fields): void {
     node.corosyncVersion = undefined
     node.services.set('corosync', 'running')
   }
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
 }
 
 /** Simulates `rm -r /etc/pve/nodes/NAME`, which also deletes the guest configurations in it. */
-function removeFolder(world: World, body: Fields): void {
-  const name = textOf(body, 'node') ?? ''
+function removeFolder(world: World, body: JsonFields): void {
+  const name = stringField(body, 'node') ?? ''
   for (const guest of world.guestsOn(name)) world.guests.delete(guest.vmid)
   world.ghosts.delete(name)
   world.touch()
@@ -255,13 +264,13 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     const node = nodeOf(world, body)
     node.powerCuts += 1
     powerOff(world, node)
-    reinstall(node)
+    reinstallNode(node)
     powerOn(world, node)
   },
-  'directory-remove': (world, body) => removePath(nodeOf(world, body), textOf(body, 'path') ?? ''),
+  'directory-remove': (world, body) => markHostPathMissing(nodeOf(world, body), stringField(body, 'path') ?? ''),
   'dns-remove-nodes': removeFromDns,
-  'node-hang': (world, body) => hang(world, nodeOf(world, body), true),
-  'node-unhang': (world, body) => hang(world, nodeOf(world, body), false),
+  'node-hang': (world, body) => setNodeHung(world, nodeOf(world, body), true),
+  'node-unhang': (world, body) => setNodeHung(world, nodeOf(world, body), false),
   'node-maintenance': (world, body) => {
     nodeOf(world, body).maintenance = body.on !== false
     nodeOf(world, body).maintenanceAsked = true
@@ -274,49 +283,49 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'network-heal': cutNetwork,
   'network-restore': (world, body) => restoreNetwork(world, nodeOf(world, body)),
   'network-stage': (world, body) => {
-    const set = Object.entries(fieldsOf(body.set)).flatMap(([key, value]) =>
+    const set = Object.entries(jsonFieldsOf(body.set)).flatMap(([key, value]) =>
       typeof value === 'string' || typeof value === 'number' ? [[key, value] as const] : [],
     )
-    stageInterface(world, nodeOf(world, body), textOf(body, 'iface') ?? 'vmbr1', Object.fromEntries(set))
+    stageInterface(world, nodeOf(world, body), stringField(body, 'iface') ?? 'vmbr1', Object.fromEntries(set))
   },
-  'card-plug': (world, body) => plugCard(nodeOf(world, body), textOf(body, 'iface') ?? 'enx00e04c680001'),
+  'card-plug': (world, body) => plugInNetworkCard(nodeOf(world, body), stringField(body, 'iface') ?? 'enx00e04c680001'),
   'storage-hang': hangStorage,
   'storage-recover': recoverStorage,
   'storage-set': (world, body) => {
-    const storage = world.storages.get(textOf(body, 'storage') ?? '')
-    if (storage) storage.content = textOf(body, 'content') ?? storage.content
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    if (storage) storage.content = stringField(body, 'content') ?? storage.content
     world.touch()
   },
   'pve-older': (world, body) => {
-    world.older = textOf(body, 'version')
+    world.older = stringField(body, 'version')
     world.touch()
   },
   'root-fill': (world, body) => {
     const node = nodeOf(world, body)
-    node.rootUsed = node.root - (numberOf(body, 'free') ?? 0)
+    node.rootUsed = node.root - (numberField(body, 'free') ?? 0)
   },
   'storage-fill': (world, body) => {
-    const storage = world.storages.get(textOf(body, 'storage') ?? '')
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
     for (const key of storage?.used.keys() ?? [])
-      storage?.used.set(key, Math.floor((storage.total * (numberOf(body, 'percent') ?? 100)) / 100))
+      storage?.used.set(key, Math.floor((storage.total * (numberField(body, 'percent') ?? 100)) / 100))
   },
   // One large disk image fills a shared storage to `percent`. Deleting it frees the space again.
   'storage-fill-with-file': (world, body) => {
-    const storage = world.storages.get(textOf(body, 'storage') ?? '')
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
     if (!storage) return
-    const size = Math.floor((storage.total * (numberOf(body, 'percent') ?? 100)) / 100) - (storage.used.get('') ?? 0)
-    const name = `import/${textOf(body, 'file') ?? ''}`
+    const size = Math.floor((storage.total * (numberField(body, 'percent') ?? 100)) / 100) - (storage.used.get('') ?? 0)
+    const name = `import/${stringField(body, 'file') ?? ''}`
     if (size <= 0 || storage.volumes.some((volume) => volume.name === name)) return
     storage.volumes.push({ name, content: 'import', format: 'raw', size, ctime: world.seconds() })
-    addUsed(storage, '', size)
+    addUsedBytes(storage, '', size)
     world.touch()
   },
   // Writes a snippet as in a shell, on one node or on a shared storage.
   'snippet-write': (world, body) => {
-    const storage = world.storages.get(textOf(body, 'storage') ?? '')
-    const [text, node] = [textOf(body, 'text') ?? '', textOf(body, 'node')]
+    const storage = world.storages.get(stringField(body, 'storage') ?? '')
+    const [text, node] = [stringField(body, 'text') ?? '', stringField(body, 'node')]
     storage?.volumes.push({
-      name: `snippets/${textOf(body, 'file') ?? ''}`,
+      name: `snippets/${stringField(body, 'file') ?? ''}`,
       content: 'snippets',
       format: 'snippet',
       size: Buffer.byteLength(text),
@@ -345,15 +354,15 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'lrm-start': service('pve-ha-lrm', 'running'),
   'quorum-expected': expectVotes,
   'cluster-create': (world, body) => {
-    found(world, nodeOf(world, body), { name: textOf(body, 'name') ?? 'cluster' })
-    settleMembership(world)
+    createCluster(world, nodeOf(world, body), { name: stringField(body, 'name') ?? 'cluster' })
+    updateMembershipNow(world)
   },
   'qdevice-setup': setUpQdevice,
   'qdevice-remove': (world) => {
     if (!world.cluster) throw new UsageError('There is no cluster.')
     world.cluster.qdevice = undefined
     world.cluster.version += 1
-    votesChange(world)
+    applyVoteChange(world)
   },
   'qdevice-disconnect': qdevice((device) => {
     device.connected = false
@@ -361,8 +370,8 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'qdevice-connect': qdevice((device) => {
     device.connected = true
   }),
-  'qdevice-daemon-stop': qdevice((device, body) => device.stoppedOn.add(textOf(body, 'node') ?? '')),
-  'qdevice-daemon-start': qdevice((device, body) => device.stoppedOn.delete(textOf(body, 'node') ?? '')),
+  'qdevice-daemon-stop': qdevice((device, body) => device.stoppedOn.add(stringField(body, 'node') ?? '')),
+  'qdevice-daemon-start': qdevice((device, body) => device.stoppedOn.delete(stringField(body, 'node') ?? '')),
   'firmware-tool-missing': (world, body) => {
     nodeOf(world, body).lacksFirmwareTool = body.on !== false
   },
@@ -373,7 +382,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'corosync-write-alone': repairCorosync,
   // Sets a node's local corosync.conf. Without `text`, it reverts to the cluster's file.
   'corosync-file-set': (world, body) => {
-    nodeOf(world, body).corosyncFile = textOf(body, 'text')
+    nodeOf(world, body).corosyncFile = stringField(body, 'text')
   },
   'network-reload-fail': (world, body) => (nodeOf(world, body).networkReloadFails = true),
   'repositories-away': (world, body) => {
@@ -381,31 +390,37 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   },
   'upgrade-fail': (world, body) => {
     nodeOf(world, body).upgradeFails =
-      textOf(body, 'words') ?? 'E: Sub-process /usr/bin/dpkg returned an error code (1)'
+      stringField(body, 'words') ?? 'E: Sub-process /usr/bin/dpkg returned an error code (1)'
   },
   'packages-upgrade': (world, body) => installUpdates(nodeOf(world, body)),
   'guest-set': setGuest,
-  'guest-power-off-inside': (world, body) => powersItselfOff(world, guestOf(world, body)),
+  'guest-power-off-inside': (world, body) => powerOffFromInside(world, guestOf(world, body)),
   'task-start': startTask,
   'task-kill': killTask,
-  'cfs-lock-take': (world, body) => world.heldLocks.add(textOf(body, 'lock') ?? ''),
-  'cfs-lock-release': (world, body) => world.heldLocks.delete(textOf(body, 'lock') ?? ''),
+  'cfs-lock-take': (world, body) => world.heldLocks.add(stringField(body, 'lock') ?? ''),
+  'cfs-lock-release': (world, body) => world.heldLocks.delete(stringField(body, 'lock') ?? ''),
   // Ceph with six OSDs: a `status` such as HEALTH_WARN, `check` and `message` of a failing check, and `up`, the number
   // of running OSDs.
   'ceph-set': (world, body) => {
-    const check = textOf(body, 'check')
-    const health = (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((one) => one === textOf(body, 'status')) ?? 'HEALTH_OK'
+    const check = stringField(body, 'check')
+    const health =
+      (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((one) => one === stringField(body, 'status')) ?? 'HEALTH_OK'
     const given = {
       health,
       checks: check === undefined ? [] : [check],
       osds: 6,
-      osdsUp: numberOf(body, 'up') ?? 6,
+      osdsUp: numberField(body, 'up') ?? 6,
     } as const
-    world.cephCluster = makeCeph(given, [...world.nodes.keys()], textOf(body, 'message'))
+    world.cephCluster = makeCeph(given, [...world.nodes.keys()], stringField(body, 'message'))
   },
-  'guest-cleanup-wait': (world, body) => holdFlock(world, guestOf(world, body), numberOf(body, 'seconds') ?? 30),
+  'guest-cleanup-wait': (world, body) => holdFlock(world, guestOf(world, body), numberField(body, 'seconds') ?? 30),
   'guest-lock-file-hold': (world, body) =>
-    holdFlock(world, guestOf(world, body), numberOf(body, 'seconds') ?? 3600, textOf(body, 'command') ?? 'flock'),
+    holdFlock(
+      world,
+      guestOf(world, body),
+      numberField(body, 'seconds') ?? 3600,
+      stringField(body, 'command') ?? 'flock',
+    ),
   'certificate-renew': renewCertificate,
   'token-revoke': revokeToken,
   'acl-clear': clearAcl,

@@ -3,7 +3,7 @@ import type { Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 /** The guest configuration stored in a backup. Backups that a scenario describes contain the current configuration. */
-export function archivedIn(world: World, volume: Volume): Config | undefined {
+export function configInBackup(world: World, volume: Volume): Config | undefined {
   const owner = volume.vmid ?? Number(/vzdump-(?:qemu|lxc)-(\d+)-/.exec(volume.name)?.[1])
   return volume.archived ?? world.guests.get(owner)?.config
 }

@@ -1,16 +1,25 @@
-import { agentAnswers, processEnds } from './power.ts'
-import { clearLock, needAll, setLock } from './start.ts'
-import { isFull, lockedText, needDisks } from './files.ts'
-import { hash, uuid } from '../sim/random.ts'
+import { hash, seededUuid } from '../sim/random.ts'
 import { Flock } from '../tasks/flock.ts'
-import { Interrupt, type Worker } from '../tasks/task.ts'
-import { drivesOf, isAgentEnabled, isRunning, lockOf, maxDisk, nameOf, sizeText, type Guest } from '../world/guest.ts'
+import { TaskInterrupt, type TaskWorker } from '../tasks/task.ts'
+import {
+  drivesOf,
+  isAgentEnabled,
+  isRunning,
+  lockOf,
+  bootDiskBytes,
+  nameOf,
+  formatPveSize,
+  type Guest,
+} from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
-import { addUsed, isFileBased, pathOf, volumesOn, type Storage } from '../world/storage.ts'
+import { addUsedBytes, isFileBased, pathOf, volumesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { limitOf, prune, type Keep } from './retention.ts'
+import { isStorageFull, lockedErrorMessage, requireDisksExist } from './files.ts'
+import { isAgentResponsive, handleGuestExit } from './power.ts'
+import { backupLimitOf, backupsToPrune, type RetentionRules } from './retention.ts'
+import { clearLock, requireVmResources, setLock } from './start.ts'
 
-export interface Backup {
+export interface BackupOptions {
   readonly vmids: readonly number[]
   readonly storage: Storage
   readonly mode: string
@@ -22,7 +31,7 @@ export interface Backup {
   readonly packed?: string
   /** Bytes per second. */
   readonly speed: number
-  readonly keep: Keep
+  readonly keep: RetentionRules
   /**
    * Whether older backups are pruned afterwards. If not, the backup fails when the guest has already reached its
    * retention limit.
@@ -35,7 +44,7 @@ const nodeLocks = new WeakMap<Node, Flock>()
 
 const stamp = (world: World): string => new Date(world.now()).toISOString().slice(0, 19).replace('T', ' ')
 
-export async function backupBody(world: World, node: Node, worker: Worker, wish: Backup): Promise<void> {
+export async function runBackupTask(world: World, node: Node, worker: TaskWorker, wish: BackupOptions): Promise<void> {
   const lock = nodeLocks.get(node) ?? new Flock()
   nodeLocks.set(node, lock)
   if (!lock.tryTake(worker)) {
@@ -52,7 +61,7 @@ export async function backupBody(world: World, node: Node, worker: Worker, wish:
       refuseStop(world, guest, wish)
       await backupGuest(world, guest, worker, wish)
     } catch (error) {
-      if (error instanceof Interrupt) {
+      if (error instanceof TaskInterrupt) {
         interrupted(world, guest, worker, error.message)
         throw error
       }
@@ -74,7 +83,7 @@ export async function backupBody(world: World, node: Node, worker: Worker, wish:
   worker.log('INFO: Backup job finished successfully')
 }
 
-function interrupted(world: World, guest: Guest, worker: Worker, text: string): void {
+function interrupted(world: World, guest: Guest, worker: TaskWorker, text: string): void {
   worker.log(`ERROR: ${text}`)
   worker.log('INFO: aborting backup job')
   if (isRunning(guest)) worker.log('INFO: resuming VM again')
@@ -84,22 +93,22 @@ function interrupted(world: World, guest: Guest, worker: Worker, text: string): 
 }
 
 /** Throws if PVE would refuse to back this guest up in stop mode (pve-manager: PVE/VZDump.pm, exec_backup_task). */
-function refuseStop(world: World, guest: Guest, { mode }: Backup): void {
+function refuseStop(world: World, guest: Guest, { mode }: BackupOptions): void {
   if (mode === 'stop' && world.haManaged(guest)?.request === 'started')
     throw new Error(
       'Cannot execute a backup with stop mode on a HA managed and enabled Service. Use snapshot mode or disable the Service.',
     )
 }
 
-async function backupGuest(world: World, guest: Guest, worker: Worker, wish: Backup): Promise<void> {
+async function backupGuest(world: World, guest: Guest, worker: TaskWorker, wish: BackupOptions): Promise<void> {
   const began = world.now()
   const kind = guest.type === 'lxc' ? 'CT' : 'VM'
   worker.log(`INFO: Starting Backup of VM ${guest.vmid} (${guest.type})`)
   worker.log(`INFO: Backup started at ${stamp(world)}`)
   worker.log(`INFO: status = ${isRunning(guest) ? 'running' : 'stopped'}`)
-  if (lockOf(guest) !== undefined) throw new Error(lockedText(guest))
-  needDisks(world, guest)
-  const limit = limitOf(wish.keep)
+  if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
+  requireDisksExist(world, guest)
+  const limit = backupLimitOf(wish.keep)
   if (limit > 0 && !wish.remove && backupsOf(guest, wish).filter((one) => !one.protected).length >= limit)
     throw new Error(
       `There is a max backup limit of ${limit} enforced by the target storage or the vzdump parameters. Either increase the limit or delete old backups.`,
@@ -108,7 +117,7 @@ async function backupGuest(world: World, guest: Guest, worker: Worker, wish: Bac
   try {
     worker.log(`INFO: ${kind} Name: ${nameOf(guest)}`)
     for (const drive of savedDisks(guest))
-      worker.log(`INFO: include disk '${drive.key}' '${drive.volid}' ${sizeText(drive.size)}`)
+      worker.log(`INFO: include disk '${drive.key}' '${drive.volid}' ${formatPveSize(drive.size)}`)
     worker.log(`INFO: backup mode: ${isRunning(guest) ? wish.mode : 'stop'}`)
     if (wish.limit !== undefined) worker.log(`INFO: bandwidth limit: ${wish.limit} KiB/s`)
     worker.log('INFO: ionice priority: 7')
@@ -118,28 +127,28 @@ async function backupGuest(world: World, guest: Guest, worker: Worker, wish: Bac
   } finally {
     // A killed task does not get here, so its lock stays.
     if (lockOf(guest) === 'backup') clearLock(world, guest)
-    if (guest.state === 'shutdown') processEnds(world, guest)
+    if (guest.state === 'shutdown') handleGuestExit(world, guest)
   }
   worker.log(`INFO: Finished Backup of VM ${guest.vmid} (${new Date(world.now() - began).toISOString().slice(11, 19)})`)
   worker.log(`INFO: Backup finished at ${stamp(world)}`)
 }
 
-const backupsOf = ({ vmid, type, node }: Guest, { storage }: Backup) =>
+const backupsOf = ({ vmid, type, node }: Guest, { storage }: BackupOptions) =>
   volumesOn(storage, node).filter(
     (one) => one.content === 'backup' && one.vmid === vmid && one.name.includes(type === 'lxc' ? 'lxc' : 'qemu'),
   )
 
-function removeOld(guest: Guest, worker: Worker, wish: Backup): void {
+function removeOld(guest: Guest, worker: TaskWorker, wish: BackupOptions): void {
   const { storage, keep } = wish
   const words = Object.entries(keep).map(([rule, count]) => `${rule}=${count}`)
   worker.log(`INFO: prune older backups with retention: ${words.toSorted().join(', ')}`)
-  const gone = prune(backupsOf(guest, wish), keep)
+  const gone = backupsToPrune(backupsOf(guest, wish), keep)
   for (const { name } of gone) worker.log(`INFO: removing backup '${storage.id}:${name}'`)
   storage.volumes = storage.volumes.filter((one) => !gone.includes(one))
   worker.log(`INFO: pruned ${gone.length} backup(s)${gone.length > 0 ? ' not covered by keep-retention policy' : ''}`)
 }
 
-async function copy(world: World, guest: Guest, worker: Worker, wish: Backup): Promise<void> {
+async function copy(world: World, guest: Guest, worker: TaskWorker, wish: BackupOptions): Promise<void> {
   const { storage } = wish
   const started = new Date(world.now()).toISOString()
   const name = `vzdump-${guest.type}-${guest.vmid}-${started.slice(0, 10).replaceAll('-', '_')}-${started.slice(11, 19).replaceAll(':', '_')}`
@@ -153,27 +162,27 @@ async function copy(world: World, guest: Guest, worker: Worker, wish: Backup): P
   if (guest.type === 'qemu') freezeText(world, guest, worker)
   if (guest.type === 'qemu') {
     worker.log('INFO: starting backup via QMP command')
-    worker.log(`INFO: started backup task '${uuid(hash(file))}'`)
+    worker.log(`INFO: started backup task '${seededUuid(hash(file))}'`)
     if (isRunning(guest)) worker.log('INFO: resuming VM again')
   }
-  const size = Math.max(maxDisk(guest), 64 * 1024 ** 2)
+  const size = Math.max(bootDiskBytes(guest), 64 * 1024 ** 2)
   const seconds = size / wish.speed
   for (let second = 3; second < seconds; second += seconds > 180 ? seconds / 60 : 3) {
     await worker.sleep(seconds > 180 ? seconds / 60 : 3)
     worker.log(progress(size, second / seconds, second, wish.speed))
-    if (isFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
+    if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   }
   // The archive's name contains the time in seconds. Timers may fire slightly early, and two archives must not get the
   // same name.
   await worker.sleep(Math.max(1.1, Math.min(3, seconds)))
-  worker.log(progress(size, isFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), wish.speed))
-  if (isFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
+  worker.log(progress(size, isStorageFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), wish.speed))
+  if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   if (guest.type === 'qemu')
     worker.log(`INFO: backup is sparse: ${(size / 2 / 1024 ** 3).toFixed(2)} GiB (50%) total zero data`)
   worker.log(`INFO: transferred ${(size / 1024 ** 3).toFixed(2)} GiB in ${Math.ceil(seconds)} seconds`)
   const archive = Math.floor(size * 0.2)
   worker.log(`INFO: archive file size: ${(archive / 1024 ** 3).toFixed(2)}GB`)
-  addUsed(storage, guest.node, archive)
+  addUsedBytes(storage, guest.node, archive)
   storage.volumes.push({
     name: `backup/${file}`,
     content: 'backup',
@@ -193,10 +202,10 @@ const progress = (size: number, part: number, seconds: number, speed: number): s
 const savedDisks = ({ config }: Guest) =>
   drivesOf(config).filter((one) => !one.cdrom && !one.key.startsWith('unused') && !/(^|,)backup=0/.test(one.options))
 
-async function startForBackup(world: World, guest: Guest, worker: Worker): Promise<void> {
+async function startForBackup(world: World, guest: Guest, worker: TaskWorker): Promise<void> {
   worker.log('INFO: starting kvm to execute backup task')
   try {
-    await needAll(world, guest, worker)
+    await requireVmResources(world, guest, worker)
   } catch (error) {
     worker.log(`ERROR: ${error instanceof Error ? error.message : String(error)}`)
     worker.log('INFO: aborting backup job')
@@ -205,10 +214,10 @@ async function startForBackup(world: World, guest: Guest, worker: Worker): Promi
   }
 }
 
-function freezeText(world: World, guest: Guest, worker: Worker): void {
+function freezeText(world: World, guest: Guest, worker: TaskWorker): void {
   if (!isRunning(guest)) return
   if (!isAgentEnabled(guest.config)) worker.log('INFO: skipping guest filesystem freeze - disabled in VM options')
-  else if (agentAnswers(world, guest)) {
+  else if (isAgentResponsive(world, guest)) {
     worker.log("INFO: issuing guest-agent 'fs-freeze' command")
     worker.log("INFO: issuing guest-agent 'fs-thaw' command")
   } else

@@ -1,15 +1,15 @@
+import type { Config } from '../world/guest.ts'
 import { liveInterfaces, portsOf } from '../world/interfaces.ts'
 import type { Interface } from '../world/node.ts'
-import type { Config } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 
 /**
  * Why a network card cannot be connected on a node. `isLate` means that only QEMU's bridge script detects it
  * (pve-common: src/PVE/Network.pm, tap_plug).
  */
-export type CardFault = { text: string; isLate: boolean }
+export type NetworkCardFault = { text: string; isLate: boolean }
 
-export function cardFault(node: Node, value: Config[string]): CardFault | undefined {
+export function findNetworkCardFault(node: Node, value: Config[string]): NetworkCardFault | undefined {
   const option = (name: string) => new RegExp(`(?:^|,)${name}=([^,]+)`).exec(String(value))?.[1]
   const bridge = option('bridge')
   if (bridge === undefined) return undefined
@@ -40,5 +40,5 @@ export function cardFault(node: Node, value: Config[string]): CardFault | undefi
 const isPhysical = (port: string, rows: readonly Interface[]): boolean =>
   rows.find(({ iface }) => iface === port)?.exists !== 0
 
-export const cardsOf = (config: Config): [key: string, value: Config[string]][] =>
+export const networkCardsOf = (config: Config): [key: string, value: Config[string]][] =>
   Object.entries(config).filter(([key]) => /^net\d+$/.test(key))

@@ -1,12 +1,12 @@
-import type { Call } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
-import { isRunning, lockOf, parseDrive, sizeText, type Config, type Guest } from '../world/guest.ts'
-import { cardFault } from './cards.ts'
-import { needDigest } from './digest.ts'
-import { allocateDrives, driveKey } from './drives.ts'
-import { needUnlocked, needWritable } from './files.ts'
-import { takesAtOnce } from './hotplug.ts'
-import { withMacs } from './macs.ts'
+import type { ApiCall } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
+import { isRunning, lockOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
+import { findNetworkCardFault } from './cards.ts'
+import { requireMatchingDigest } from './digest.ts'
+import { allocateDrives, driveKeyPattern } from './drives.ts'
+import { requireUnlocked, requireWritableConfig } from './files.ts'
+import { canHotplugChange } from './hotplug.ts'
+import { withGeneratedMacs } from './macs.ts'
 
 export interface ConfigChange {
   readonly set: Config
@@ -18,21 +18,21 @@ export interface ConfigChange {
  * Validates and applies a configuration change under the lock, because the configuration may have changed while waiting
  * for it.
  */
-export function changeConfig(call: Call, guest: Guest, wish: ConfigChange, log: (line: string) => void): void {
-  needDigest(call, guest)
+export function changeConfig(call: ApiCall, guest: Guest, wish: ConfigChange, log: (line: string) => void): void {
+  requireMatchingDigest(call, guest)
   const hibernated = lockOf(guest) === 'suspended' && wish.remove.includes('vmstate')
-  if (!call.flag('skiplock') && !hibernated) needUnlocked(guest)
+  if (!call.flag('skiplock') && !hibernated) requireUnlocked(guest)
   checkBoot(guest, wish.set)
   checkMemory(guest, wish.set)
   needNoProtection(guest, wish.remove)
-  needWritable(call.world, guest)
+  requireWritableConfig(call.world, guest)
   if (hibernated)
     for (const key of ['lock', 'runningmachine', 'runningcpu', 'running-nets-host-mtu']) delete guest.config[key]
   for (const key of wish.revert) {
     delete guest.pending[key]
     guest.pendingDelete.delete(key)
   }
-  const set = withMacs(allocateDrives(call, guest, wish.set, log), guest.vmid)
+  const set = withGeneratedMacs(allocateDrives(call, guest, wish.set, log), guest.vmid)
   for (const key of wish.remove) {
     if (key.startsWith('unused')) needFree(call, guest, String(guest.config[key] ?? ''))
     removeKey(guest, key, call.flag('force'))
@@ -46,15 +46,15 @@ export function changeConfig(call: Call, guest: Guest, wish: ConfigChange, log: 
   for (const [key, value] of Object.entries(set)) setKey(guest, key, value, key in unplugged)
   keepOrder(guest, cds, wish.remove)
   call.world.touch()
-  if (Object.keys(unplugged).length > 0) throw badParams(unplugged)
+  if (Object.keys(unplugged).length > 0) throw badParamsError(unplugged)
 }
 
 /** The change is saved before the card is plugged in, so after a failure it waits for the next start. */
-const cannotPlug = (call: Call, guest: Guest, key: string, value: Config[string]): boolean =>
+const cannotPlug = (call: ApiCall, guest: Guest, key: string, value: Config[string]): boolean =>
   /^net\d+$/.test(key) &&
   isRunning(guest) &&
-  takesAtOnce(guest, key, value) &&
-  cardFault(call.world.node(guest.node), value) !== undefined
+  canHotplugChange(guest, key, value) &&
+  findNetworkCardFault(call.world.node(guest.node), value) !== undefined
 
 const notPlugged = ({ vmid }: Guest): string =>
   `hotplug problem - VM ${vmid} qmp command 'netdev_add' failed - network script /usr/libexec/qemu-server/pve-bridge-hotplug failed with status 65280\n`
@@ -70,17 +70,17 @@ function keepOrder(guest: Guest, added: readonly string[], removed: readonly str
 function checkBoot(guest: Guest, set: Config): void {
   const order = /order=([^,]+)/.exec(String(set.boot ?? ''))?.[1]?.split(';') ?? []
   const missing = order.find((key) => [guest.config, guest.pending, set].every((lines) => lines[key] === undefined))
-  if (missing !== undefined) throw failure(`invalid bootorder: device '${missing}' does not exist'`)
+  if (missing !== undefined) throw serverError(`invalid bootorder: device '${missing}' does not exist'`)
 }
 
 /** Protection covers disks, but not settings (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api). */
 function needNoProtection(guest: Guest, removed: readonly string[]): void {
   const drive = removed.find(
-    (key) => guest.config[key] !== undefined && (driveKey.test(key) || /^unused\d+$/.test(key)),
+    (key) => guest.config[key] !== undefined && (driveKeyPattern.test(key) || /^unused\d+$/.test(key)),
   )
   if (drive === undefined || Number(guest.config.protection ?? 0) !== 1) return
   const what = drive.startsWith('unused') ? `unused disk '${String(guest.config[drive])}'` : `drive '${drive}'`
-  throw failure(`can't remove ${what} - protection mode enabled`)
+  throw serverError(`can't remove ${what} - protection mode enabled`)
 }
 
 /** PVE checks memory and balloon only if one of them is set. */
@@ -88,38 +88,38 @@ function checkMemory(guest: Guest, set: Config): void {
   if (set.memory === undefined && set.balloon === undefined) return
   const memory = Number(set.memory ?? guest.config.memory ?? 512)
   const balloon = Number(set.balloon ?? guest.config.balloon ?? 0)
-  if (balloon > memory) throw failure('balloon value too large (must be smaller than assigned memory)')
+  if (balloon > memory) throw serverError('balloon value too large (must be smaller than assigned memory)')
 }
 
 /**
  * Removing an unused disk deletes its volume, unless it belongs to another guest (qemu-server: src/PVE/QemuServer.pm,
  * try_deallocate_drive).
  */
-function needFree(call: Call, { vmid, snapshots }: Guest, volid: string): void {
+function needFree(call: ApiCall, { vmid, snapshots }: Guest, volid: string): void {
   const { storage } = parseDrive('', volid)
   if (storage === undefined || !new RegExp(`(?:vm|base)-${vmid}-`).test(volid.split('/').at(-1) ?? '')) return
   call.need(`/storage/${storage}`, 'Datastore.AllocateSpace')
   const isHeld = snapshots.some(({ config }) =>
-    Object.entries(config).some(([key, value]) => driveKey.test(key) && String(value).split(',')[0] === volid),
+    Object.entries(config).some(([key, value]) => driveKeyPattern.test(key) && String(value).split(',')[0] === volid),
   )
-  if (isHeld) throw failure(`unable to delete '${volid}' - volume is still in use (snapshot?)`)
+  if (isHeld) throw serverError(`unable to delete '${volid}' - volume is still in use (snapshot?)`)
 }
 
 /** `force` also deletes the volume. */
 function removeKey(guest: Guest, key: string, force: boolean): void {
   const value = guest.config[key]
   if (value === undefined) return void delete guest.pending[key]
-  if (!takesAtOnce(guest, key, null)) {
+  if (!canHotplugChange(guest, key, null)) {
     delete guest.pending[key]
     guest.pendingDelete.add(key)
     return
   }
   delete guest.config[key]
-  if (driveKey.test(key) && !force) keepUnused(guest, String(value))
+  if (driveKeyPattern.test(key) && !force) keepAsUnusedDisk(guest, String(value))
 }
 
 /** A detached disk is kept as `unusedN`. */
-export function keepUnused(guest: Guest, value: string): void {
+export function keepAsUnusedDisk(guest: Guest, value: string): void {
   const drive = parseDrive('', value)
   if (drive.cdrom || drive.storage === undefined) return
   const free = Array.from({ length: 256 }, (_, index) => `unused${index}`).find(
@@ -130,13 +130,13 @@ export function keepUnused(guest: Guest, value: string): void {
 
 function setKey(guest: Guest, key: string, value: Config[string], waits = false): void {
   guest.pendingDelete.delete(key)
-  if (waits || !takesAtOnce(guest, key, value)) {
+  if (waits || !canHotplugChange(guest, key, value)) {
     if (guest.config[key] === value) delete guest.pending[key]
     else guest.pending[key] = value
     return
   }
   delete guest.pending[key]
-  if (driveKey.test(key)) attach(guest, key, value)
+  if (driveKeyPattern.test(key)) attach(guest, key, value)
   else guest.config[key] = value
 }
 
@@ -148,8 +148,8 @@ function attach(guest: Guest, key: string, value: Config[string]): void {
   )?.[0]
   if (unused !== undefined) delete guest.config[unused]
   const old = before === undefined ? undefined : parseDrive(key, before)
-  if (old && old.volid !== drive.volid) keepUnused(guest, String(before))
+  if (old && old.volid !== drive.volid) keepAsUnusedDisk(guest, String(before))
   const size =
     drive.size > 0 || drive.volid === 'none' ? undefined : old?.volid === drive.volid ? old.size : 32 * 1024 ** 3
-  guest.config[key] = size === undefined || drive.cdrom ? value : `${value},size=${sizeText(size)}`
+  guest.config[key] = size === undefined || drive.cdrom ? value : `${value},size=${formatPveSize(size)}`
 }

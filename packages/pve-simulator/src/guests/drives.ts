@@ -1,14 +1,14 @@
-import { badParams, failure } from '../protocol/errors.ts'
-import { needVolume } from '../access/guest-rights.ts'
-import type { Call } from '../protocol/context.ts'
-import { isCloudInitVolume, drivesOf, parseDrive, sizeText, type Config, type Guest } from '../world/guest.ts'
-import { addUsed, isFileBased, type Storage } from '../world/storage.ts'
-import { checkSource, openSource } from './import-source.ts'
-import { formatOfFile, formatted, isFull, newVolume, volumePath } from './files.ts'
+import { requireVolumeAccess } from '../access/guest-rights.ts'
+import type { ApiCall } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
+import { isCloudInitVolume, drivesOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
+import { addUsedBytes, isFileBased, type Storage } from '../world/storage.ts'
+import { formatOfFile, qemuImgCreateOutput, isStorageFull, nextVolumeName, volumePath } from './files.ts'
+import { checkImportSource, importSourceSize } from './import-source.ts'
 
 const gib = 1024 ** 3
 
-export const driveKey = /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate|mp)\d+|rootfs)$/
+export const driveKeyPattern = /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate|mp)\d+|rootfs)$/
 
 interface Wanted {
   readonly key: string
@@ -27,64 +27,65 @@ function wanted(key: string, value: string): Wanted | undefined {
 }
 
 /** Checks drives before any volume is created: unknown storages, contradictory sizes, sources without access. */
-export function checkDrives(call: Call, config: Config): void {
+export function checkDrives(call: ApiCall, config: Config): void {
   for (const [key, value] of Object.entries(config)) {
-    if (!driveKey.test(key)) continue
+    if (!driveKeyPattern.test(key)) continue
     const text = String(value)
     const source = /import-from=([^,]+)/.exec(text)?.[1]
     const wish = wanted(key, text)
     if (source?.startsWith('/') && call.authid !== 'root@pam')
-      throw failure('Only root can pass arbitrary filesystem paths. at /usr/share/perl5/PVE/Storage.pm line 651.')
+      throw serverError('Only root can pass arbitrary filesystem paths. at /usr/share/perl5/PVE/Storage.pm line 651.')
     if (source !== undefined && wish?.size !== '0')
-      throw badParams({ [key]: "'import-from' requires special syntax - use <storage ID>:0,import-from=<source>" })
+      throw badParamsError({ [key]: "'import-from' requires special syntax - use <storage ID>:0,import-from=<source>" })
     if (wish) checkStorage(call, wish)
     else if (!/^(?:file=|volume=)?(?:none|cdrom)?(?:,|$)/.test(text)) checkVolume(call, key, text)
-    if (source !== undefined && !source.startsWith('/')) checkSource(call, key, source)
+    if (source !== undefined && !source.startsWith('/')) checkImportSource(call, key, source)
   }
 }
 
-function checkStorage(call: Call, wish: Wanted): void {
+function checkStorage(call: ApiCall, wish: Wanted): void {
   const storage = call.world.storage(wish.storage)
-  if (storage.disabled) throw failure(`storage '${storage.id}' is disabled`)
+  if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
   if (wish.size === 'cloudinit') return
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
   const kinds = storage.content.split(',')
   if (/^(?:rootfs|mp\d+)$/.test(wish.key)) {
     if (!kinds.includes('rootdir'))
-      throw badParams({ storage: `storage '${storage.id}' does not support container directories` })
+      throw badParamsError({ storage: `storage '${storage.id}' does not support container directories` })
   } else if (!kinds.includes('images'))
-    throw badParams({ storage: `storage '${storage.id}' does not support vm images` })
+    throw badParamsError({ storage: `storage '${storage.id}' does not support vm images` })
 }
 
 /** Checks access to an existing disk or ISO image (qemu-server: src/PVE/API2/Qemu.pm, check_storage_access). */
-function checkVolume(call: Call, key: string, text: string): void {
+function checkVolume(call: ApiCall, key: string, text: string): void {
   const { volid, storage, cdrom } = parseDrive(key, text)
   if (/^(?:rootfs|mp\d+)$/.test(key) && storage === undefined) return
-  needVolume(call, volid)
+  requireVolumeAccess(call, volid)
   if (storage === undefined) return
   call.world.storage(storage)
-  if (/:iso\//.test(volid) && !cdrom) throw badParams({ [key]: "explicit 'media=cdrom' is required for iso images" })
+  if (/:iso\//.test(volid) && !cdrom)
+    throw badParamsError({ [key]: "explicit 'media=cdrom' is required for iso images" })
   if (/:(?:vztmpl|backup|snippets|import)\//.test(volid))
-    throw badParams({ [key]: "content type needs to be 'images' or 'iso'" })
+    throw badParamsError({ [key]: "content type needs to be 'images' or 'iso'" })
 }
 
 /** Creates the requested volumes and returns the drive strings as PVE stores them. */
 export function allocateDrives(
-  call: Call,
+  call: ApiCall,
   guest: Pick<Guest, 'vmid' | 'config' | 'type' | 'node'>,
   config: Config,
   log: (line: string) => void,
 ): Config {
   const result: Config = {}
   for (const [key, value] of Object.entries(config)) {
-    const wish = driveKey.test(key) ? wanted(key, String(value)) : undefined
+    const wish = driveKeyPattern.test(key) ? wanted(key, String(value)) : undefined
     result[key] = wish ? allocate(call, { ...guest, config: { ...guest.config, ...result } }, wish, log) : value
   }
   return result
 }
 
 function allocate(
-  call: Call,
+  call: ApiCall,
   guest: Pick<Guest, 'vmid' | 'config' | 'type' | 'node'>,
   wish: Wanted,
   log: (line: string) => void,
@@ -102,19 +103,19 @@ function allocate(
     wish.options.find((part) => part.startsWith('format='))?.slice(7) ?? formatOfFile(wish.importFrom ?? '')
   if (guest.type === 'lxc' && Number(wish.size) === 0 && storage.type === 'dir')
     return `${storage.id}:${guest.vmid}/subvol-${guest.vmid}-disk-0.subvol,size=0T`
-  const volid = newVolume(storage, guest, format)
+  const volid = nextVolumeName(storage, guest, format)
   const bytes =
-    wish.importFrom === undefined ? Math.round(Number(wish.size) * gib) : openSource(call, wish.importFrom, log)
+    wish.importFrom === undefined ? Math.round(Number(wish.size) * gib) : importSourceSize(call, wish.importFrom, log)
   if (wish.importFrom !== undefined) log(`create full clone of drive (${wish.importFrom})`)
-  if (guest.type === 'qemu') announce(storage, volid, bytes, { format, full: isFull(storage, guest.node), log })
-  addUsed(storage, guest.node, storage.type === 'dir' && format === 'raw' ? 0 : Math.floor(bytes * 0.05))
+  if (guest.type === 'qemu') announce(storage, volid, bytes, { format, full: isStorageFull(storage, guest.node), log })
+  addUsedBytes(storage, guest.node, storage.type === 'dir' && format === 'raw' ? 0 : Math.floor(bytes * 0.05))
   if (wish.importFrom !== undefined) {
     log(`allocated target volume '${volid}'`)
-    log(`transferred 0.0 B of ${human(bytes)} (0.00%)`)
-    log(`transferred ${human(bytes)} of ${human(bytes)} (100.00%)`)
+    log(`transferred 0.0 B of ${formatBytes(bytes)} (0.00%)`)
+    log(`transferred ${formatBytes(bytes)} of ${formatBytes(bytes)} (100.00%)`)
   }
   const options = wish.options.filter((part) => !part.startsWith('format='))
-  const text = [volid, ...options, `size=${sizeText(bytes)}`].join(',')
+  const text = [volid, ...options, `size=${formatPveSize(bytes)}`].join(',')
   if (guest.type === 'qemu') log(`${wish.key}: successfully created disk '${text}'`)
   return text
 }
@@ -130,7 +131,7 @@ function announce(
   if (!isFileBased(storage)) return
   const format = how.format ?? 'raw'
   const path = volumePath(storage, volid)
-  how.log(formatted(path, format, bytes))
+  how.log(qemuImgCreateOutput(path, format, bytes))
   if (how.full && format === 'qcow2')
     throw new Error(`unable to create image: qemu-img: ${path}: Could not write qcow2 header: No space left on device`)
 }
@@ -138,13 +139,13 @@ function announce(
 function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, wish: Wanted): string {
   const there = drivesOf(guest.config).find((drive) => isCloudInitVolume(drive.volid))
   if (there && there.key !== wish.key)
-    throw failure(`${wish.key} - cloud-init drive is already attached at '${there.key}'`)
+    throw serverError(`${wish.key} - cloud-init drive is already attached at '${there.key}'`)
   const name = isFileBased(storage) ? `${guest.vmid}/vm-${guest.vmid}-cloudinit.qcow2` : `vm-${guest.vmid}-cloudinit`
   return `${storage.id}:${name},media=cdrom`
 }
 
 /** Whether the disk's source image has a guest agent; undefined if the image is unknown. */
-export function agentInside(call: Call, config: Config): boolean | undefined {
+export function sourceImageHasAgent(call: ApiCall, config: Config): boolean | undefined {
   const source = Object.values(config).flatMap((value) => /import-from=([^,]+)/.exec(String(value))?.[1] ?? [])[0]
   const [id = '', name = ''] = (source ?? '').split(/:(.*)/)
   return call.world.storages.get(id)?.volumes.find((one) => one.name === name)?.image?.agent
@@ -152,7 +153,7 @@ export function agentInside(call: Call, config: Config): boolean | undefined {
 
 const sizes = ['B', 'KiB', 'MiB', 'GiB', 'TiB']
 
-export function human(bytes: number): string {
+export function formatBytes(bytes: number): string {
   let value = bytes
   let unit = 0
   while (value >= 1024 && unit < 4) {

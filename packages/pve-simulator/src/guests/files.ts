@@ -1,8 +1,8 @@
 import type { FlockMode } from '../tasks/flock.ts'
-import type { Worker } from '../tasks/task.ts'
 import { nextPid } from '../tasks/process.ts'
+import type { TaskWorker } from '../tasks/task.ts'
 import { allocatedDrives, drivesOf, lockOf, type Drive, type Guest } from '../world/guest.ts'
-import { isFileBased, pathOf, sizeOn, type Storage } from '../world/storage.ts'
+import { isFileBased, pathOf, totalBytesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 const flockFile = (guest: Pick<Guest, 'type' | 'vmid'>): string =>
@@ -13,7 +13,7 @@ const configFolder = (guest: Pick<Guest, 'type'>): string => (guest.type === 'lx
 let writer = 150
 
 /** Throws if pmxcfs is read-only. PVE writes to a temporary file first, so that file's name appears in the error. */
-export function needWritable(world: World, guest: Pick<Guest, 'type' | 'vmid' | 'node'>): void {
+export function requireWritableConfig(world: World, guest: Pick<Guest, 'type' | 'vmid' | 'node'>): void {
   const node = world.nodes.get(guest.node)
   if (node && world.isWritable(node)) return
   writer = nextPid(writer)
@@ -22,21 +22,21 @@ export function needWritable(world: World, guest: Pick<Guest, 'type' | 'vmid' | 
   )
 }
 
-export function lockedText(guest: Guest): string {
+export function lockedErrorMessage(guest: Guest): string {
   return `${guest.type === 'lxc' ? 'CT' : 'VM'} is locked (${lockOf(guest) ?? ''})`
 }
 
-export function needUnlocked(guest: Guest): void {
-  if (lockOf(guest) !== undefined) throw new Error(lockedText(guest))
+export function requireUnlocked(guest: Guest): void {
+  if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
 }
 
 /** Finds a drive's storage that no longer exists, which PVE checks before the volume. */
-export const goneStorage = (world: World, guest: Guest): string | undefined =>
+export const findMissingStorage = (world: World, guest: Guest): string | undefined =>
   drivesOf(guest.config).find(
     ({ key, storage }) => storage !== undefined && !key.startsWith('unused') && !world.storages.has(storage),
   )?.storage
 
-export const takeFlock = (worker: Worker, guest: Guest, seconds = 10, mode?: FlockMode): Promise<void> =>
+export const takeFlock = (worker: TaskWorker, guest: Guest, seconds = 10, mode?: FlockMode): Promise<void> =>
   worker.lock(guest.flock, flockFile(guest), seconds, mode)
 
 /** Runs `work` under a guest's lock file. Calls without a task wait ten seconds for the lock, then fail. */
@@ -54,12 +54,12 @@ export async function withFlock<T>(world: World, guest: Guest, work: () => T, se
 /**
  * Finds a drive's volume that is missing on the guest's node. Volumes with `missing` in their name are always missing.
  */
-export function missingVolume(world: World, guest: Guest): string | undefined {
+export function findMissingVolume(world: World, guest: Guest): string | undefined {
   return drivesOf(guest.config).find((drive) => !exists(world, guest, drive))?.volid
 }
 
 /** Throws if a disk is missing. Backups, snapshots and migrations read the size of each disk, but not of CD drives. */
-export function needDisks(world: World, guest: Guest): void {
+export function requireDisksExist(world: World, guest: Guest): void {
   const gone = drivesOf(guest.config).find((drive) => !drive.cdrom && !exists(world, guest, drive))
   if (gone) throw new Error(`volume '${gone.volid}' does not exist`)
 }
@@ -75,7 +75,7 @@ function exists(world: World, guest: Guest, drive: Drive): boolean {
 }
 
 /** The disk with this volume in any guest's configuration, if that node can reach it. */
-export const diskNamed = (world: World, node: string, volid: string): Drive | undefined =>
+export const findDiskByVolume = (world: World, node: string, volid: string): Drive | undefined =>
   [...world.guests.values()]
     .flatMap((guest) => allocatedDrives(guest).map((drive) => ({ guest, drive })))
     .find(
@@ -94,7 +94,11 @@ export function volumePath(storage: Storage, volid: string): string {
 }
 
 /** Picks an unused name for a new volume. */
-export function newVolume(storage: Storage, guest: Pick<Guest, 'vmid' | 'config' | 'type'>, format?: string): string {
+export function nextVolumeName(
+  storage: Storage,
+  guest: Pick<Guest, 'vmid' | 'config' | 'type'>,
+  format?: string,
+): string {
   const used = Object.values(guest.config).map(String).join(' ')
   for (let index = 0; ; index += 1) {
     const base = `vm-${guest.vmid}-disk-${index}`
@@ -109,13 +113,13 @@ export function newVolume(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'
 export const formatOfFile = (volume: string): string | undefined => /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1]
 
 /** Whether a storage has no space left for even a small file. */
-export const isFull = (storage: Storage, node: string): boolean => {
+export const isStorageFull = (storage: Storage, node: string): boolean => {
   const used = storage.used.get(storage.shared ? '' : node) ?? storage.used.get('') ?? 0
-  return sizeOn(storage, node) - used < 1024 ** 2
+  return totalBytesOn(storage, node) - used < 1024 ** 2
 }
 
 /** The output of qemu-img when it creates an image. */
-export function formatted(path: string, format: string, bytes: number, backing?: string): string {
+export function qemuImgCreateOutput(path: string, format: string, bytes: number, backing?: string): string {
   const details =
     format === 'qcow2'
       ? `cluster_size=${backing === undefined ? 65536 : 131072} extended_l2=${backing === undefined ? 'off' : 'on'} preallocation=metadata compression_type=zlib size=${bytes}${backing === undefined ? '' : ` backing_file=../${backing} backing_fmt=qcow2`} lazy_refcounts=off refcount_bits=16`

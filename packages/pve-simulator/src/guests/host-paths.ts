@@ -4,10 +4,10 @@ import type { Node } from '../world/node.ts'
 /** The host paths that do not exist on each node. Every other path that a guest names is assumed to exist. */
 const missing = new WeakMap<Node, ReadonlySet<string>>()
 
-export const removePath = (node: Node, path: string): void =>
+export const markHostPathMissing = (node: Node, path: string): void =>
   void missing.set(node, new Set([...(missing.get(node) ?? []), path]))
 
-export const hasPath = (node: Node, path: string): boolean => !missing.get(node)?.has(path)
+export const hasHostPath = (node: Node, path: string): boolean => !missing.get(node)?.has(path)
 
 export type HostPath = { key: string; path: string; isOptional?: boolean }
 
@@ -23,5 +23,5 @@ export function hostPathsOf({ config }: Guest): HostPath[] {
   return [...drives, ...devices, ...entries].filter(({ path }) => path.startsWith('/'))
 }
 
-export const missingPath = (node: Node, guest: Guest): HostPath | undefined =>
-  hostPathsOf(guest).find(({ path, isOptional }) => !isOptional && !hasPath(node, path))
+export const findMissingHostPath = (node: Node, guest: Guest): HostPath | undefined =>
+  hostPathsOf(guest).find(({ path, isOptional }) => !isOptional && !hasHostPath(node, path))

@@ -12,7 +12,7 @@ const ofStart = ['aio', 'discard', 'iothread', 'queues', 'product', 'cache', 'ss
  * Whether a change applies to a running VM at once and not at its next start (qemu-server: src/PVE/QemuServer.pm,
  * vmconfig_hotplug_pending). A `value` of null removes the option.
  */
-export function takesAtOnce(guest: Guest, key: string, value: Config[string] | null): boolean {
+export function canHotplugChange(guest: Guest, key: string, value: Config[string] | null): boolean {
   if (!isRunning(guest)) return true
   if (guest.type === 'lxc') return containerTakes(guest, key, value)
   const before = guest.config[key]

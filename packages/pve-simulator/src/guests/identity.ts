@@ -1,4 +1,4 @@
-import { hash, hex } from '../sim/random.ts'
+import { hash, seededHex } from '../sim/random.ts'
 
 interface Booting {
   readonly vmid: number
@@ -10,12 +10,12 @@ interface Booting {
 const identity = ['/etc/machine-id', '/etc/ssh/ssh_host_ed25519_key.pub', '/var/lib/cloud/data/instance-id'] as const
 
 const made = (file: string, of: string): string => {
-  const text = hex(hash(`${file} ${of}`), 32)
+  const text = seededHex(hash(`${file} ${of}`), 32)
   return file.endsWith('.pub') ? `ssh-ed25519 AAAA${text} root@guest\n` : `${text}\n`
 }
 
 /** Simulates a guest's boot, which creates missing identity files and empties /run. */
-export function bootsInside({ files, vmid, startedAt }: Booting): void {
+export function simulateGuestBoot({ files, vmid, startedAt }: Booting): void {
   for (const file of files.keys()) if (file.startsWith('/run/')) files.delete(file)
   for (const file of identity) if (!files.get(file)) files.set(file, made(file, `${vmid} ${startedAt}`))
 }

@@ -1,5 +1,5 @@
-import type { Call } from '../protocol/context.ts'
-import { badParams, denied, failure } from '../protocol/errors.ts'
+import type { ApiCall } from '../protocol/context.ts'
+import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
 import { drivesOf } from '../world/guest.ts'
 import { isFileBased, type Volume } from '../world/storage.ts'
 
@@ -12,34 +12,34 @@ function parse(source: string): { storage: string; file: string; member: string 
   return { storage, file, member }
 }
 
-const volumeOf = (call: Call, source: string): Volume | undefined => {
+const volumeOf = (call: ApiCall, source: string): Volume | undefined => {
   const { storage, file } = parse(source)
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === file)
 }
 
-const ownerOf = (call: Call, source: string) =>
+const ownerOf = (call: ApiCall, source: string) =>
   [...call.world.guests.values()].find(({ config }) => drivesOf(config).some(({ volid }) => volid === source))
 
 /** Checks that PVE makes before the task begins (qemu-server: src/PVE/API2/Qemu.pm). */
-export function checkSource(call: Call, key: string, source: string): void {
+export function checkImportSource(call: ApiCall, key: string, source: string): void {
   const { storage: id, member } = parse(source)
   const type = /:(iso|vztmpl|backup|snippets)\//.exec(source)?.[1]
   if (type !== undefined)
-    throw badParams({ [key]: `${source} has wrong type '${type}' - needs to be 'images' or 'import'` })
+    throw badParamsError({ [key]: `${source} has wrong type '${type}' - needs to be 'images' or 'import'` })
   const owner = ownerOf(call, source)
-  if (owner && !call.may(`/vms/${owner.vmid}`, 'VM.Clone')) throw denied(`/vms/${owner.vmid}, VM.Clone`)
+  if (owner && !call.may(`/vms/${owner.vmid}`, 'VM.Clone')) throw permissionError(`/vms/${owner.vmid}, VM.Clone`)
   if (member === undefined) return
   const given = call.text('import-working-storage')
   const place = call.world.storage(given ?? id)
   if (!isFileBased(place) || !place.content.split(',').includes('images'))
-    throw badParams({
+    throw badParamsError({
       [given === undefined ? key : 'import-working-storage']:
         `import working storage '${place.id}' does not support 'images' content type or is not file based.`,
     })
 }
 
 /** Returns the size of an imported disk. Throws the error of PVE's task if the source cannot be copied. */
-export function openSource(call: Call, source: string, log: (line: string) => void): number {
+export function importSourceSize(call: ApiCall, source: string, log: (line: string) => void): number {
   const owner = ownerOf(call, source)
   if (owner) {
     if (owner.node !== call.node.name)
@@ -85,14 +85,14 @@ function applianceIn(name: string) {
 }
 
 /** Returns the import metadata of an appliance (pve-storage: src/PVE/Storage/DirPlugin.pm, get_import_metadata). */
-export function importMetadata(call: Call): Record<string, unknown> {
+export function importMetadata(call: ApiCall): Record<string, unknown> {
   const storage = call.world.storage(call.needed('storage'))
   const name = call.needed('volume')
-  if (name.startsWith(`${storage.id}:`)) throw failure(`unable to parse directory volume name '${name}'`)
+  if (name.startsWith(`${storage.id}:`)) throw serverError(`unable to parse directory volume name '${name}'`)
   const volume = storage.volumes.find((one) => one.name === name)
-  if (!name.startsWith('import/')) throw failure(`invalid content type '${name.split('/')[0] ?? ''}'`)
-  if (!name.endsWith('.ova')) throw failure('invalid format')
-  if (!volume) throw failure(`command 'tar -xO --wildcards' failed: exit code 2`)
+  if (!name.startsWith('import/')) throw serverError(`invalid content type '${name.split('/')[0] ?? ''}'`)
+  if (!name.endsWith('.ova')) throw serverError('invalid format')
+  if (!volume) throw serverError(`command 'tar -xO --wildcards' failed: exit code 2`)
   const { args, disks, card } = applianceIn(name)
   const found = Object.entries(disks).map(([key, { file, size }]) => [
     key,

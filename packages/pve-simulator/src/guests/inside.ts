@@ -26,7 +26,7 @@ const installSec = 4
  * Runs a script sent through the guest agent. A package installation ends a few seconds later, and fails for packages
  * named `no-such-…`.
  */
-export function runInside(world: World, guest: Guest, script: string): void {
+export function runScriptInGuest(world: World, guest: Guest, script: string): void {
   const install = /\bapt-get [^\n]*\binstall -y ([^\n]+)/.exec(script)?.[1]
   if (install === undefined) {
     for (const { line, run } of effects) for (const [, given = ''] of script.matchAll(line)) run(guest.files, given)

@@ -1,8 +1,8 @@
-import { hash, uuid } from '../sim/random.ts'
+import { hash, seededUuid } from '../sim/random.ts'
 import type { Config } from '../world/guest.ts'
 
 /** At each write, PVE gives a MAC address to cards without one. */
-export function withMacs(config: Config, vmid: number): Config {
+export function withGeneratedMacs(config: Config, vmid: number): Config {
   return Object.fromEntries(
     Object.entries(config).map(([key, value]) => {
       const text = String(value)
@@ -15,7 +15,7 @@ export function withMacs(config: Config, vmid: number): Config {
 }
 
 function macOf(vmid: number, key: string): string {
-  const tail = uuid(hash(key === 'net0' ? `mac ${vmid}` : `mac ${vmid} ${key}`)).toUpperCase()
+  const tail = seededUuid(hash(key === 'net0' ? `mac ${vmid}` : `mac ${vmid} ${key}`)).toUpperCase()
   return `BC:24:11:${tail.slice(0, 2)}:${tail.slice(2, 4)}:${tail.slice(4, 6)}`
 }
 
@@ -23,9 +23,9 @@ function macOf(vmid: number, key: string): string {
 export function withNewIdentity(config: Config, vmid: number): Config {
   const bare = Object.entries(config).map(([key, value]): [string, Config[string]] => {
     const text = String(value)
-    if (key === 'smbios1') return [key, text.replace(/uuid=[^,]*/, `uuid=${uuid(hash(`uuid ${vmid}`))}`)]
+    if (key === 'smbios1') return [key, text.replace(/uuid=[^,]*/, `uuid=${seededUuid(hash(`uuid ${vmid}`))}`)]
     if (!/^net\d+$/.test(key)) return [key, value]
     return [key, text.replace(/,hwaddr=[^,]*/, '').replace(/=(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/i, '')]
   })
-  return withMacs(Object.fromEntries(bare), vmid)
+  return withGeneratedMacs(Object.fromEntries(bare), vmid)
 }

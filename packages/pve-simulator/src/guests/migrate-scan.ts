@@ -50,7 +50,7 @@ interface Wish {
  * Checks the disks while the lock is held, and reports each that cannot be moved (qemu-server: src/PVE/QemuMigrate.pm,
  * pve-container: src/PVE/LXC/Migrate.pm).
  */
-export function volumeErrors(world: World, guest: Guest, wish: Wish): { volid: string; why: string }[] {
+export function volumeMigrationErrors(world: World, guest: Guest, wish: Wish): { volid: string; why: string }[] {
   return localVolumes(world, guest).flatMap((volume) => {
     if (isHostPath(guest, volume)) return [{ volid: volume.volid, why: 'local file/device' }]
     const storage = world.storages.get(volume.storage ?? '')

@@ -1,14 +1,14 @@
-import { Interrupt, type Worker } from '../tasks/task.ts'
+import { TaskInterrupt, type TaskWorker } from '../tasks/task.ts'
 import { drivesOf, isRunning, maxMemory, type Drive, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { cardFault, cardsOf } from './cards.ts'
-import { formatted, needDisks, takeFlock, volumePath } from './files.ts'
-import { localDevices, localVolumes, volumeErrors } from './migrate-scan.ts'
-import { start } from './start.ts'
-import { processEnds } from './power.ts'
+import { findNetworkCardFault, networkCardsOf } from './cards.ts'
+import { qemuImgCreateOutput, requireDisksExist, takeFlock, volumePath } from './files.ts'
+import { localDevices, localVolumes, volumeMigrationErrors } from './migrate-scan.ts'
+import { handleGuestExit } from './power.ts'
+import { startGuest } from './start.ts'
 
-export interface Migration {
+export interface MigrationOptions {
   readonly target: string
   readonly online: boolean
   readonly withLocalDisks: boolean
@@ -23,7 +23,12 @@ const stamp = (world: World): string => new Date(world.now()).toISOString().slic
  * The `qmigrate` and `vzmigrate` tasks. The configuration moves at the end, and has the lock `migrate` both before and
  * after.
  */
-export async function migrateBody(world: World, guest: Guest, worker: Worker, wish: Migration): Promise<void> {
+export async function runMigrationTask(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  wish: MigrationOptions,
+): Promise<void> {
   const log = (text: string): void => worker.log(`${stamp(world)} ${text}`)
   const began = world.now()
   const live = isRunning(guest) && guest.type === 'qemu'
@@ -46,7 +51,7 @@ export async function migrateBody(world: World, guest: Guest, worker: Worker, wi
   world.touch()
   worker.unlock(guest.flock)
   try {
-    needDisks(world, guest)
+    requireDisksExist(world, guest)
     await move(world, guest, worker, { ...wish, log })
   } catch (error) {
     delete guest.config.lock
@@ -56,7 +61,7 @@ export async function migrateBody(world: World, guest: Guest, worker: Worker, wi
     const text = error instanceof Error ? error.message : String(error)
     log('aborting phase 1 - cleanup resources')
     log(
-      `ERROR: migration aborted (duration ${duration(world.now() - began)}): ${error instanceof Interrupt ? 'received interrupt' : text}`,
+      `ERROR: migration aborted (duration ${duration(world.now() - began)}): ${error instanceof TaskInterrupt ? 'received interrupt' : text}`,
     )
     throw new Error('migration aborted')
   }
@@ -90,22 +95,22 @@ const duration = (milliseconds: number): string => new Date(Math.max(0, millisec
 async function move(
   world: World,
   guest: Guest,
-  worker: Worker,
-  wish: Migration & { log: (text: string) => void },
+  worker: TaskWorker,
+  wish: MigrationOptions & { log: (text: string) => void },
 ): Promise<void> {
   const running = isRunning(guest)
   const disks = localVolumes(world, guest)
   const lxc = guest.type === 'lxc'
   for (const drive of disks)
     wish.log(`found local ${lxc ? 'volume' : 'disk'} '${drive.volid}' (${drive.attached ? 'attached' : 'unused'})`)
-  const errors = volumeErrors(world, guest, wish)
+  const errors = volumeMigrationErrors(world, guest, wish)
   for (const { volid, why } of errors) wish.log(`can't migrate local ${lxc ? 'volume' : 'disk'} '${volid}': ${why}`)
   if (errors.length > 0)
     throw new Error(
       lxc ? "can't migrate CT - check log" : "Problem found while scanning volumes - can't migrate VM - check log",
     )
   const restart = guest.type === 'lxc' && running
-  if (restart) processEnds(world, guest)
+  if (restart) handleGuestExit(world, guest)
   const live = running && guest.type === 'qemu'
   if (live) await copyMemory(guest, worker, { ...wish, to: world.node(wish.target), disks })
   else if (disks.length > 0) await copyDisks(world, worker, { ...wish, to: world.node(wish.target), disks })
@@ -121,7 +126,7 @@ async function move(
   if (restart) {
     delete guest.config.lock
     // The guest has already moved and stays there (pve-container: src/PVE/LXC/Migrate.pm, final_cleanup).
-    const failed = await start(world, guest, worker).then(
+    const failed = await startGuest(world, guest, worker).then(
       () => null,
       (error: unknown) => (error instanceof Error ? error.message : String(error)),
     )
@@ -138,14 +143,14 @@ async function move(
 const deadPeerSec = 900
 const perSecond = 120 * 1024 ** 2
 
-interface Copying extends Migration {
+interface Copying extends MigrationOptions {
   readonly to: Node
   readonly disks: readonly Drive[]
   readonly log: (text: string) => void
 }
 
 /** Copies a stopped VM's volumes one by one through a pipe, and logs the progress of `dd`. */
-async function copyDisks(world: World, worker: Worker, how: Copying): Promise<void> {
+async function copyDisks(world: World, worker: TaskWorker, how: Copying): Promise<void> {
   how.log('copying local disk images')
   for (const drive of how.disks) {
     const storage = world.storages.get(drive.storage ?? '')
@@ -153,7 +158,7 @@ async function copyDisks(world: World, worker: Worker, how: Copying): Promise<vo
     if (limit !== undefined)
       how.log(`using a bandwidth limit of ${limit} bytes per second for transferring '${drive.volid}'`)
     await worker.sleep(0.5)
-    if (storage) how.log(formatted(volumePath(storage, drive.volid), 'qcow2', drive.size))
+    if (storage) how.log(qemuImgCreateOutput(volumePath(storage, drive.volid), 'qcow2', drive.size))
     // The real speed is slightly above the limit.
     const speed = Math.min(perSecond, (limit ?? perSecond) * 1.07)
     const seconds = drive.size / speed
@@ -179,7 +184,7 @@ const copied = (bytes: number, seconds: string, speed: number): string =>
 /**
  * Mirrors a running VM's disks: a second process starts on the target and copies them while the first keeps running.
  */
-async function mirrorDisks(guest: Guest, worker: Worker, how: Copying): Promise<void> {
+async function mirrorDisks(guest: Guest, worker: TaskWorker, how: Copying): Promise<void> {
   if (how.disks.length === 0) return
   how.log('starting storage migration')
   for (const drive of how.disks) {
@@ -205,12 +210,12 @@ async function mirrorDisks(guest: Guest, worker: Worker, how: Copying): Promise<
   await worker.sleep(1)
 }
 
-async function copyMemory(guest: Guest, worker: Worker, how: Copying): Promise<void> {
+async function copyMemory(guest: Guest, worker: TaskWorker, how: Copying): Promise<void> {
   const socket = `unix:/run/qemu-server/${guest.vmid}.migrate`
   await worker.sleep(0.5)
   how.log(`starting VM ${guest.vmid} on remote node '${how.target}'`)
   await worker.sleep(2.5)
-  const fault = cardsOf(guest.config).flatMap(([, value]) => cardFault(how.to, value) ?? [])[0]
+  const fault = networkCardsOf(guest.config).flatMap(([, value]) => findNetworkCardFault(how.to, value) ?? [])[0]
   if (fault) {
     worker.log(`[${how.target}] ${fault.text}`)
     throw new Error('online migrate failure - remote command failed with exit code 255')

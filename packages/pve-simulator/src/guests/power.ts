@@ -1,13 +1,13 @@
-import type { Worker } from '../tasks/task.ts'
+import type { TaskWorker } from '../tasks/task.ts'
 import { isAgentEnabled, isBooted, isRunning, type Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
-import { bootsInside } from './identity.ts'
+import { simulateGuestBoot } from './identity.ts'
 
 /**
  * Call this when a guest's process has ended for any reason. `qm cleanup` follows a second later, and also needs the
  * lock.
  */
-export function processEnds(world: World, guest: Guest): void {
+export function handleGuestExit(world: World, guest: Guest): void {
   if (!isRunning(guest)) return
   guest.state = 'stopped'
   guest.pid = 0
@@ -40,29 +40,29 @@ export function holdFlock(world: World, guest: Guest, seconds: number, command =
  * Simulates a shutdown from inside the guest, which has no task. During a backup, the process stays until the backup
  * ends.
  */
-export function powersItselfOff(world: World, guest: Guest): void {
+export function powerOffFromInside(world: World, guest: Guest): void {
   if (!isRunning(guest)) return
   if (guest.type === 'qemu' && guest.config.lock === 'backup') guest.state = 'shutdown'
-  else processEnds(world, guest)
+  else handleGuestExit(world, guest)
 }
 
-export function processStarts(world: World, guest: Guest): void {
+export function handleGuestStart(world: World, guest: Guest): void {
   guest.state = 'running'
   guest.startedAt = world.now()
   guest.smaller.clear()
   guest.pid = 2000 + (Math.floor(world.now() / 10) % 60_000)
   guest.agentDevice = isAgentEnabled(guest.config)
-  bootsInside(guest)
+  simulateGuestBoot(guest)
   Object.assign(guest.counters, { netin: 0, netout: 0, diskread: 0, diskwrite: 0, at: world.now() })
   if (guest.behaviour !== 'powers-off') return
   const started = guest.startedAt
   world.scheduler.after(guest.bootTime + 6, () => {
-    if (guest.startedAt === started) powersItselfOff(world, guest)
+    if (guest.startedAt === started) powerOffFromInside(world, guest)
   })
 }
 
 /** Applies the changes that waited for the next start. */
-export function applyPending(world: World, guest: Guest): void {
+export function applyPendingChanges(world: World, guest: Guest): void {
   if (Object.keys(guest.pending).length === 0 && guest.pendingDelete.size === 0) return
   Object.assign(guest.config, guest.pending)
   for (const key of guest.pendingDelete) delete guest.config[key]
@@ -72,7 +72,7 @@ export function applyPending(world: World, guest: Guest): void {
 }
 
 /** Whether the guest agent answers: it is installed, the VM has its device, and the guest has booted. */
-export function agentAnswers(world: World, guest: Guest): boolean {
+export function isAgentResponsive(world: World, guest: Guest): boolean {
   return (
     guest.agent !== 'dead' &&
     guest.agentDevice &&
@@ -87,13 +87,13 @@ const hearsButton = (world: World, guest: Guest): boolean =>
   (guest.behaviour === 'obedient' || guest.behaviour === 'powers-off') &&
   isBooted(guest, world.now(), world.scheduler.speed)
 
-export interface ShutdownWish {
+export interface ShutdownOptions {
   readonly seconds: number
   readonly force: boolean
 }
 
 /** Asks the guest to shut down and waits, holding the lock (qemu-server: src/PVE/QemuServer.pm, _do_vm_stop). */
-export async function shutDownMachine(world: World, guest: Guest, worker: Worker, wish: ShutdownWish): Promise<void> {
+export async function shutDownVm(world: World, guest: Guest, worker: TaskWorker, wish: ShutdownOptions): Promise<void> {
   if (!(await askMachine(world, guest, worker))) {
     if (!wish.force) throw new Error('VM quit/powerdown failed')
     worker.log('VM quit/powerdown failed - terminating now with SIGTERM')
@@ -105,18 +105,18 @@ export async function shutDownMachine(world: World, guest: Guest, worker: Worker
   await killMachine(world, guest, worker)
 }
 
-async function askMachine(world: World, guest: Guest, worker: Worker): Promise<boolean> {
+async function askMachine(world: World, guest: Guest, worker: TaskWorker): Promise<boolean> {
   if (guest.behaviour === 'frozen-qemu') {
     await worker.sleep(5)
     return false
   }
-  if (isAgentEnabled(guest.config) && !agentAnswers(world, guest)) {
+  if (isAgentEnabled(guest.config) && !isAgentResponsive(world, guest)) {
     await worker.sleep(3)
     const command = world.pve === '8.4' ? 'qmp' : 'qga'
     worker.log(
       `QEMU Guest Agent is not running - VM ${guest.vmid} ${command} command 'guest-ping' failed - got timeout`,
     )
-  } else if (agentAnswers(world, guest) && guest.behaviour === 'ignores-acpi') {
+  } else if (isAgentResponsive(world, guest) && guest.behaviour === 'ignores-acpi') {
     // The agent shuts the guest down even if it ignores the power button.
     goesDown(world, guest)
     return true
@@ -128,44 +128,49 @@ async function askMachine(world: World, guest: Guest, worker: Worker): Promise<b
 function goesDown(world: World, guest: Guest): void {
   const started = guest.startedAt
   world.scheduler.after(2 + (guest.seed % 30) / 10, () => {
-    if (guest.startedAt === started) powersItselfOff(world, guest)
+    if (guest.startedAt === started) powerOffFromInside(world, guest)
   })
 }
 
 /** SIGTERM, then SIGKILL ten seconds later if the process still runs. */
-async function killMachine(world: World, guest: Guest, worker: Worker): Promise<void> {
+async function killMachine(world: World, guest: Guest, worker: TaskWorker): Promise<void> {
   const stubborn = guest.behaviour === 'frozen-qemu' || writesToHanging(world, guest)
   if (stubborn) {
     await worker.sleep(10)
     worker.log('VM still running - terminating now with SIGKILL')
   }
   await worker.sleep(1)
-  processEnds(world, guest)
+  handleGuestExit(world, guest)
 }
 
 const writesToHanging = (world: World, guest: Guest): boolean =>
   guest.behaviour === 'writes-to-dead-storage' && (world.nodes.get(guest.node)?.hanging.size ?? 0) > 0
 
 /** Sends `quit` over QMP. If the process does not respond, it is killed by signals after a while. */
-export async function quitMachine(world: World, guest: Guest, worker: Worker, seconds = 60): Promise<void> {
+export async function quitVm(world: World, guest: Guest, worker: TaskWorker, seconds = 60): Promise<void> {
   if (guest.behaviour === 'frozen-qemu' || writesToHanging(world, guest)) {
     await worker.sleep(seconds)
     worker.log('VM quit/powerdown failed - terminating now with SIGTERM')
     return killMachine(world, guest, worker)
   }
   await worker.sleep(0.5)
-  processEnds(world, guest)
+  handleGuestExit(world, guest)
 }
 
 /**
  * `lxc-stop` waits for the timeout. If it fails, the task waits once more for as long (pve-container: src/PVE/LXC.pm).
  */
-export async function shutDownContainer(world: World, guest: Guest, worker: Worker, wish: ShutdownWish): Promise<void> {
+export async function shutDownContainer(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  wish: ShutdownOptions,
+): Promise<void> {
   if (hearsButton(world, guest)) goesDown(world, guest)
   if (await worker.until(() => !isRunning(guest), wish.seconds)) return
   if (wish.force) {
     await worker.sleep(1)
-    return processEnds(world, guest)
+    return handleGuestExit(world, guest)
   }
   worker.log(`command 'lxc-stop -n ${guest.vmid} --nokill --timeout ${wish.seconds}' failed: exit code 1`)
   if (await worker.until(() => !isRunning(guest), wish.seconds + 5)) return

@@ -4,9 +4,9 @@ import type { Volume } from '../world/storage.ts'
  * Retention rules, such as `keep-last` or `keep-daily`, with the number of backups that each keeps. Without a rule, all
  * backups are kept.
  */
-export type Keep = Readonly<Record<string, number>>
+export type RetentionRules = Readonly<Record<string, number>>
 
-export function readKeep(text: string): Keep {
+export function parseRetentionRules(text: string): RetentionRules {
   const rules = text.split(',').flatMap((part): [string, number][] => {
     const [rule = '', count] = part.split('=')
     return rule.startsWith('keep-') ? [[rule, Number(count)]] : []
@@ -16,7 +16,8 @@ export function readKeep(text: string): Keep {
 }
 
 /** The number of backups that a guest may have before an older one must be deleted (pve-manager: PVE/VZDump.pm). */
-export const limitOf = (keep: Keep): number => Object.values(keep).reduce((sum, count) => sum + count, 0)
+export const backupLimitOf = (keep: RetentionRules): number =>
+  Object.values(keep).reduce((sum, count) => sum + count, 0)
 
 const week = (date: Date): string => {
   const thursday = new Date(date)
@@ -36,8 +37,8 @@ const spans: readonly [string, (date: Date) => string][] = [
  * The backups that no rule keeps. Each rule keeps the newest backup of each period that the rules before it did not
  * cover (pve-storage: src/PVE/Storage.pm, prune_mark_backup_group).
  */
-export function prune(volumes: readonly Volume[], keep: Keep): Volume[] {
-  if (limitOf(keep) === 0) return []
+export function backupsToPrune(volumes: readonly Volume[], keep: RetentionRules): Volume[] {
+  if (backupLimitOf(keep) === 0) return []
   const open = volumes.filter((one) => !one.protected).toSorted((a, b) => b.ctime - a.ctime)
   const marks = new Map<Volume, 'keep' | 'remove'>()
   for (const [rule, spanOf] of spans) {

@@ -1,5 +1,5 @@
 import { drivesOf, isRunning, type Drive, type Guest, type Snapshot } from '../world/guest.ts'
-import { sizeOn, usedOn, type Storage } from '../world/storage.ts'
+import { totalBytesOn, usedBytesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 const storedDrives = (world: World, guest: Pick<Guest, 'config'>): { drive: Drive; storage: Storage }[] =>
@@ -15,7 +15,7 @@ const isChained = ({ config }: Storage): boolean => Number(config['snapshot-as-v
  * Throws if a storage or QEMU would refuse the snapshot (pve-storage: src/PVE/Storage/*Plugin.pm; qemu-server:
  * qemu_volume_snapshot).
  */
-export function needSnapshotPossible(world: World, guest: Guest, name: string): void {
+export function requireSnapshotSupport(world: World, guest: Guest, name: string): void {
   const version = /pc-(?:i440fx-|q35-)?(\d+)\./.exec(String(guest.config['machine'] ?? ''))?.[1]
   const taken = new Map<Storage, number>()
   for (const { drive, storage } of storedDrives(world, guest)) {
@@ -25,7 +25,7 @@ export function needSnapshotPossible(world: World, guest: Guest, name: string): 
     const isReserved = isZfs(storage) && guest.type === 'qemu' && Number(storage.config['sparse'] ?? 0) !== 1
     const bytes = isLink && storage.type === 'lvm' ? drive.size : isReserved ? drive.size * guest.diskUsed : 0
     taken.set(storage, (taken.get(storage) ?? 0) + bytes)
-    if (bytes > 0 && (taken.get(storage) ?? 0) > sizeOn(storage, guest.node) - usedOn(storage, guest.node))
+    if (bytes > 0 && (taken.get(storage) ?? 0) > totalBytesOn(storage, guest.node) - usedBytesOn(storage, guest.node))
       throw new Error(
         isReserved ? `zfs error: cannot create snapshot '${name}': out of space` : 'not enough free space',
       )
@@ -33,7 +33,7 @@ export function needSnapshotPossible(world: World, guest: Guest, name: string): 
 }
 
 /** ZFS and volume chains can only roll back to the newest snapshot, even if another tool took that one. */
-export function needNewest(world: World, guest: Guest, snapshot: Snapshot): void {
+export function requireNewestSnapshot(world: World, guest: Guest, snapshot: Snapshot): void {
   const newest = guest.snapshots.toSorted((a, b) => b.snaptime - a.snaptime)[0]
   for (const { drive, storage } of storedDrives(world, { config: snapshot.config })) {
     const hasForeign = world.seconds() - snapshot.snaptime > (storage.foreignSnapshotsEvery ?? Infinity)
@@ -46,9 +46,9 @@ export function needNewest(world: World, guest: Guest, snapshot: Snapshot): void
 const rollbacks = new WeakMap<Guest, { name: string; at: number }>()
 const replicationEverySec = 900
 
-export const noteRollback = (world: World, guest: Guest, name: string): void =>
+export const recordRollback = (world: World, guest: Guest, name: string): void =>
   void rollbacks.set(guest, { name, at: world.seconds() })
-export const noteReplicated = (guest: Guest): void => void rollbacks.delete(guest)
+export const markReplicated = (guest: Guest): void => void rollbacks.delete(guest)
 
 /** The last rollback, unless the guest was replicated since. */
 export function unreplicatedRollback(world: World, guest: Guest | undefined): { name: string; at: number } | undefined {
@@ -57,14 +57,14 @@ export function unreplicatedRollback(world: World, guest: Guest | undefined): { 
 }
 
 /** Throws if replication still needs this snapshot as its base (pve-guest-common: src/PVE/AbstractConfig.pm). */
-export function needNotReplicationBase(world: World, guest: Guest, name: string): void {
+export function requireNotReplicationBase(world: World, guest: Guest, name: string): void {
   const job = world.replications.find((one) => one.guest === guest.vmid && !one.disable)
   if (job && unreplicatedRollback(world, guest)?.name === name)
     throw new Error(`snapshot '${name}' needed by replication job '${job.id}' - run replication first`)
 }
 
 /** The output of `zfs list -H -t snapshot -o name -s creation DATASET`. */
-export function zfsSnapshots(world: World, dataset: string): string {
+export function zfsSnapshotListOutput(world: World, dataset: string): string {
   const guest = world.guests.get(Number(/-(\d+)-[^/]*$/.exec(dataset)?.[1]))
   const every = guest && storedDrives(world, guest).find(({ storage }) => isZfs(storage))?.storage.foreignSnapshotsEvery
   const all = (guest?.snapshots ?? []).flatMap(({ name, snaptime }) => {

@@ -1,4 +1,4 @@
-import type { Worker } from '../tasks/task.ts'
+import type { TaskWorker } from '../tasks/task.ts'
 import {
   isCloudInitVolume,
   drivesOf,
@@ -12,19 +12,19 @@ import {
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { cardFault, cardsOf } from './cards.ts'
-import { goneStorage, lockedText, missingVolume, needWritable, takeFlock } from './files.ts'
-import { missingPath } from './host-paths.ts'
-import { applyPending, processStarts } from './power.ts'
+import { findNetworkCardFault, networkCardsOf } from './cards.ts'
+import { findMissingStorage, lockedErrorMessage, findMissingVolume, requireWritableConfig, takeFlock } from './files.ts'
+import { findMissingHostPath } from './host-paths.ts'
+import { applyPendingChanges, handleGuestStart } from './power.ts'
 
 /** Guests whose names have this prefix fail at every start, so that start failures can be tested. */
 const neverStarts = 'fails-to-start'
 
 /** QEMU's bridge script connects a VM's network cards, so some faults only appear in the task log. */
-function connectCards(node: Node, guest: Guest, worker: Worker): void {
-  for (const [, value] of cardsOf(guest.config)) {
+function connectCards(node: Node, guest: Guest, worker: TaskWorker): void {
+  for (const [, value] of networkCardsOf(guest.config)) {
     const isOff = guest.type === 'lxc' && /(?:^|,)link_down=1/.test(String(value))
-    const fault = isOff ? undefined : cardFault(node, value)
+    const fault = isOff ? undefined : findNetworkCardFault(node, value)
     if (!fault) continue
     if (guest.type === 'lxc' || !fault.isLate) throw new Error(fault.text)
     worker.log(fault.text)
@@ -34,8 +34,8 @@ function connectCards(node: Node, guest: Guest, worker: Worker): void {
 }
 
 /** Disks and ISO images are activated first, so a hanging storage blocks the start without a timeout. */
-async function activateStorages(world: World, guest: Guest, worker: Worker): Promise<void> {
-  const gone = goneStorage(world, guest)
+async function activateStorages(world: World, guest: Guest, worker: TaskWorker): Promise<void> {
+  const gone = findMissingStorage(world, guest)
   if (gone !== undefined) throw new Error(`storage '${gone}' does not exist`)
   const ids = drivesOf(guest.config).flatMap((drive) => (drive.storage === undefined ? [] : [drive.storage]))
   while (ids.some((id) => world.hangs(guest.node, id))) await worker.sleep(1)
@@ -47,22 +47,22 @@ async function activateStorages(world: World, guest: Guest, worker: Worker): Pro
  * Throws unless a VM has everything that its process needs. This also applies to the process that PVE starts to back up
  * a stopped VM.
  */
-export async function needAll(world: World, guest: Guest, worker: Worker): Promise<void> {
+export async function requireVmResources(world: World, guest: Guest, worker: TaskWorker): Promise<void> {
   refuseScript(world, guest)
   await activateStorages(world, guest, worker)
   refuseHardware(world, world.node(guest.node), guest, worker)
 }
 
 /** The work of a `qmstart` task. `byHa` is set if HA's local agent starts the guest. */
-export async function startMachine(world: World, guest: Guest, worker: Worker, byHa = false): Promise<void> {
+export async function startVm(world: World, guest: Guest, worker: TaskWorker, byHa = false): Promise<void> {
   if (byHa) worker.log('task started by HA resource agent')
   await takeFlock(worker, guest)
   if (isTemplate(guest)) throw new Error("you can't start a vm if it's a template")
   const lock = lockOf(guest)
   const resuming = lock === 'suspended'
-  if (lock !== undefined && !resuming) throw new Error(lockedText(guest))
+  if (lock !== undefined && !resuming) throw new Error(lockedErrorMessage(guest))
   if (isRunning(guest)) throw new Error(`VM ${guest.vmid} already running`)
-  await needAll(world, guest, worker)
+  await requireVmResources(world, guest, worker)
   if (drivesOf(guest.config).some((drive) => isCloudInitVolume(drive.volid))) {
     refuseSnippets(world, guest)
     worker.log('generating cloud-init ISO')
@@ -74,11 +74,11 @@ export async function startMachine(world: World, guest: Guest, worker: Worker, b
         worker.log("netdev net0: using 'host_mtu=1500' for migration compat")
       worker.log(`activating and using '${String(guest.config.vmstate ?? '')}' as vmstate`)
     }
-  } else applyPending(world, guest)
+  } else applyPendingChanges(world, guest)
   takeAddress(guest)
   warnings(guest, worker)
   await worker.sleep(1.2)
-  processStarts(world, guest)
+  handleGuestStart(world, guest)
   if (!resuming) return
   worker.log('Resumed VM, removing state')
   for (const key of ['lock', 'vmstate', 'runningmachine', 'runningcpu', 'running-nets-host-mtu'])
@@ -111,8 +111,8 @@ function takeAddress(guest: Guest): void {
   if (address !== undefined) guest.addresses = [address]
 }
 
-function refuseHardware(world: World, node: Node, guest: Guest, worker: Worker): void {
-  const missing = missingVolume(world, guest)
+function refuseHardware(world: World, node: Node, guest: Guest, worker: TaskWorker): void {
+  const missing = findMissingVolume(world, guest)
   if (missing !== undefined) throw new Error(`volume '${missing}' does not exist`)
   connectCards(node, guest, worker)
   refuseDevices(world, guest)
@@ -134,7 +134,7 @@ function refuseHardware(world: World, node: Node, guest: Guest, worker: Worker):
 }
 
 function refusePaths(node: Node, guest: Guest): void {
-  const lacking = missingPath(node, guest)
+  const lacking = findMissingHostPath(node, guest)
   if (!lacking) return
   const port = /^(serial|parallel)/.exec(lacking.key)?.[1]
   if (port !== undefined) throw new Error(`no such ${port} device`)
@@ -181,7 +181,7 @@ const devicesOf = ({ config }: Guest): string[] =>
       : []
   })
 
-function warnings(guest: Guest, worker: Worker): void {
+function warnings(guest: Guest, worker: TaskWorker): void {
   const { bios, efidisk0, scsihw } = guest.config
   if (bios === 'ovmf' && efidisk0 === undefined) worker.warn('no efidisk configured! Using temporary efivars disk.')
   const threaded = drivesOf(guest.config).some(
@@ -191,31 +191,31 @@ function warnings(guest: Guest, worker: Worker): void {
     worker.warn('iothread is only valid with virtio disk or virtio-scsi-single controller, ignoring')
 }
 
-export async function startContainer(world: World, guest: Guest, worker: Worker, byHa = false): Promise<void> {
+export async function startContainer(world: World, guest: Guest, worker: TaskWorker, byHa = false): Promise<void> {
   if (byHa) worker.log('task started by HA resource agent')
   await takeFlock(worker, guest)
-  if (lockOf(guest) !== undefined) throw new Error(lockedText(guest))
+  if (lockOf(guest) !== undefined) throw new Error(lockedErrorMessage(guest))
   refuseScript(world, guest)
   await activateStorages(world, guest, worker)
-  const missing = missingVolume(world, guest)
+  const missing = findMissingVolume(world, guest)
   if (missing !== undefined) throw new Error(`volume '${missing}' does not exist`)
   connectCards(world.node(guest.node), guest, worker)
-  const lacking = missingPath(world.node(guest.node), guest)
+  const lacking = findMissingHostPath(world.node(guest.node), guest)
   if (lacking?.key.startsWith('dev')) throw new Error(`Device ${lacking.path} does not exist`)
   if (String(guest.config.hostname ?? '').startsWith(neverStarts) || lacking) {
     worker.log(`run_buffer: 571 Script exited with status 255`)
     throw new Error(`startup for container '${guest.vmid}' failed`)
   }
-  applyPending(world, guest)
+  applyPendingChanges(world, guest)
   await worker.sleep(1.5)
-  processStarts(world, guest)
+  handleGuestStart(world, guest)
 }
 
-export const start = (world: World, guest: Guest, worker: Worker, byHa = false): Promise<void> =>
-  guest.type === 'lxc' ? startContainer(world, guest, worker, byHa) : startMachine(world, guest, worker, byHa)
+export const startGuest = (world: World, guest: Guest, worker: TaskWorker, byHa = false): Promise<void> =>
+  guest.type === 'lxc' ? startContainer(world, guest, worker, byHa) : startVm(world, guest, worker, byHa)
 
 export function setLock(world: World, guest: Guest, lock: string): void {
-  needWritable(world, guest)
+  requireWritableConfig(world, guest)
   guest.config.lock = lock
   world.touch()
 }

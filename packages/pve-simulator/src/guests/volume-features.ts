@@ -2,11 +2,11 @@ import { drivesOf, type Drive, type Guest } from '../world/guest.ts'
 import type { Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
-export type Feature = 'snapshot' | 'clone' | 'template' | 'copy'
+export type VolumeFeature = 'snapshot' | 'clone' | 'template' | 'copy'
 
 /** An ordinary volume, or the base of linked clones. */
 type State = 'current' | 'base'
-type Able = Partial<Record<Feature, Partial<Record<State, readonly string[] | 'any'>>>>
+type Able = Partial<Record<VolumeFeature, Partial<Record<State, readonly string[] | 'any'>>>>
 
 const files = ['qcow2', 'raw', 'vmdk']
 const whole: Able = {
@@ -51,26 +51,31 @@ const abilities: Readonly<Record<Storage['type'], Able>> = {
  */
 const isBase = ({ volid }: Drive): boolean => /(?:^|[:/])base(?:vol)?-\d+-[^/]*$/.test(volid)
 
-export function formatOf(storage: Storage, { volid }: Drive): string {
+export function volumeFormatOf(storage: Storage, { volid }: Drive): string {
   const ending = /\.(raw|qcow2|vmdk|subvol)$/.exec(volid)?.[1]
   return ending ?? (/subvol-|basevol-/.test(volid) && storage.type !== 'lvmthin' ? 'subvol' : 'raw')
 }
 
 /** A linked clone on a file-based storage is a qcow2 image, which containers cannot use. */
-const isLinkedFile = (storage: Storage, feature: Feature, type: Guest['type']): boolean =>
+const isLinkedFile = (storage: Storage, feature: VolumeFeature, type: Guest['type']): boolean =>
   type === 'lxc' && feature === 'clone' && abilities[storage.type] === folder
 
-export function volumeHas(storage: Storage, feature: Feature, drive: Drive, type: Guest['type']): boolean {
+export function volumeSupportsFeature(
+  storage: Storage,
+  feature: VolumeFeature,
+  drive: Drive,
+  type: Guest['type'],
+): boolean {
   if (isLinkedFile(storage, feature, type)) return false
   const able = abilities[storage.type][feature]?.[isBase(drive) ? 'base' : 'current']
-  return able === 'any' || (able?.includes(formatOf(storage, drive)) ?? false)
+  return able === 'any' || (able?.includes(volumeFormatOf(storage, drive)) ?? false)
 }
 
 /** Whether all of a guest's disks support a storage feature. A host path never does. */
-export const guestHas = (world: World, guest: Guest, feature: Feature): boolean =>
+export const guestSupportsFeature = (world: World, guest: Guest, feature: VolumeFeature): boolean =>
   drivesOf(guest.config)
     .filter((drive) => !drive.cdrom && !drive.key.startsWith('unused'))
     .every((drive) => {
       const storage = world.storages.get(drive.storage ?? '')
-      return storage !== undefined && volumeHas(storage, feature, drive, guest.type)
+      return storage !== undefined && volumeSupportsFeature(storage, feature, drive, guest.type)
     })

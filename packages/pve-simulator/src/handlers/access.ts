@@ -1,19 +1,19 @@
-import { ownerOf, type Token, type User } from '../access/store.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, denied, failure } from '../protocol/errors.ts'
-import { hash, uuid } from '../sim/random.ts'
+import { tokenOwnerOf, type Token, type User } from '../access/store.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
+import { hash, seededUuid } from '../sim/random.ts'
 
 type Row = Record<string, unknown>
 
 /** Users, tokens, roles and pools share one file. Without quorum, writing it fails after ten seconds. */
-export async function needUserFile(call: Call, verb: string): Promise<void> {
+export async function requireWritableUserConfig(call: ApiCall, verb: string): Promise<void> {
   if (call.world.heldLocks.has('file-user_cfg')) {
     await call.world.scheduler.sleep(10)
-    throw failure(`${verb}: cfs-lock 'file-user_cfg' error: got lock request timeout`)
+    throw serverError(`${verb}: cfs-lock 'file-user_cfg' error: got lock request timeout`)
   }
   if (call.world.isWritable(call.node)) return
   await call.world.scheduler.sleep(10)
-  throw failure(`${verb}: cfs-lock 'file-user_cfg' error: no quorum!`)
+  throw serverError(`${verb}: cfs-lock 'file-user_cfg' error: no quorum!`)
 }
 
 const userRow = (user: User): Row => ({
@@ -24,7 +24,7 @@ const userRow = (user: User): Row => ({
   ...user.texts,
 })
 
-function users(call: Call): Row[] {
+function users(call: ApiCall): Row[] {
   const all = call.may('/access/groups', 'User.Modify', 'Sys.Audit')
   const list = [...call.world.access.users.values()].filter((user) => all || user.id === call.authid)
   return list.map((user) => ({
@@ -41,16 +41,16 @@ const tokenRow = (token: Token): Row => ({
 
 const tokenRows = (user: User): Row[] => [...user.tokens].map(([tokenid, token]) => ({ tokenid, ...tokenRow(token) }))
 
-function userOf(call: Call): User {
+function userOf(call: ApiCall): User {
   const user = call.world.access.users.get(call.needed('userid'))
-  if (!user) throw failure(`no such user ('${call.needed('userid')}')`)
+  if (!user) throw serverError(`no such user ('${call.needed('userid')}')`)
   return user
 }
 
-async function addUser(call: Call): Promise<null> {
+async function addUser(call: ApiCall): Promise<null> {
   const userid = call.needed('userid')
-  await needUserFile(call, 'create user failed')
-  if (call.world.access.users.has(userid)) throw failure(`create user failed: user '${userid}' already exists`)
+  await requireWritableUserConfig(call, 'create user failed')
+  if (call.world.access.users.has(userid)) throw serverError(`create user failed: user '${userid}' already exists`)
   const text = (name: string): Record<string, string> => {
     const value = call.text(name)
     return value === undefined ? {} : { [name]: value }
@@ -68,9 +68,9 @@ async function addUser(call: Call): Promise<null> {
   return null
 }
 
-async function setUser(call: Call): Promise<null> {
+async function setUser(call: ApiCall): Promise<null> {
   const user = userOf(call)
-  await needUserFile(call, 'update user failed')
+  await requireWritableUserConfig(call, 'update user failed')
   if (call.params.enable !== undefined) user.enable = call.flag('enable')
   user.expire = call.number('expire') ?? user.expire
   for (const name of ['comment', 'email', 'firstname', 'lastname']) {
@@ -83,33 +83,33 @@ async function setUser(call: Call): Promise<null> {
   return null
 }
 
-async function removeUser(call: Call): Promise<null> {
+async function removeUser(call: ApiCall): Promise<null> {
   const user = userOf(call)
-  await needUserFile(call, 'delete user failed')
+  await requireWritableUserConfig(call, 'delete user failed')
   const { access } = call.world
   access.users.delete(user.id)
-  access.acl = access.acl.filter((entry) => ownerOf(entry.ugid) !== user.id)
+  access.acl = access.acl.filter((entry) => tokenOwnerOf(entry.ugid) !== user.id)
   access.changed()
   return null
 }
 
-function tokenOf(call: Call): Token {
+function tokenOf(call: ApiCall): Token {
   const token = userOf(call).tokens.get(call.needed('tokenid'))
-  if (!token) throw failure(`no such token '${call.needed('tokenid')}' for user '${call.needed('userid')}'`)
+  if (!token) throw serverError(`no such token '${call.needed('tokenid')}' for user '${call.needed('userid')}'`)
   return token
 }
 
-async function addToken(call: Call): Promise<Row> {
+async function addToken(call: ApiCall): Promise<Row> {
   const user = userOf(call)
   const id = call.needed('tokenid')
-  await needUserFile(call, 'generating token failed')
-  if (user.tokens.has(id)) throw badParams({ tokenid: 'Token already exists.' })
+  await requireWritableUserConfig(call, 'generating token failed')
+  if (user.tokens.has(id)) throw badParamsError({ tokenid: 'Token already exists.' })
   const privsep = call.params.privsep === undefined || call.flag('privsep')
   const token: Token = {
     privsep,
     expire: call.number('expire') ?? 0,
     comment: call.text('comment'),
-    value: uuid(hash(`${user.id} ${id} ${call.world.now()} ${Math.random()}`)),
+    value: seededUuid(hash(`${user.id} ${id} ${call.world.now()} ${Math.random()}`)),
   }
   user.tokens.set(id, token)
   call.world.access.changed()
@@ -121,20 +121,20 @@ async function addToken(call: Call): Promise<Row> {
   return { value: token.value, 'full-tokenid': `${user.id}!${id}`, info }
 }
 
-async function setToken(call: Call): Promise<Row> {
+async function setToken(call: ApiCall): Promise<Row> {
   const token = tokenOf(call)
-  await needUserFile(call, 'updating token info failed')
+  await requireWritableUserConfig(call, 'updating token info failed')
   if (call.params.privsep !== undefined) token.privsep = call.flag('privsep')
   token.expire = call.number('expire') ?? token.expire
   token.comment = call.text('comment') ?? token.comment
-  if (call.flag('regenerate')) token.value = uuid(hash(`${call.world.now()} ${Math.random()}`))
+  if (call.flag('regenerate')) token.value = seededUuid(hash(`${call.world.now()} ${Math.random()}`))
   call.world.access.changed()
   return { ...tokenRow(token), ...(call.flag('regenerate') ? { value: token.value } : {}) }
 }
 
-async function removeToken(call: Call): Promise<null> {
+async function removeToken(call: ApiCall): Promise<null> {
   tokenOf(call)
-  await needUserFile(call, 'deleting token failed')
+  await requireWritableUserConfig(call, 'deleting token failed')
   userOf(call).tokens.delete(call.needed('tokenid'))
   const full = `${call.needed('userid')}!${call.needed('tokenid')}`
   call.world.access.acl = call.world.access.acl.filter((entry) => entry.ugid !== full)
@@ -142,51 +142,51 @@ async function removeToken(call: Call): Promise<null> {
   return null
 }
 
-async function addRole(call: Call): Promise<null> {
+async function addRole(call: ApiCall): Promise<null> {
   const id = call.needed('roleid')
-  await needUserFile(call, 'create role failed')
-  if (call.world.access.roles.has(id)) throw failure(`create role failed: role '${id}' already exists`)
+  await requireWritableUserConfig(call, 'create role failed')
+  if (call.world.access.roles.has(id)) throw serverError(`create role failed: role '${id}' already exists`)
   call.world.access.roles.set(id, { privs: new Set(call.list('privs')), special: false })
   call.world.access.changed()
   return null
 }
 
-async function setRole(call: Call): Promise<null> {
+async function setRole(call: ApiCall): Promise<null> {
   const id = call.needed('roleid')
-  await needUserFile(call, 'modify role failed')
+  await requireWritableUserConfig(call, 'modify role failed')
   const role = call.world.access.roles.get(id)
-  if (!role) throw failure(`modify role failed: role '${id}' does not exist`)
-  if (role.special) throw failure(`auto-generated role '${id}' cannot be modified`)
+  if (!role) throw serverError(`modify role failed: role '${id}' does not exist`)
+  if (role.special) throw serverError(`auto-generated role '${id}' cannot be modified`)
   role.privs = new Set([...(call.flag('append') ? role.privs : []), ...call.list('privs')])
   call.world.access.changed()
   return null
 }
 
-async function removeRole(call: Call): Promise<null> {
+async function removeRole(call: ApiCall): Promise<null> {
   const id = call.needed('roleid')
-  await needUserFile(call, 'delete role failed')
+  await requireWritableUserConfig(call, 'delete role failed')
   const role = call.world.access.roles.get(id)
-  if (!role) throw failure(`delete role failed: role '${id}' does not exist`)
-  if (role.special) throw failure(`auto-generated role '${id}' cannot be deleted`)
+  if (!role) throw serverError(`delete role failed: role '${id}' does not exist`)
+  if (role.special) throw serverError(`auto-generated role '${id}' cannot be deleted`)
   call.world.access.roles.delete(id)
   call.world.access.changed()
   return null
 }
 
-const roles = (call: Call): Row[] =>
+const roles = (call: ApiCall): Row[] =>
   [...call.world.access.roles].map(([roleid, role]) => ({
     roleid,
     privs: [...role.privs].toSorted().join(','),
     ...(role.special ? { special: 1 } : {}),
   }))
 
-function roleOf(call: Call): Row {
+function roleOf(call: ApiCall): Row {
   const role = call.world.access.roles.get(call.needed('roleid'))
-  if (!role) throw failure(`role '${call.needed('roleid')}' does not exist`)
+  if (!role) throw serverError(`role '${call.needed('roleid')}' does not exist`)
   return Object.fromEntries([...role.privs].map((name) => [name, 1]))
 }
 
-function acl(call: Call): Row[] {
+function acl(call: ApiCall): Row[] {
   const audit = call.may('/access', 'Sys.Audit', 'Permissions.Modify')
   return call.world.access.acl
     .filter((entry) => audit || call.may(entry.path, 'Permissions.Modify'))
@@ -199,27 +199,27 @@ function acl(call: Call): Row[] {
     }))
 }
 
-async function setAcl(call: Call): Promise<null> {
+async function setAcl(call: ApiCall): Promise<null> {
   const { access } = call.world
-  await needUserFile(call, 'ACL update failed')
+  await requireWritableUserConfig(call, 'ACL update failed')
   const kinds = [
     ['users', 'user'],
     ['groups', 'group'],
     ['tokens', 'token'],
   ] as const
   for (const roleid of call.list('roles')) {
-    if (!access.roles.has(roleid)) throw failure(`ACL update failed: role '${roleid}' does not exist`)
+    if (!access.roles.has(roleid)) throw serverError(`ACL update failed: role '${roleid}' does not exist`)
     for (const [param, type] of kinds) for (const ugid of call.list(param)) setEntry(call, { roleid, type, ugid })
   }
   access.changed()
   return null
 }
 
-function setEntry(call: Call, entry: { roleid: string; type: 'user' | 'group' | 'token'; ugid: string }): void {
+function setEntry(call: ApiCall, entry: { roleid: string; type: 'user' | 'group' | 'token'; ugid: string }): void {
   const { access } = call.world
   const path = call.needed('path')
-  const known = entry.type === 'group' ? access.groups.has(entry.ugid) : access.users.has(ownerOf(entry.ugid))
-  if (!known) throw failure(`ACL update failed: ${entry.type} '${entry.ugid}' does not exist`)
+  const known = entry.type === 'group' ? access.groups.has(entry.ugid) : access.users.has(tokenOwnerOf(entry.ugid))
+  if (!known) throw serverError(`ACL update failed: ${entry.type} '${entry.ugid}' does not exist`)
   if (call.flag('delete'))
     access.acl = access.acl.filter(
       (one) => !(one.path === path && one.ugid === entry.ugid && one.roleid === entry.roleid),
@@ -227,7 +227,7 @@ function setEntry(call: Call, entry: { roleid: string; type: 'user' | 'group' | 
   else access.addAcl({ ...entry, path, propagate: call.params.propagate === undefined || call.flag('propagate') })
 }
 
-function tfa(call: Call): Row[] {
+function tfa(call: ApiCall): Row[] {
   const all = call.may('/access/groups', 'User.Modify', 'Sys.Audit')
   return [...call.world.access.users.values()]
     .filter(
@@ -245,7 +245,7 @@ const entriesOf = (user: User): Row[] => [
     : [{ id: 'recovery', type: 'recovery', description: '', created: 1_760_000_000, enable: 1 }]),
 ]
 
-function tfaTypes(call: Call): Row {
+function tfaTypes(call: ApiCall): Row {
   const user = userOf(call)
   if (user.totpSecret === undefined) return {}
   return {
@@ -260,7 +260,7 @@ function tfaTypes(call: Call): Row {
  * enough.
  */
 const notPlayed = (): never => {
-  throw denied('second factors cannot be changed in the simulator')
+  throw permissionError('second factors cannot be changed in the simulator')
 }
 
 export const accessHandlers: Handlers = {

@@ -1,14 +1,14 @@
-import { digestText } from '../guests/digest.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
-import { hex } from '../sim/random.ts'
-import { repositoriesIn, sourcesOf, switched } from '../world/apt-sources.ts'
+import { sha1OfJson } from '../guests/digest.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
+import { seededHex } from '../sim/random.ts'
+import { parseRepositories, aptSourceFilesOf, withRepositoryEnabled } from '../world/apt-sources.ts'
 import type { Node } from '../world/node.ts'
 import { changelogOf } from '../world/packages.ts'
 
 type Row = Record<string, unknown>
 
-function versions(call: Call): Row[] {
+function versions(call: ApiCall): Row[] {
   const nine = call.world.pve !== '8.4'
   const row = (Package: string, Version: string, Title: string, more: Row = {}): Row => ({
     Package,
@@ -58,7 +58,7 @@ function versions(call: Call): Row[] {
   ]
 }
 
-const updates = (call: Call): Row[] =>
+const updates = (call: ApiCall): Row[] =>
   call.node.updates.map((one) => ({
     Package: one.Package,
     Version: one.Version,
@@ -71,7 +71,7 @@ const updates = (call: Call): Row[] =>
     Priority: 'optional',
   }))
 
-function changelog(call: Call): string {
+function changelog(call: ApiCall): string {
   const name = call.needed('name')
   const found = call.node.updates.find(({ Package }) => Package === name)
   // PVE 9.2 returns the output of apt-get and no error.
@@ -79,17 +79,17 @@ function changelog(call: Call): string {
 }
 
 /** This response was not recorded, and follows the published schema (pve-manager: PVE/API2/APT.pm). */
-function repositories({ node }: Call): Row {
+function repositories({ node }: ApiCall): Row {
   const files = [...node.sources].map(([path, text]) => ({
     path,
     'file-type': path.endsWith('.list') ? 'list' : 'sources',
-    repositories: repositoriesIn(path, text),
+    repositories: parseRepositories(path, text),
   }))
   return {
     files,
     errors: node.description.repositories?.broken ?? [],
     infos: [],
-    digest: digestText(files),
+    digest: sha1OfJson(files),
     'standard-repos': [
       standard('enterprise', 'Enterprise', enabledOf(node, /^pve-enterprise$/)),
       standard('no-subscription', 'No-Subscription', enabledOf(node, /^pve-no-subscription$/)),
@@ -101,7 +101,7 @@ function repositories({ node }: Call): Row {
 /** Whether the repository with this component is enabled; undefined if there is none. */
 function enabledOf({ sources }: Node, component: RegExp): boolean | undefined {
   const found = [...sources]
-    .flatMap(([path, text]) => repositoriesIn(path, text))
+    .flatMap(([path, text]) => parseRepositories(path, text))
     .filter(({ Components }) => Array.isArray(Components) && Components.some((one) => component.test(String(one))))
   return found.length === 0 ? undefined : found.some(({ Enabled }) => Enabled === 1)
 }
@@ -113,13 +113,13 @@ const standard = (handle: string, name: string, status: boolean | undefined): Ro
 })
 
 /** The error lines of `apt-get update`. The enterprise repository needs a subscription. */
-export const refreshError = (node: Node): readonly string[] =>
+export const aptUpdateErrorLines = (node: Node): readonly string[] =>
   enabledOf(node, /^pve-enterprise$/)
     ? ['Err:5 https://enterprise.proxmox.com/debian/pve trixie InRelease', '  401  Unauthorized [IP: 192.0.2.10 443]']
     : []
 
 /** Without a connection, apt warns, keeps its old lists, and still succeeds. */
-const fetchLog = ({ isOffline }: Node): readonly string[] =>
+const aptUpdateLogLines = ({ isOffline }: Node): readonly string[] =>
   isOffline
     ? [
         'Err:1 http://deb.debian.org/debian trixie InRelease',
@@ -130,50 +130,50 @@ const fetchLog = ({ isOffline }: Node): readonly string[] =>
       ]
     : ['Hit:1 http://deb.debian.org/debian trixie InRelease', 'Reading package lists...']
 
-function switchRepository(call: Call): null {
+function switchRepository(call: ApiCall): null {
   call.need(`/nodes/${call.node.name}`, 'Sys.Modify')
   const path = call.needed('path')
   const text = call.node.sources.get(path)
-  if (text === undefined) throw failure(`invalid parameter(s) - no file at path: "${path}"`)
-  call.node.sources.set(path, switched(path, text, call.number('index') ?? 0, call.flag('enabled')))
+  if (text === undefined) throw serverError(`invalid parameter(s) - no file at path: "${path}"`)
+  call.node.sources.set(path, withRepositoryEnabled(path, text, call.number('index') ?? 0, call.flag('enabled')))
   return null
 }
 
 /** Enables an existing repository, or adds a file for a new one. */
-function addRepository(call: Call): null {
+function addRepository(call: ApiCall): null {
   call.need(`/nodes/${call.node.name}`, 'Sys.Modify')
   const handle = call.needed('handle')
-  if (handle !== 'no-subscription') throw failure(`invalid handle '${handle}'`)
+  if (handle !== 'no-subscription') throw serverError(`invalid handle '${handle}'`)
   const component = 'pve-no-subscription'
   for (const [path, text] of call.node.sources)
-    for (const [index, { Components }] of repositoriesIn(path, text).entries())
+    for (const [index, { Components }] of parseRepositories(path, text).entries())
       if (Array.isArray(Components) && Components.includes(component)) {
-        call.node.sources.set(path, switched(path, text, index, true))
+        call.node.sources.set(path, withRepositoryEnabled(path, text, index, true))
         return null
       }
-  const made = sourcesOf({ noSubscription: true }, call.world.pve)
+  const made = aptSourceFilesOf({ noSubscription: true }, call.world.pve)
   for (const [path, text] of made) if (text.includes(component)) call.node.sources.set(path, text)
   return null
 }
 
-function aptRefresh(call: Call): string {
+function aptRefresh(call: ApiCall): string {
   return call.world.tasks.start(
     { node: call.node.name, type: 'aptupdate', id: '', authid: call.authid },
     async (worker) => {
       worker.log('starting apt-get update')
       await worker.sleep(6)
-      const errors = refreshError(call.node)
+      const errors = aptUpdateErrorLines(call.node)
       for (const line of errors) worker.log(line)
       if (errors.length > 0) throw new Error("command 'apt-get update' failed: exit code 100")
-      for (const line of fetchLog(call.node)) worker.log(line)
+      for (const line of aptUpdateLogLines(call.node)) worker.log(line)
     },
   )
 }
 
-const subscription = (call: Call): Row => ({
+const subscription = (call: ApiCall): Row => ({
   status: 'notfound',
   message: 'There is no subscription key',
-  serverid: hex(call.node.seed, 32).toUpperCase(),
+  serverid: seededHex(call.node.seed, 32).toUpperCase(),
   url: 'https://www.proxmox.com/en/proxmox-virtual-environment/pricing',
   ...call.node.description.subscription,
 })

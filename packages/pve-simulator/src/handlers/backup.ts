@@ -1,20 +1,20 @@
-import { archivedIn } from '../guests/archived.ts'
-import { backupBody, type Backup } from '../guests/backup.ts'
-import { digestText } from '../guests/digest.ts'
-import { limitOf, readKeep } from '../guests/retention.ts'
-import { notify } from '../notifications/send.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import { configInBackup } from '../guests/archived.ts'
+import { runBackupTask, type BackupOptions } from '../guests/backup.ts'
+import { sha1OfJson } from '../guests/digest.ts'
+import { backupLimitOf, parseRetentionRules } from '../guests/retention.ts'
+import { notifyAllTargets } from '../notifications/send.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
 import { nextRun } from '../sim/calendar.ts'
-import { hash, hex } from '../sim/random.ts'
+import { hash, seededHex } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
 import { isOnNode, volumesOn, type Storage } from '../world/storage.ts'
-import { refuseRootOnly } from './guest/power-qemu.ts'
+import { rejectRootOnlyParams } from './guest/power-qemu.ts'
 
 type Row = Record<string, unknown>
 
-function chosen(call: Call): number[] {
+function chosen(call: ApiCall): number[] {
   const here = call.world.guestsOn(call.node.name)
   const exclude = new Set(call.list('exclude').map(Number))
   const pool = call.text('pool')
@@ -28,7 +28,7 @@ function chosen(call: Call): number[] {
 }
 
 /** The command line in the log has only the requested options, and always the node. */
-const given = (call: Call): string =>
+const given = (call: ApiCall): string =>
   ['storage', 'mode', 'bwlimit', 'compress', 'notes-template', 'remove', 'prune-backups']
     .flatMap((name) => (call.text(name) === undefined ? [] : [` --${name} ${call.needed(name)}`]))
     .join('') + ` --node ${call.node.name}`
@@ -40,31 +40,32 @@ const packed = (compress: string | undefined): string =>
  * Options that affect the node's load need permission to modify the node (pve-manager: PVE/API2/Backup.pm,
  * assert_param_permission_common).
  */
-function needLimitRights(call: Call): void {
+function needLimitRights(call: ApiCall): void {
   if (['bwlimit', 'ionice', 'performance'].some((name) => call.params[name] !== undefined)) call.need('/', 'Sys.Modify')
 }
 
 /** The task has the guest's id only if it backs up exactly one. */
-function vzdump(call: Call): string | null {
-  refuseRootOnly(call, ['tmpdir', 'dumpdir', 'script', 'job-id'])
+function vzdump(call: ApiCall): string | null {
+  rejectRootOnlyParams(call, ['tmpdir', 'dumpdir', 'script', 'job-id'])
   const { world, node } = call
   if (call.flag('stop')) return stopAll(call)
   const asked = call.list('vmid')
   if (asked.length === 0 && !call.flag('all') && call.text('pool') === undefined)
-    throw badParams({ vmid: 'property is missing and it is not optional' })
+    throw badParamsError({ vmid: 'property is missing and it is not optional' })
   for (const vmid of asked) call.need(`/vms/${vmid}`, 'VM.Backup')
   needLimitRights(call)
   const storage = world.storage(call.text('storage') ?? 'local')
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
   if (!storage.content.includes('backup'))
-    throw failure(`can't use storage '${storage.id}' for backups - wrong content type`)
-  if (!isOnNode(storage, node.name)) throw failure(`storage '${storage.id}' is not available on node '${node.name}'`)
+    throw serverError(`can't use storage '${storage.id}' for backups - wrong content type`)
+  if (!isOnNode(storage, node.name))
+    throw serverError(`storage '${storage.id}' is not available on node '${node.name}'`)
   const vmids = chosen(call).filter((vmid) => call.may(`/vms/${vmid}`, 'VM.Backup'))
   const asks = call.text('prune-backups')
   if (asks !== undefined) call.need(`/storage/${storage.id}`, 'Datastore.Allocate')
-  const keep = readKeep(asks ?? keepOf(storage))
+  const keep = parseRetentionRules(asks ?? keepOf(storage))
   const limit = call.number('bwlimit')
-  const wish: Backup = {
+  const wish: BackupOptions = {
     vmids,
     storage,
     mode: call.text('mode') ?? 'snapshot',
@@ -73,12 +74,12 @@ function vzdump(call: Call): string | null {
     limit: limit === 0 ? undefined : limit,
     packed: packed(call.text('compress')),
     keep,
-    remove: limitOf(keep) > 0 && (call.params.remove === undefined || call.flag('remove')),
+    remove: backupLimitOf(keep) > 0 && (call.params.remove === undefined || call.flag('remove')),
     command: `${vmids.join(' ')}${given(call)}`,
   }
   /** PVE sends the notification before the task ends. */
   const notifyOf = (isDone: boolean) => async (failure: unknown) => {
-    await notify(world, {
+    await notifyAllTargets(world, {
       title: `vzdump backup status (${node.name}): ${isDone ? 'backup successful' : 'backup failed'}`,
       message: `Details\n=======\n${wish.command}`,
       severity: isDone ? 'info' : 'error',
@@ -89,14 +90,14 @@ function vzdump(call: Call): string | null {
   const id = vmids.length === 1 ? String(vmids[0]) : ''
   return world.tasks.start(
     { node: node.name, type: 'vzdump', id, authid: call.authid, interruptText: 'interrupted by signal' },
-    (worker) => backupBody(world, node, worker, wish).then(notifyOf(true), notifyOf(false)),
+    (worker) => runBackupTask(world, node, worker, wish).then(notifyOf(true), notifyOf(false)),
   )
 }
 
 const keepOf = (storage: Storage | undefined): string => String(storage?.config['prune-backups'] ?? 'keep-all=1')
 
 /** Returns the guest configuration stored in a backup archive. */
-function extractConfig(call: Call): string {
+function extractConfig(call: ApiCall): string {
   const volid = call.needed('volume')
   const [id = '', name = ''] = volid.split(/:(.*)/)
   const storage = call.world.storage(id)
@@ -104,14 +105,14 @@ function extractConfig(call: Call): string {
   const vmid = volume?.vmid ?? Number(/-(\d+)-/.exec(name)?.[1])
   if (!call.may(`/storage/${id}`, 'Datastore.Allocate')) call.need(`/storage/${id}`, 'Datastore.AllocateSpace')
   call.need(`/vms/${vmid}`, 'VM.Backup')
-  const config = volume && archivedIn(call.world, volume)
-  if (!config) throw failure(`unable to extract configuration from '${volid}'`)
+  const config = volume && configInBackup(call.world, volume)
+  if (!config) throw serverError(`unable to extract configuration from '${volid}'`)
   return Object.entries(config)
     .map(([key, value]) => (key === 'lxc' ? `${value}\n` : `${key}: ${value}\n`))
     .join('')
 }
 
-function stopAll(call: Call): null {
+function stopAll(call: ApiCall): null {
   call.need(`/nodes/${call.node.name}`, 'Sys.Modify')
   for (const task of call.world.tasks.running(call.node.name)) if (task.type === 'vzdump') call.world.tasks.stop(task)
   return null
@@ -141,9 +142,9 @@ function nextRunOf({ schedule }: BackupJobDescription, now: number): Row {
   }
 }
 
-function jobOf(call: Call): BackupJobDescription {
+function jobOf(call: ApiCall): BackupJobDescription {
   const job = call.world.jobs.find((one) => one.id === call.text('id'))
-  if (!job) throw failure(`No such job '${call.needed('id')}'`)
+  if (!job) throw serverError(`No such job '${call.needed('id')}'`)
   return job
 }
 
@@ -163,13 +164,13 @@ const known = new Set([
   'digest',
 ])
 
-function jobFrom(call: Call, before?: BackupJobDescription): BackupJobDescription {
-  refuseRootOnly(call, ['tmpdir', 'dumpdir', 'script'])
+function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescription {
+  rejectRootOnlyParams(call, ['tmpdir', 'dumpdir', 'script'])
   needLimitRights(call)
   // The storage deletes older backups by its own rules.
   for (const storage of new Set([call.text('storage') ?? before?.storage ?? 'local', before?.storage ?? []].flat()))
     call.need(`/storage/${storage}`, 'Datastore.Allocate')
-  if (!call.world.isWritable(call.node)) throw failure("cfs-lock 'file-jobs_cfg' error: no quorum!")
+  if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-jobs_cfg' error: no quorum!")
   const removed = new Set(call.list('delete'))
   const keep = (name: string, old: string | undefined): string | undefined =>
     removed.has(name) ? undefined : (call.text(name) ?? old)
@@ -185,7 +186,7 @@ function jobFrom(call: Call, before?: BackupJobDescription): BackupJobDescriptio
     comment: keep('comment', before?.comment),
   }
   return {
-    id: before?.id ?? call.text('id') ?? `backup-${hex(hash(String(call.world.now())), 8)}-${hex(7, 4)}`,
+    id: before?.id ?? call.text('id') ?? `backup-${seededHex(hash(String(call.world.now())), 8)}-${seededHex(7, 4)}`,
     schedule: call.text('schedule') ?? before?.schedule ?? '00:00',
     storage: call.text('storage') ?? before?.storage ?? 'local',
     enabled: call.params.enabled === undefined ? (before?.enabled ?? true) : call.flag('enabled'),
@@ -195,7 +196,7 @@ function jobFrom(call: Call, before?: BackupJobDescription): BackupJobDescriptio
   }
 }
 
-const replaceJob = (call: Call, id: string, job?: BackupJobDescription): null => {
+const replaceJob = (call: ApiCall, id: string, job?: BackupJobDescription): null => {
   call.world.jobs = [...call.world.jobs.filter((one) => one.id !== id), ...(job ? [job] : [])]
   return null
 }
@@ -209,7 +210,7 @@ const covers = (job: BackupJobDescription, vmid: number, pool: string | undefine
  * Lists the guests that no backup job covers. Disabled and failing jobs count as covering, and templates are listed
  * too.
  */
-const notBackedUp = (call: Call): Row[] =>
+const notBackedUp = (call: ApiCall): Row[] =>
   [...call.world.guests.values()]
     .filter((guest) => !call.world.jobs.some((job) => covers(job, guest.vmid, call.world.access.poolOf(guest.vmid))))
     .map((guest) => ({ vmid: guest.vmid, name: nameOf(guest), type: guest.type }))
@@ -217,7 +218,7 @@ const notBackedUp = (call: Call): Row[] =>
 /**
  * PVE reads this from the cluster file system, even if the guest's node is offline (pve-manager: PVE/API2/Backup.pm).
  */
-function includedVolumes(call: Call): Row {
+function includedVolumes(call: ApiCall): Row {
   const job = jobOf(call)
   const only = job.more?.node
   const guests = [...call.world.guests.values()].filter(
@@ -258,12 +259,12 @@ export const backupHandlers: Handlers = {
   'POST /cluster/backup': (call) => {
     const given = call.text('id')
     // PVE generates ids that it would not accept here (pve-manager: PVE/API2/Backup.pm, create_job).
-    if (given !== undefined && !/^[a-z][\w-]+$/i.test(given)) throw failure(`invalid configuration ID '${given}'`)
+    if (given !== undefined && !/^[a-z][\w-]+$/i.test(given)) throw serverError(`invalid configuration ID '${given}'`)
     const job = jobFrom(call)
-    if (call.world.jobs.some(({ id }) => id === job.id)) throw failure(`Job '${job.id}' already exists`)
+    if (call.world.jobs.some(({ id }) => id === job.id)) throw serverError(`Job '${job.id}' already exists`)
     return replaceJob(call, job.id, job)
   },
-  'GET /cluster/backup/{id}': (call) => ({ ...jobRow(jobOf(call)), digest: digestText(call.world.jobs) }),
+  'GET /cluster/backup/{id}': (call) => ({ ...jobRow(jobOf(call)), digest: sha1OfJson(call.world.jobs) }),
   'PUT /cluster/backup/{id}': (call) => replaceJob(call, jobOf(call).id, jobFrom(call, jobOf(call))),
   'DELETE /cluster/backup/{id}': (call) => replaceJob(call, jobOf(call).id),
   'GET /cluster/backup/{id}/included_volumes': includedVolumes,

@@ -1,7 +1,7 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
-import { isMajority, viewOf, type CephView } from '../world/ceph-view.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
 import type { Ceph } from '../world/ceph.ts'
+import { hasMonitorMajority, cephViewOf, type CephView } from '../world/ceph-view.ts'
 
 type Row = Record<string, unknown>
 
@@ -10,11 +10,11 @@ const placementGroups = 129
 /**
  * Every Ceph call runs on the node that receives it, including those under /cluster (pve-manager: PVE/Ceph/Tools.pm).
  */
-function connect({ world, node }: Call): [Ceph, CephView] {
+function connect({ world, node }: ApiCall): [Ceph, CephView] {
   const ceph = world.cephCluster
-  if (!ceph?.installedOn.includes(node.name)) throw failure('binary not installed: /usr/bin/ceph-mon')
-  const view = viewOf(world, ceph, node)
-  if (!isMajority(ceph, view.quorum.length)) throw failure('got timeout')
+  if (!ceph?.installedOn.includes(node.name)) throw serverError('binary not installed: /usr/bin/ceph-mon')
+  const view = cephViewOf(world, ceph, node)
+  if (!hasMonitorMajority(ceph, view.quorum.length)) throw serverError('got timeout')
   return [ceph, view]
 }
 
@@ -44,7 +44,7 @@ function stateOfGroups({ down, degradedHosts }: CephView): string {
 }
 
 /** The part of `ceph status` that clients read. */
-function status(call: Call): Row {
+function status(call: ApiCall): Row {
   const [ceph, view] = connect(call)
   const checks = [...checksOf(ceph, view)]
   const fails = checks.some(([name]) => !ceph.muted.has(name))
@@ -68,7 +68,7 @@ function status(call: Call): Row {
 }
 
 /** The CRUSH tree. A bucket has a negative id (pve-manager: PVE/API2/Ceph/OSD.pm, index). */
-function osdTree(call: Call): Row {
+function osdTree(call: ApiCall): Row {
   const [ceph, { down }] = connect(call)
   const hosts = [...Map.groupBy(ceph.osds, ({ node }) => node)].map(([host, osds], index) => ({
     id: String(-3 - 2 * index),
@@ -91,7 +91,7 @@ function osdTree(call: Call): Row {
   }
 }
 
-function monitors(call: Call): Row[] {
+function monitors(call: ApiCall): Row[] {
   const [ceph, { quorum }] = connect(call)
   return ceph.monitors.map((name, rank) => ({
     name,
@@ -105,7 +105,7 @@ function monitors(call: Call): Row[] {
 }
 
 /** Lists Ceph's metadata servers. The first running one serves the file system. */
-function metadataServers(call: Call): Row[] {
+function metadataServers(call: ApiCall): Row[] {
   const [ceph] = connect(call)
   const running = ceph.metadataServers.filter((name) => call.world.nodes.get(name)?.power === 'on')
   const stateOf = (name: string) =>
@@ -114,17 +114,17 @@ function metadataServers(call: Call): Row[] {
 }
 
 /** Ceph's `ok-to-stop`, for one daemon at a time (pve-manager: PVE/API2/Ceph.pm, cmd_safety). */
-function safety(call: Call): Row {
+function safety(call: ApiCall): Row {
   const [ceph, { quorum, degradedHosts }] = connect(call)
   const [service, id] = [call.needed('service'), call.needed('id')]
   if (service === 'mds' && call.text('action') === 'destroy')
-    throw failure('Service does not support this action: mds: destroy')
+    throw serverError('Service does not support this action: mds: destroy')
   if (service === 'mds')
     return metadataServers(call).some(({ name, state }) => name !== id && state !== 'stopped')
       ? { safe: true }
       : { safe: false, status: 'no standby could take over' }
   if (service === 'mon')
-    return isMajority(ceph, quorum.filter((name) => name !== id).length)
+    return hasMonitorMajority(ceph, quorum.filter((name) => name !== id).length)
       ? { safe: true, status: 'quorum should be preserved' }
       : { safe: false, status: `not enough monitors would be available after stopping mons [${id}]` }
   const osd = ceph.osds.find((one) => [String(one.id), `osd.${one.id}`].includes(id))
@@ -139,7 +139,7 @@ function safety(call: Call): Row {
       }
 }
 
-function setFlag(call: Call): null {
+function setFlag(call: ApiCall): null {
   const [{ flags }] = connect(call)
   if (call.flag('value')) flags.add(call.needed('flag'))
   else flags.delete(call.needed('flag'))

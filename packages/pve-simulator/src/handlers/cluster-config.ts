@@ -1,8 +1,8 @@
-import { configurationChanges, membershipChanges, settleMembership } from '../cluster/membership.ts'
-import { isReinstalled, noteJoined } from '../cluster/reinstall.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure, noQuorum } from '../protocol/errors.ts'
-import type { Worker } from '../tasks/task.ts'
+import { applyCorosyncConfigChange, scheduleMembershipUpdate, updateMembershipNow } from '../cluster/membership.ts'
+import { isReinstalled, markNodeJoined } from '../cluster/reinstall.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError, noQuorumError } from '../protocol/errors.ts'
+import type { TaskWorker } from '../tasks/task.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
@@ -10,7 +10,7 @@ import type { World } from '../world/world.ts'
  * Removes a node from corosync.conf. PVE checks neither whether the node is off nor whether it still has guests
  * (pve-cluster: src/PVE/API2/ClusterConfig.pm).
  */
-async function removeNode(call: Call): Promise<null> {
+async function removeNode(call: ApiCall): Promise<null> {
   await removeMember(call.world, call.node, { name: call.needed('node'), user: call.authid })
   return null
 }
@@ -21,14 +21,14 @@ export async function removeMember(
   node: Node,
   { name, user }: { name: string; user: string },
 ): Promise<void> {
-  if (!world.isWritable(node)) throw noQuorum()
+  if (!world.isWritable(node)) throw noQuorumError()
   if (!node.member && node.former?.includes(name) && name !== node.name) {
     await world.scheduler.sleep(10)
-    throw failure("cfs-lock 'file-corosync_conf' error: got lock request timeout")
+    throw serverError("cfs-lock 'file-corosync_conf' error: got lock request timeout")
   }
-  if (name === node.name) throw failure('Cannot delete myself from cluster!')
+  if (name === node.name) throw serverError('Cannot delete myself from cluster!')
   const gone = world.nodes.get(name)
-  if (!world.cluster || !gone?.member) throw failure(`Node/IP: ${name} is not a known host of the cluster.`)
+  if (!world.cluster || !gone?.member) throw serverError(`Node/IP: ${name} is not a known host of the cluster.`)
   await world.scheduler.sleep(2)
   world.record(node.name, { user, msg: `deleting node ${name} from cluster`, tag: 'cluster', pri: 5 })
   gone.formerGhosts = isReinstalled(gone) ? [] : [...world.ghosts]
@@ -46,12 +46,12 @@ export async function removeMember(
   gone.shownQuorate = gone.quorate
   gone.members = new Set([name])
   world.touch()
-  configurationChanges(world)
+  applyCorosyncConfigChange(world)
 }
 
-function create(call: Call): string {
+function create(call: ApiCall): string {
   const { world, node } = call
-  if (world.cluster && node.member) throw failure("cluster config '/etc/pve/corosync.conf' already exists")
+  if (world.cluster && node.member) throw serverError("cluster config '/etc/pve/corosync.conf' already exists")
   const name = call.needed('clustername')
   return world.tasks.start(
     { node: node.name, type: 'clustercreate', id: name, authid: call.authid },
@@ -63,7 +63,7 @@ function create(call: Call): string {
       await worker.sleep(1.2)
       worker.log('Writing corosync config to /etc/pve/corosync.conf')
       worker.log('Restart corosync and cluster filesystem')
-      found(call.world, call.node, { name, nodeid: call.number('nodeid'), votes: call.number('votes') })
+      createCluster(call.world, call.node, { name, nodeid: call.number('nodeid'), votes: call.number('votes') })
       await worker.sleep(1.3)
     },
   )
@@ -72,7 +72,7 @@ function create(call: Call): string {
 type Founder = { name: string; nodeid?: number | undefined; votes?: number | undefined }
 
 /** Creates a cluster. For a few seconds it has no quorum, and does not list its own node. */
-export function found(world: World, node: Node, { name, nodeid = 1, votes = 1 }: Founder): void {
+export function createCluster(world: World, node: Node, { name, nodeid = 1, votes = 1 }: Founder): void {
   world.cluster = { name, version: 1, qdevice: undefined }
   node.member = true
   node.id = nodeid
@@ -83,16 +83,16 @@ export function found(world: World, node: Node, { name, nodeid = 1, votes = 1 }:
   node.shownQuorate = false
   node.heard.clear()
   for (const other of world.nodes.values()) if (other !== node) other.keys = other.name
-  world.scheduler.after(6, () => settleMembership(world))
+  world.scheduler.after(6, () => updateMembershipNow(world))
 }
 
-function join(call: Call): string {
+function join(call: ApiCall): string {
   return call.world.tasks.start({ node: call.node.name, type: 'clusterjoin', id: '', authid: call.authid }, (worker) =>
     joinBody(call, worker),
   )
 }
 
-async function joinBody(call: Call, worker: Worker): Promise<void> {
+async function joinBody(call: ApiCall, worker: TaskWorker): Promise<void> {
   const { world, node } = call
   refuseJoin(call, worker)
   const peer = [...world.nodes.values()].find(
@@ -122,7 +122,7 @@ async function joinBody(call: Call, worker: Worker): Promise<void> {
   await becomeMember(call, worker, peer)
 }
 
-function refuseJoin(call: Call, worker: Worker): void {
+function refuseJoin(call: ApiCall, worker: TaskWorker): void {
   const { world, node } = call
   const problems = [
     ...(node.member && world.cluster
@@ -144,7 +144,7 @@ function refuseJoin(call: Call, worker: Worker): void {
  * A joining node gets the cluster's keys immediately, which invalidates older tickets. Its new certificate follows 15
  * seconds later.
  */
-async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<void> {
+async function becomeMember(call: ApiCall, worker: TaskWorker, peer: Node): Promise<void> {
   const { world, node } = call
   const { cluster } = world
   if (!cluster) return
@@ -152,7 +152,7 @@ async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<voi
   worker.log(`backup old database to '/var/lib/pve-cluster/backup/config-${world.seconds()}.sql.gz'`)
   node.member = true
   node.former = undefined
-  noteJoined(node)
+  markNodeJoined(node)
   node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((one) => one.id)) + 1
   node.votes = call.number('votes') ?? 1
   cluster.version += 1
@@ -160,9 +160,9 @@ async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<voi
   node.services.set('corosync', 'running')
   node.quorate = false
   // The existing member counts the new node's vote before the two are connected.
-  configurationChanges(world)
-  world.scheduler.after(8, () => settleMembership(world))
-  membershipChanges(world)
+  applyCorosyncConfigChange(world)
+  world.scheduler.after(8, () => updateMembershipNow(world))
+  scheduleMembershipUpdate(world)
   const { keys } = peer
   await worker.sleep(10)
   node.keys = keys

@@ -1,14 +1,14 @@
-import { needAddress } from '../cluster/addresses.ts'
+import { requireResolvableNode } from '../cluster/addresses.ts'
 import { linkKeyOf } from '../cluster/corosync-file.ts'
-import { failure, badParams, ApiError } from '../protocol/errors.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { hash, hex, shuffled } from '../sim/random.ts'
-import { isSeen, type Node } from '../world/node.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError, badParamsError, ApiError } from '../protocol/errors.ts'
+import { hash, seededHex, shuffled } from '../sim/random.ts'
+import { isNodeVisibleTo, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
-function status(call: Call): Row[] {
+function status(call: ApiCall): Row[] {
   const { world, node } = call
   const rows = shuffled(world.knownTo(node)).map((other) => nodeStatus(node, other))
   if (!inCluster(call)) return rows
@@ -31,7 +31,7 @@ function status(call: Call): Row[] {
  * since it booted.
  */
 function nodeStatus(viewer: Node, node: Node): Row {
-  const online = node === viewer || isSeen(viewer, node)
+  const online = node === viewer || isNodeVisibleTo(viewer, node)
   const known = online || viewer.heard.has(node.name) || viewer.bootedAt < node.lostAt
   return {
     type: 'node',
@@ -46,7 +46,7 @@ function nodeStatus(viewer: Node, node: Node): Row {
 }
 
 /** Whether the node considers itself a cluster member, which includes a removed node that does not know yet. */
-const inCluster = ({ world, node }: Call): boolean =>
+const inCluster = ({ world, node }: ApiCall): boolean =>
   world.cluster !== undefined && (node.member || node.former !== undefined)
 
 const ringsOf = (node: Node): Row => ({
@@ -54,7 +54,7 @@ const ringsOf = (node: Node): Row => ({
   ...(node.secondIp === undefined ? {} : { ring1_addr: node.secondIp }),
 })
 
-const configNodes = (call: Call): Row[] =>
+const configNodes = (call: ApiCall): Row[] =>
   inCluster(call)
     ? shuffled(call.world.knownTo(call.node)).map((node) => ({
         node: node.name,
@@ -65,7 +65,7 @@ const configNodes = (call: Call): Row[] =>
       }))
     : []
 
-function totem(call: Call): Row | null {
+function totem(call: ApiCall): Row | null {
   const { world } = call
   if (!world.cluster || !inCluster(call)) return null
   return {
@@ -83,14 +83,14 @@ function totem(call: Call): Row | null {
   }
 }
 
-function joinInformation(call: Call): Row {
+function joinInformation(call: ApiCall): Row {
   const { world, node } = call
   if (!world.cluster || !inCluster(call)) throw new ApiError(424, 'node is not in a cluster, no join info available!')
   const joining = world.members().find(({ keys }) => keys.startsWith('joining '))
-  if (joining) throw failure(`'/etc/pve/nodes/${joining.name}/pve-ssl.pem' does not exist!\n`)
-  for (const member of world.knownTo(node)) needAddress(world, node, member.name)
+  if (joining) throw serverError(`'/etc/pve/nodes/${joining.name}/pve-ssl.pem' does not exist!\n`)
+  for (const member of world.knownTo(node)) requireResolvableNode(world, node, member.name)
   return {
-    config_digest: hex(hash(`${world.cluster.name} ${world.cluster.version}`), 40),
+    config_digest: seededHex(hash(`${world.cluster.name} ${world.cluster.version}`), 40),
     nodelist: world.knownTo(node).map((member) => ({
       name: member.name,
       nodeid: String(member.id),
@@ -105,7 +105,7 @@ function joinInformation(call: Call): Row {
 }
 
 /** The status from the local QDevice daemon. A stopped daemon looks the same as none. */
-function qdevice({ world, node }: Call): Row {
+function qdevice({ world, node }: ApiCall): Row {
   const device = world.cluster?.qdevice
   if (!device || device.stoppedOn.has(node.name)) return {}
   const poll = new Date(world.now()).toISOString().slice(0, 19)
@@ -119,7 +119,7 @@ function qdevice({ world, node }: Call): Row {
   }
 }
 
-function clusterLog(call: Call): Row[] {
+function clusterLog(call: ApiCall): Row[] {
   const { world } = call
   const all = call.may('/', 'Sys.Syslog')
   const entries = world.log.filter((entry) => all || entry.user === call.authid)
@@ -129,20 +129,20 @@ function clusterLog(call: Call): Row[] {
     .map((entry) => ({ ...entry, uid: String(entry.uid), id: `${entry.uid}:${entry.node}` }))
 }
 
-function nextId(call: Call): string {
+function nextId(call: ApiCall): string {
   const { world } = call
   const wanted = call.number('vmid')
   if (wanted !== undefined) {
-    if (world.guests.has(wanted)) throw badParams({ vmid: `VM ${wanted} already exists` })
+    if (world.guests.has(wanted)) throw badParamsError({ vmid: `VM ${wanted} already exists` })
     return String(wanted)
   }
   const range = parsed(world.options['next-id'] ?? '')
   const [lower, upper] = [Number(range['lower'] ?? 100), Number(range['upper'] ?? 1_000_000)]
   for (let vmid = lower; vmid < upper; vmid += 1) if (!world.guests.has(vmid)) return String(vmid)
-  throw failure(`unable to get any free VMID in range [${lower}, ${upper}]`)
+  throw serverError(`unable to get any free VMID in range [${lower}, ${upper}]`)
 }
 
-function options(call: Call): Row {
+function options(call: ApiCall): Row {
   const tags = [
     ...new Set(
       [...call.world.guests.values()]
@@ -164,8 +164,8 @@ const ofProperties = new Set(['crs', 'ha', 'migration', 'next-id', 'notify', 're
 const parsed = (text: string): Row =>
   Object.fromEntries(text.split(',').map((part) => [part.split('=')[0] ?? '', part.split('=').slice(1).join('=')]))
 
-function setOptions(call: Call): null {
-  if (!call.world.isWritable(call.node)) throw failure("cfs-lock 'file-datacenter_cfg' error: no quorum!")
+function setOptions(call: ApiCall): null {
+  if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-datacenter_cfg' error: no quorum!")
   for (const key of call.list('delete')) delete call.world.options[key]
   for (const [key, value] of Object.entries(call.params))
     if (key !== 'delete' && key !== 'digest') call.world.options[key] = String(value)
@@ -181,7 +181,7 @@ const index =
  * Lists the PCI mappings. With `check-node`, that node verifies the devices; a node described without devices has them
  * all.
  */
-function pciMappings(call: Call): object[] {
+function pciMappings(call: ApiCall): object[] {
   const name = call.text('check-node')
   const listed = name === undefined ? undefined : call.world.node(name).description.pci?.map(({ id }) => id)
   if (listed === undefined) return [...call.world.mappings.pci]

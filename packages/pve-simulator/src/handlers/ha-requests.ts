@@ -1,4 +1,4 @@
-import type { Call } from '../protocol/context.ts'
+import type { ApiCall } from '../protocol/context.ts'
 import type { Guest } from '../world/guest.ts'
 import type { HaService, World } from '../world/world.ts'
 
@@ -11,7 +11,11 @@ const kindOf = (guest: Guest): string => (guest.type === 'lxc' ? 'CT' : 'VM')
  * For a guest under HA, power calls only send a request: the task ends at once with OK, and the local agent does the
  * work later in tasks of its own. Returns undefined for a guest that HA does not manage.
  */
-export function haRequest(call: Call, guest: Guest, wish: 'start' | 'stop' | 'shutdown'): string | undefined {
+export function requestHaPowerAction(
+  call: ApiCall,
+  guest: Guest,
+  wish: 'start' | 'stop' | 'shutdown',
+): string | undefined {
   const { world } = call
   const service = world.haManaged(guest)
   if (!service || service.request === 'ignored') return undefined
@@ -39,7 +43,7 @@ function markRequest(world: World, service: HaService): void {
   world.touch()
 }
 
-export function haMigrate(call: Call, guest: Guest, target: string): string | undefined {
+export function requestHaMigration(call: ApiCall, guest: Guest, target: string): string | undefined {
   const { world } = call
   const service = world.haManaged(guest)
   if (!service || service.request === 'ignored') return undefined

@@ -1,45 +1,45 @@
-import { digestText } from '../guests/digest.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure, noQuorum } from '../protocol/errors.ts'
+import { sha1OfJson } from '../guests/digest.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError, noQuorumError } from '../protocol/errors.ts'
 import type { HaService } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
 /** Normalizes an HA resource ID: `100` means the same as `vm:100`. */
-function sidOf(call: Call): string {
+function sidOf(call: ApiCall): string {
   const given = call.needed('sid')
   if (!/^\d+$/.test(given)) return given
   return `${call.world.guests.get(Number(given))?.type === 'lxc' ? 'ct' : 'vm'}:${given}`
 }
 
-const row = (call: Call, service: HaService): Row => ({
+const row = (call: ApiCall, service: HaService): Row => ({
   sid: service.sid,
   type: service.sid.split(':')[0],
   state: service.request,
-  digest: digestText([...call.world.services.keys()]),
+  digest: sha1OfJson([...call.world.services.keys()]),
   ...(service.comment === undefined ? {} : { comment: service.comment }),
   ...(service.maxRestart === undefined ? {} : { max_restart: service.maxRestart }),
   ...(service.maxRelocate === undefined ? {} : { max_relocate: service.maxRelocate }),
 })
 
-function serviceOf(call: Call): HaService {
+function serviceOf(call: ApiCall): HaService {
   const service = call.world.services.get(sidOf(call))
-  if (!service || service.deleted) throw failure(`no such resource '${sidOf(call)}'`)
+  if (!service || service.deleted) throw serverError(`no such resource '${sidOf(call)}'`)
   return service
 }
 
-function needWritable(call: Call): void {
-  if (!call.world.isWritable(call.node)) throw noQuorum()
+function needWritable(call: ApiCall): void {
+  if (!call.world.isWritable(call.node)) throw noQuorumError()
 }
 
-function add(call: Call): null {
+function add(call: ApiCall): null {
   const { world } = call
   const sid = sidOf(call)
   const vmid = Number(sid.split(':')[1])
   const guest = world.guests.get(vmid)
-  if (!guest) throw failure(`resource '${sid}' does not exist in cluster`)
+  if (!guest) throw serverError(`resource '${sid}' does not exist in cluster`)
   if (world.services.get(sid)?.deleted === false)
-    throw failure(`create resource failed: resource ID '${sid}' already defined`)
+    throw serverError(`create resource failed: resource ID '${sid}' already defined`)
   needWritable(call)
   world.services.set(sid, {
     sid,
@@ -62,15 +62,15 @@ function add(call: Call): null {
   return null
 }
 
-const stateOf = (call: Call, otherwise: string): string => {
+const stateOf = (call: ApiCall, otherwise: string): string => {
   const state = call.text('state') ?? otherwise
   return state === 'enabled' ? 'started' : state
 }
 
-function update(call: Call): null {
+function update(call: ApiCall): null {
   const service = serviceOf(call)
   if (service.crm === 'error' && call.text('state') !== 'disabled' && call.text('state') !== undefined)
-    throw failure(`service '${service.sid}' in error state, must be disabled and fixed first`)
+    throw serverError(`service '${service.sid}' in error state, must be disabled and fixed first`)
   needWritable(call)
   service.request = stateOf(call, service.request)
   service.comment = call.text('comment') ?? service.comment
@@ -86,17 +86,17 @@ function update(call: Call): null {
   return null
 }
 
-function remove(call: Call): null {
+function remove(call: ApiCall): null {
   const service = serviceOf(call)
   needWritable(call)
   service.deleted = true
-  if (call.params['purge'] === undefined || call.flag('purge')) leaveRules(call.world, service.sid)
+  if (call.params['purge'] === undefined || call.flag('purge')) removeFromHaRules(call.world, service.sid)
   call.world.touch()
   return null
 }
 
 /** Removes a resource from all HA rules, and deletes rules that become empty. */
-export function leaveRules(world: Call['world'], sid: string): void {
+export function removeFromHaRules(world: ApiCall['world'], sid: string): void {
   world.haRules = world.haRules.flatMap((rule) => {
     const others = String(rule['resources'])
       .split(',')
@@ -106,17 +106,17 @@ export function leaveRules(world: Call['world'], sid: string): void {
 }
 
 /** PVE accepts the request at once, even for an offline node. */
-function move(call: Call): Row {
+function move(call: ApiCall): Row {
   const service = serviceOf(call)
   const node = call.needed('node')
   call.world.node(node)
   if (service.crm === 'error')
-    throw failure(`service '${service.sid}' in error state, must be disabled and fixed first`)
+    throw serverError(`service '${service.sid}' in error state, must be disabled and fixed first`)
   service.target = node
   return { sid: service.sid, 'requested-node': node }
 }
 
-function disarm(call: Call): null {
+function disarm(call: ApiCall): null {
   const { world } = call
   needWritable(call)
   world.scheduler.after(2, () => {
@@ -131,7 +131,7 @@ function disarm(call: Call): null {
   return null
 }
 
-function arm(call: Call): null {
+function arm(call: ApiCall): null {
   const { world } = call
   needWritable(call)
   world.scheduler.after(9, () => {
@@ -140,17 +140,17 @@ function arm(call: Call): null {
   return null
 }
 
-function rules(call: Call): Row[] {
-  return call.world.haRules.map((rule, order) => ({ ...rule, order, digest: digestText(call.world.haRules) }))
+function rules(call: ApiCall): Row[] {
+  return call.world.haRules.map((rule, order) => ({ ...rule, order, digest: sha1OfJson(call.world.haRules) }))
 }
 
-function ruleOf(call: Call): Record<string, string | number> {
+function ruleOf(call: ApiCall): Record<string, string | number> {
   const rule = call.world.haRules.find((one) => one.rule === call.text('rule'))
-  if (!rule) throw failure(`no such ha rule '${call.needed('rule')}'`)
+  if (!rule) throw serverError(`no such ha rule '${call.needed('rule')}'`)
   return rule
 }
 
-function setRule(call: Call, rule: Record<string, string | number>): null {
+function setRule(call: ApiCall, rule: Record<string, string | number>): null {
   needWritable(call)
   for (const key of call.list('delete')) delete rule[key]
   for (const [key, value] of Object.entries(call.params))
@@ -159,8 +159,8 @@ function setRule(call: Call, rule: Record<string, string | number>): null {
   return null
 }
 
-const groups = (call: Call): Row[] => {
-  if (call.world.pve !== '8.4') throw failure('cannot index groups: ha groups have been migrated to rules')
+const groups = (call: ApiCall): Row[] => {
+  if (call.world.pve !== '8.4') throw serverError('cannot index groups: ha groups have been migrated to rules')
   return []
 }
 
@@ -175,7 +175,7 @@ export const haResourceHandlers: Handlers = {
   'POST /cluster/ha/resources/{sid}/relocate': move,
   'GET /cluster/ha/groups': groups,
   'GET /cluster/ha/rules': rules,
-  'GET /cluster/ha/rules/{rule}': (call) => ({ ...ruleOf(call), digest: digestText(call.world.haRules) }),
+  'GET /cluster/ha/rules/{rule}': (call) => ({ ...ruleOf(call), digest: sha1OfJson(call.world.haRules) }),
   'POST /cluster/ha/rules': (call) => {
     const rule = {}
     setRule(call, rule)

@@ -1,7 +1,7 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { hash, hex } from '../sim/random.ts'
 import { keepsWatchdog } from '../cluster/ha-manager.ts'
-import { runs, type Node } from '../world/node.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { hash, seededHex } from '../sim/random.ts'
+import { isServiceRunning, type Node } from '../world/node.ts'
 import type { HaService, World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
@@ -16,11 +16,13 @@ function perlTime(milliseconds: number): string {
 }
 
 const masterOf = (world: World): Node | undefined =>
-  world.members().find((node) => node.quorate && runs(node, 'pve-ha-crm') && runs(node, 'corosync'))
+  world
+    .members()
+    .find((node) => node.quorate && isServiceRunning(node, 'pve-ha-crm') && isServiceRunning(node, 'corosync'))
 
 function lrmStatus(world: World, node: Node): Row {
   const age = node.power === 'on' ? 0 : world.age(node.lostAt)
-  const dead = !runs(node, 'pve-ha-lrm') && (node.power === 'on' || age > 20)
+  const dead = !isServiceRunning(node, 'pve-ha-lrm') && (node.power === 'on' || age > 20)
   const seconds = Math.floor((dead && node.power !== 'on' ? node.lostAt : world.now()) / 1000)
   const busy =
     keepsWatchdog(world, node) ||
@@ -108,7 +110,7 @@ function fencing(world: World, node: Node): Row {
   }
 }
 
-function current(call: Call): Row[] {
+function current(call: ApiCall): Row[] {
   const { world, node } = call
   const rows: Row[] = [
     {
@@ -142,7 +144,7 @@ function masterRow(world: World, master: Node): Row {
   return { id: 'master', type: 'master', node: master.name, timestamp: Math.floor(at / 1000), status }
 }
 
-function managerStatus(call: Call): Row {
+function managerStatus(call: ApiCall): Row {
   const { world, node } = call
   const quorum = { node: node.name, quorate: node.quorate ? '1' : '0' }
   const members = world.members()
@@ -175,11 +177,11 @@ function requests(world: World): Row {
 }
 
 const nodeState = (node: Node): string =>
-  node.maintenance ? 'maintenance' : runs(node, 'corosync') ? 'online' : 'unknown'
+  node.maintenance ? 'maintenance' : isServiceRunning(node, 'corosync') ? 'online' : 'unknown'
 
 /** An HA service's `uid`: 22 random characters, which only the agents use. */
 const uidOf = (sid: string, state: string): string =>
-  Buffer.from(hex(hash(`${sid} ${state}`), 32), 'hex')
+  Buffer.from(seededHex(hash(`${sid} ${state}`), 32), 'hex')
     .toString('base64')
     .slice(0, 22)
 

@@ -1,11 +1,11 @@
 import { journalOf } from '../journal/entries.ts'
-import type { Entry } from '../journal/events.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { hex } from '../sim/random.ts'
+import type { JournalEntry } from '../journal/events.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { seededHex } from '../sim/random.ts'
 import type { Node } from '../world/node.ts'
 
 /** The node's current UTC offset in seconds. */
-function offsetOf({ node, world }: Call): number {
+function offsetOf({ node, world }: ApiCall): number {
   const timeZone = node.description.timezone ?? 'Etc/UTC'
   const now = world.seconds()
   return secondsOf(new Date(now * 1000).toLocaleString('sv-SE', { timeZone })) - now
@@ -14,7 +14,7 @@ function offsetOf({ node, world }: Call): number {
 const secondsOf = (text: string): number =>
   Date.parse(`${text.replace(' ', 'T')}${text.includes(' ') ? 'Z' : ''}`) / 1000
 
-function printed({ time, source, text }: Entry, node: Node, offset: number): string {
+function printed({ time, source, text }: JournalEntry, node: Node, offset: number): string {
   const [, day, month, , clock] = new Date((time + offset) * 1000).toUTCString().split(' ')
   return `${month} ${day} ${clock} ${node.name} ${source}: ${text}`
 }
@@ -22,7 +22,7 @@ function printed({ time, source, text }: Entry, node: Node, offset: number): str
 /**
  * Numbers the entries within each second as microseconds, so that a cursor stays valid when old entries are dropped.
  */
-function microsecondsOf(entries: readonly Entry[]): number[] {
+function microsecondsOf(entries: readonly JournalEntry[]): number[] {
   let first = 0
   return entries.map(({ time }, index) => {
     if (entries[first]?.time !== time) first = index
@@ -31,7 +31,7 @@ function microsecondsOf(entries: readonly Entry[]): number[] {
 }
 
 /** Selects and prints journal entries as mini-journalreader does; see docs/pve-behaviour.md §16.1. */
-function journal(call: Call): string[] {
+function journal(call: ApiCall): string[] {
   const { node } = call
   const entries = journalOf(call.world, node)
   const times = microsecondsOf(entries)
@@ -42,7 +42,7 @@ function journal(call: Call): string[] {
   }
   const cursor = (index: number) => {
     const time = (times[Math.min(index, times.length - 1)] ?? 0).toString(16)
-    return `s=${hex(node.seed, 32)};i=${time};t=${time}`
+    return `s=${seededHex(node.seed, 32)};i=${time};t=${time}`
   }
   const [after, count] = [cursorParam('startcursor'), call.number('lastentries')]
   const end = indexAt(cursorParam('endcursor') ?? (call.number('until') ?? Infinity) * 1e6)
@@ -57,7 +57,7 @@ function journal(call: Call): string[] {
   return [cursor(after === undefined ? start : Math.max(0, start - 1)), ...lines, cursor(end)]
 }
 
-function syslog(call: Call): Record<string, unknown>[] {
+function syslog(call: ApiCall): Record<string, unknown>[] {
   const offset = offsetOf(call)
   const bound = (name: string, otherwise: number) =>
     call.text(name) === undefined ? otherwise : secondsOf(call.needed(name)) - offset

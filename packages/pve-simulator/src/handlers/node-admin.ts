@@ -1,10 +1,10 @@
-import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { powerOff, powerOn } from '../cluster/boot.ts'
-import { membershipChanges } from '../cluster/membership.ts'
-import { publish } from '../stats/publish.ts'
+import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
+import { scheduleMembershipUpdate } from '../cluster/membership.ts'
 import { logService } from '../journal/events.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
+import { publishNodeMetrics } from '../stats/publish.ts'
 import { serviceNames, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
@@ -36,10 +36,10 @@ const serviceRow = (node: Node, service: string): Row => {
   }
 }
 
-function needService(call: Call): string {
+function needService(call: ApiCall): string {
   const service = call.needed('service')
   if (!serviceNames.includes(service))
-    throw badParams({
+    throw badParamsError({
       service: `value '${service}' does not have a value in the enumeration '${serviceNames.join(', ')}'`,
     })
   return service
@@ -49,18 +49,19 @@ function needService(call: Call): string {
  * The node that receives the request sends the wake-on-LAN packet, to the MAC address in the other node's configuration
  * (pve-manager: PVE/API2/Nodes.pm).
  */
-function wake({ world, params }: Call): string {
+function wake({ world, params }: ApiCall): string {
   const node = world.node(String(params.node))
-  if (!node.description.wakeOnLan) throw failure(`No wake on LAN MAC address defined for '${node.name}'!`)
+  if (!node.description.wakeOnLan) throw serverError(`No wake on LAN MAC address defined for '${node.name}'!`)
   powerOn(world, node)
   return node.description.wakeOnLan
 }
 
 const essential = new Set(['pveproxy', 'pvedaemon', 'pve-cluster'])
 
-function control(call: Call, verb: 'start' | 'stop' | 'restart' | 'reload'): string {
+function control(call: ApiCall, verb: 'start' | 'stop' | 'restart' | 'reload'): string {
   const service = needService(call)
-  if (verb === 'stop' && essential.has(service)) throw failure(`service '${service}' is essential, cannot be stopped`)
+  if (verb === 'stop' && essential.has(service))
+    throw serverError(`service '${service}' is essential, cannot be stopped`)
   const { world, node } = call
   return world.tasks.start(
     { node: node.name, type: `srv${verb}`, id: service, authid: call.authid },
@@ -68,26 +69,26 @@ function control(call: Call, verb: 'start' | 'stop' | 'restart' | 'reload'): str
       await worker.sleep(1)
       if (verb === 'reload') return
       if (service === 'corosync' && verb !== 'stop' && hasBrokenCorosync(node)) {
-        setService(world, node, service, 'failed')
+        setServiceState(world, node, service, 'failed')
         throw new Error(`command 'systemctl ${verb} corosync' failed: exit code 1`)
       }
-      setService(world, node, service, verb === 'stop' ? 'dead' : 'running')
+      setServiceState(world, node, service, verb === 'stop' ? 'dead' : 'running')
     },
   )
 }
 
 /** Starts or stops a daemon, with its side effects. Restarting pvedaemon interrupts its tasks. */
-export function setService(world: World, node: Node, service: string, state: 'running' | 'dead' | 'failed'): void {
+export function setServiceState(world: World, node: Node, service: string, state: 'running' | 'dead' | 'failed'): void {
   node.services.set(service, state)
   logService(world, node, service)
-  if (service === 'corosync') membershipChanges(world)
+  if (service === 'corosync') scheduleMembershipUpdate(world)
   if (service === 'pve-cluster') node.quorate = state === 'running' && (!world.cluster || node.quorate)
   if (service === 'pveproxy' || service === 'pvedaemon') world.onNodeChange(node)
-  if (service === 'pvestatd' && state === 'running') publish(world, node)
-  if (service === 'pve-cluster' && state === 'running') membershipChanges(world)
+  if (service === 'pvestatd' && state === 'running') publishNodeMetrics(world, node)
+  if (service === 'pve-cluster' && state === 'running') scheduleMembershipUpdate(world)
 }
 
-function power(call: Call): null {
+function power(call: ApiCall): null {
   const { world, node } = call
   const restarts = call.text('command') === 'reboot'
   world.record(node.name, { user: call.authid, msg: `${restarts ? 'reboot' : 'shutdown'} requested` })

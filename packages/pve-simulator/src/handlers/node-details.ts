@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { X509Certificate } from 'node:crypto'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
-import { hash, hex } from '../sim/random.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
+import { hash, seededHex } from '../sim/random.ts'
 import type { DiskDescription, ZfsDescription } from '../world/description.ts'
 import type { Node } from '../world/node.ts'
 
@@ -40,10 +40,10 @@ const disk = (given: DiskDescription): Row => ({
   ...(given.used === 'mounted' ? { mounted: 1 } : {}),
 })
 
-function smart(call: Call): Row {
+function smart(call: ApiCall): Row {
   const found = call.node.description.disks?.find((one) => one.devpath === call.text('disk'))
   // Paravirtual disks have no SMART data.
-  if (!found || found.type === 'unknown') throw failure('not a valid block device')
+  if (!found || found.type === 'unknown') throw serverError('not a valid block device')
   const worn = typeof found.wearout === 'number' ? 100 - found.wearout : 0
   return found.type === 'nvme'
     ? {
@@ -88,9 +88,9 @@ const wearoutAttribute = ({ wearoutAttribute: id, wearout: value }: DiskDescript
     ? []
     : [{ id: String(id), name: 'Media_Wearout_Indicator', value, normalized: value, raw: '0', fail: '-' }]
 
-function zfs(call: Call): Row[] {
+function zfs(call: ApiCall): Row[] {
   const pools = call.node.description.zfs
-  if (!pools) throw failure('zfsutils-linux not installed')
+  if (!pools) throw serverError('zfsutils-linux not installed')
   return pools.map((pool) => ({
     name: pool.name,
     size: pool.size,
@@ -102,9 +102,9 @@ function zfs(call: Call): Row[] {
   }))
 }
 
-function zfsPool(call: Call): Row {
+function zfsPool(call: ApiCall): Row {
   const pool = call.node.description.zfs?.find((one) => one.name === call.text('name'))
-  if (!pool) throw failure(`cannot open '${call.needed('name')}': no such pool`)
+  if (!pool) throw serverError(`cannot open '${call.needed('name')}': no such pool`)
   return {
     name: pool.name,
     state: pool.health ?? 'ONLINE',
@@ -135,7 +135,7 @@ const usualDisks: NonNullable<ZfsDescription['children']> = [
 const children = (pool: ZfsDescription): Row[] =>
   (pool.children ?? usualDisks).map((one) => ({ read: 0, write: 0, cksum: 0, msg: '', ...one, leaf: 1 }))
 
-const thin = (call: Call): Row[] =>
+const thin = (call: ApiCall): Row[] =>
   (call.node.description.thinPools ?? []).map((pool) => ({
     lv: pool.lv,
     vg: pool.vg,
@@ -147,11 +147,11 @@ const thin = (call: Call): Row[] =>
 
 const certificateTime = (text: string): number => Math.floor(Date.parse(text) / 1000)
 
-function certificates(call: Call): Row[] {
+function certificates(call: ApiCall): Row[] {
   const pem = call.world.certificates.get(call.node.name)
   if (pem === undefined) return []
   const own = new X509Certificate(pem)
-  const authority = `/CN=Proxmox Virtual Environment/OU=${hex(hash(call.world.cluster?.name ?? call.node.name), 8)}/O=PVE Cluster Manager CA`
+  const authority = `/CN=Proxmox Virtual Environment/OU=${seededHex(hash(call.world.cluster?.name ?? call.node.name), 8)}/O=PVE Cluster Manager CA`
   const names = (own.subjectAltName ?? '').split(', ').map((one) => one.replace(/^(?:DNS|IP Address):/, ''))
   const { acmeDomain } = call.node.description
   const rows = [
@@ -183,19 +183,22 @@ function certificates(call: Call): Row[] {
   if (acmeDomain === undefined) return rows
   // The node's own certificate stays, unused.
   const acme = { filename: 'pveproxy-ssl.pem', subject: `/CN=${acmeDomain}`, issuer: "/C=US/O=Let's Encrypt/CN=R12" }
-  const unused = { fingerprint: colons(hex(hash(pem), 64)), notafter: certificateTime(own.validFrom) + 730 * 86_400 }
+  const unused = {
+    fingerprint: colons(seededHex(hash(pem), 64)),
+    notafter: certificateTime(own.validFrom) + 730 * 86_400,
+  }
   return [{ ...rows[0] }, { ...rows[1], ...unused }, { ...rows[1], ...acme, san: [acmeDomain] }]
 }
 
 const colons = (text: string): string => text.toUpperCase().match(/../g)?.join(':') ?? ''
 
-const time = async (call: Call): Promise<Row> => {
+const time = async (call: ApiCall): Promise<Row> => {
   await call.world.scheduler.arrived()
   const seconds = call.world.seconds() + (call.node.description.clockAhead ?? 0)
   return { time: seconds, localtime: seconds, timezone: call.node.description.timezone ?? 'Etc/UTC' }
 }
 
-const hosts = (call: Call): Row => {
+const hosts = (call: ApiCall): Row => {
   const data = [
     '127.0.0.1 localhost.localdomain localhost',
     ...call.world.members().map((node) => `${node.ip} ${node.name}.home.arpa ${node.name}`),
@@ -206,13 +209,13 @@ const hosts = (call: Call): Row => {
 
 const digestOfNode = ({ config }: Node): string => createHash('sha1').update(JSON.stringify(config)).digest('hex')
 
-function setConfig(call: Call): null {
+function setConfig(call: ApiCall): null {
   const { node } = call
   if (!call.world.isWritable(node))
-    throw failure(`unable to open file '/etc/pve/nodes/${node.name}/config.tmp' - Permission denied`)
+    throw serverError(`unable to open file '/etc/pve/nodes/${node.name}/config.tmp' - Permission denied`)
   const digest = call.text('digest')
   if (digest !== undefined && digest !== digestOfNode(node))
-    throw failure('detected modified configuration - file changed by other user? Try again.')
+    throw serverError('detected modified configuration - file changed by other user? Try again.')
   const gone = new Set(call.list('delete'))
   const set = Object.entries(call.params).filter(([key]) => !['delete', 'digest', 'node'].includes(key))
   const all = { ...node.config, ...Object.fromEntries(set.map(([key, value]) => [key, String(value)])) }

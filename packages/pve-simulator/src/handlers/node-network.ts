@@ -1,15 +1,15 @@
-import { membershipChanges } from '../cluster/membership.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import { scheduleMembershipUpdate } from '../cluster/membership.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
 import {
-  cardsToNode,
-  fileText,
-  inFileOrder,
+  managementNetworkCards,
+  renderInterfacesFile,
+  sortInFileOrder,
   liveInterfaces,
-  listIn,
+  splitInterfaceList,
   portKeys,
   portsOf,
-  shownInterfaces,
+  interfacesShownByApi,
   unifiedDiff,
 } from '../world/interfaces.ts'
 import type { Node, Interface } from '../world/node.ts'
@@ -22,10 +22,10 @@ const isBridge = ({ type }: Interface) => type === 'bridge' || type === 'OVSBrid
  * Lists a node's interfaces. Any user may call this, but only sees bridges that they may audit or use (pve-manager:
  * PVE/API2/Network.pm, index).
  */
-function list(call: Call): Interface[] {
+function list(call: ApiCall): Interface[] {
   if (call.node.networkChanges !== undefined) call.beside.changes = call.node.networkChanges
   const type = call.text('type')
-  const rows = shownInterfaces(call.node).filter(
+  const rows = interfacesShownByApi(call.node).filter(
     (row) =>
       (type === undefined ||
         type === 'include_sdn' ||
@@ -36,28 +36,28 @@ function list(call: Call): Interface[] {
   return ['any_bridge', 'include_sdn', 'vnet'].includes(type ?? '') ? [...rows, ...localVnets(call)] : rows
 }
 
-function needRow(call: Call): Interface {
-  const row = shownInterfaces(call.node).find(({ iface }) => iface === call.text('iface'))
-  if (!row) throw badParams({ iface: 'interface does not exist' })
+function needRow(call: ApiCall): Interface {
+  const row = interfacesShownByApi(call.node).find(({ iface }) => iface === call.text('iface'))
+  if (!row) throw badParamsError({ iface: 'interface does not exist' })
   return row
 }
 
 /** Checks that PVE makes before it writes anything. */
-function refuseDuplicates(call: Call): void {
-  const others = shownInterfaces(call.node).filter(({ iface }) => iface !== call.text('iface'))
+function refuseDuplicates(call: ApiCall): void {
+  const others = interfacesShownByApi(call.node).filter(({ iface }) => iface !== call.text('iface'))
   for (const [key, what] of [
     ['gateway', 'Default gateway'],
     ['gateway6', 'Default ipv6 gateway'],
   ] as const) {
     const other = call.text(key) === undefined ? undefined : others.find((row) => row[key] !== undefined)
-    if (other) throw badParams({ [key]: `${what} already exists on interface '${String(other.iface)}'.` })
+    if (other) throw badParamsError({ [key]: `${what} already exists on interface '${String(other.iface)}'.` })
   }
   const key = portKeys.find((name) => call.list(name).length > 0)
   const wanted = new Set(portKeys.flatMap((name) => call.list(name)))
   for (const other of others) {
     const port = portsOf(other).find((one) => wanted.has(one))
     if (key !== undefined && port !== undefined)
-      throw badParams({ [key]: `${port} is already used on interface '${String(other.iface)}'.` })
+      throw badParamsError({ [key]: `${port} is already used on interface '${String(other.iface)}'.` })
   }
 }
 
@@ -67,7 +67,7 @@ const own = new Set(['node', 'delete', 'iface', 'address', 'netmask'])
  * PVE keeps options that are not sent. But an interface without an address in the call always becomes `manual`
  * (update_network).
  */
-function merged(call: Call, before: Interface): Interface {
+function merged(call: ApiCall, before: Interface): Interface {
   const row: Interface = { ...before }
   for (const key of call.list('delete')) {
     delete row[key]
@@ -95,12 +95,17 @@ function reread(row: Interface): Interface {
       bridge_fd: '0',
       bridge_stp: 'off',
       ...rest,
-      bridge_ports: listIn(row.bridge_ports).toSorted().join(' '),
+      bridge_ports: splitInterfaceList(row.bridge_ports).toSorted().join(' '),
       ...(row.bridge_vlan_aware !== undefined && { bridge_vlan_aware: 1, bridge_vids: vids }),
     }
   }
   if (row.type === 'bond')
-    return { bond_mode: 'balance-rr', bond_miimon: '100', ...row, slaves: listIn(row.slaves).toSorted().join(' ') }
+    return {
+      bond_mode: 'balance-rr',
+      bond_miimon: '100',
+      ...row,
+      slaves: splitInterfaceList(row.slaves).toSorted().join(' '),
+    }
   const [, device, tag] = /^(\S+)\.(\d+)$/.exec(String(row.iface)) ?? []
   return row.type === 'vlan' && device !== undefined && tag !== undefined
     ? { ...row, 'vlan-raw-device': device, 'vlan-id': tag }
@@ -115,34 +120,35 @@ function refuseUnsound(rows: readonly Interface[]): void {
   const find = (name: string) => rows.find(({ iface }) => iface === name)
   for (const row of rows) {
     const name = String(row.iface)
-    for (const port of row.type === 'bond' ? listIn(row.slaves) : []) {
+    for (const port of row.type === 'bond' ? splitInterfaceList(row.slaves) : []) {
       const slave = find(port)
-      if (!slave) throw failure(`bond '${name}' - unable to find slave '${port}'`)
+      if (!slave) throw serverError(`bond '${name}' - unable to find slave '${port}'`)
       if (slave.type !== 'eth' && slave.type !== 'bond')
-        throw failure(
+        throw serverError(
           `bond '${name}' - wrong interface type on slave '${port}' ('${String(slave.type)}' != 'eth or bond')`,
         )
     }
     const device = row.type === 'vlan' ? String(row['vlan-raw-device']) : undefined
-    if (device !== undefined && !find(device)) throw failure(`vlan '${name}' - unable to find parent '${device}'`)
-    for (const port of row.type === 'bridge' ? listIn(row.bridge_ports) : []) {
-      if (!find(port) && !/\.\d+$/.test(port)) throw failure(`bridge '${name}' - unable to find bridge port '${port}'`)
+    if (device !== undefined && !find(device)) throw serverError(`vlan '${name}' - unable to find parent '${device}'`)
+    for (const port of row.type === 'bridge' ? splitInterfaceList(row.bridge_ports) : []) {
+      if (!find(port) && !/\.\d+$/.test(port))
+        throw serverError(`bridge '${name}' - unable to find bridge port '${port}'`)
       if (find(port)?.method === 'static' || find(port)?.method6 === 'static')
-        throw failure(`iface ${port} - ip address can't be set on interface if bridged in ${name}`)
+        throw serverError(`iface ${port} - ip address can't be set on interface if bridged in ${name}`)
     }
   }
 }
 
 /** Writes interfaces.new, which has no effect yet. */
-function stage({ node, world }: Pick<Call, 'node' | 'world'>, rows: readonly Interface[]): null {
+function stage({ node, world }: Pick<ApiCall, 'node' | 'world'>, rows: readonly Interface[]): null {
   refuseUnsound(rows)
-  const before = fileText(
+  const before = renderInterfacesFile(
     liveInterfaces(node).filter(({ priority }) => priority !== undefined),
     node.networkByPve,
   )
   // `lo` comes first.
-  node.stagedNetwork = inFileOrder(rows).map((row, at) => ({ ...reread(row), priority: at + 3 }))
-  const diff = unifiedDiff(before, fileText(node.stagedNetwork, true))
+  node.stagedNetwork = sortInFileOrder(rows).map((row, at) => ({ ...reread(row), priority: at + 3 }))
+  const diff = unifiedDiff(before, renderInterfacesFile(node.stagedNetwork, true))
   const time = new Date(world.now()).toISOString().replace('T', ' ').replace('Z', '000000 +0000')
   node.networkChanges =
     diff === null
@@ -151,25 +157,26 @@ function stage({ node, world }: Pick<Call, 'node' | 'world'>, rows: readonly Int
   return null
 }
 
-function add(call: Call): null {
-  const rows = shownInterfaces(call.node)
-  if (rows.some(({ iface }) => iface === call.text('iface'))) throw badParams({ iface: 'interface already exists' })
+function add(call: ApiCall): null {
+  const rows = interfacesShownByApi(call.node)
+  if (rows.some(({ iface }) => iface === call.text('iface')))
+    throw badParamsError({ iface: 'interface already exists' })
   refuseDuplicates(call)
   return stage(call, [...rows, merged(call, {})])
 }
 
-function change(call: Call): null {
+function change(call: ApiCall): null {
   const row = needRow(call)
   refuseDuplicates(call)
   return stage(
     call,
-    shownInterfaces(call.node).map((one) => (one === row ? merged(call, row) : one)),
+    interfacesShownByApi(call.node).map((one) => (one === row ? merged(call, row) : one)),
   )
 }
 
-function remove(call: Call): null {
+function remove(call: ApiCall): null {
   const row = needRow(call)
-  const others = shownInterfaces(call.node).filter((one) => one !== row)
+  const others = interfacesShownByApi(call.node).filter((one) => one !== row)
   // The network card itself still exists.
   const card: Interface = {
     iface: row.iface ?? '',
@@ -182,13 +189,13 @@ function remove(call: Call): null {
   return stage(call, row.type === 'eth' ? [...others, card] : others)
 }
 
-function discard({ node }: Call): null {
+function discard({ node }: ApiCall): null {
   node.networkChanges = undefined
   node.stagedNetwork = []
   return null
 }
 
-function apply(call: Call): string {
+function apply(call: ApiCall): string {
   const { world, node } = call
   return world.tasks.start(
     { node: node.name, type: 'srvreload', id: 'networking', authid: call.authid },
@@ -196,7 +203,7 @@ function apply(call: Call): string {
       await worker.sleep(3)
       if (node.stagedNetwork.length === 0) return void (node.networkChanges = undefined)
       const [before, rows] = [liveInterfaces(node), node.stagedNetwork]
-      const cables = cardsToNode(node)
+      const cables = managementNetworkCards(node)
       discard(call)
       node.networkByPve = true
       setLive(world, node, rows, { before, cables })
@@ -227,11 +234,11 @@ function setLive(
         isUp(above),
     )
   node.network = rows.map(({ active: _active, ...row }) => (isUp(row) ? { ...row, active: 1 } : row))
-  if (cables.length === 0 || cardsToNode(node).some((card) => cables.includes(card))) return
+  if (cables.length === 0 || managementNetworkCards(node).some((card) => cables.includes(card))) return
   node.networkBefore = before
   node.cutOff = true
   node.lostAt = world.now()
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
   world.onNodeChange(node)
 }
 
@@ -239,7 +246,7 @@ function setLive(
 export function restoreNetwork(world: World, node: Node): void {
   node.network = node.networkBefore ?? node.network
   node.cutOff = false
-  membershipChanges(world)
+  scheduleMembershipUpdate(world)
   world.onNodeChange(node)
 }
 
@@ -247,7 +254,7 @@ export function restoreNetwork(world: World, node: Node): void {
  * Rolls the network back, because the node's timer has fired or a user has requested it. This also works on a node that
  * is cut off.
  */
-export function returnNetwork(world: World, node: Node): void {
+export function rollBackNetwork(world: World, node: Node): void {
   const held = node.heldNetwork
   if (held?.state !== 'waiting') return
   held.state = 'returned'
@@ -258,7 +265,7 @@ export function returnNetwork(world: World, node: Node): void {
 
 /** Stages a network change as if it had been made in PVE but not applied. `set` holds options under their API names. */
 export function stageInterface(world: World, node: Node, iface: string, set: Interface): void {
-  const rows = shownInterfaces(node)
+  const rows = interfacesShownByApi(node)
   const before = rows.find((row) => row.iface === iface) ?? {
     iface,
     method: 'manual',
@@ -269,7 +276,7 @@ export function stageInterface(world: World, node: Node, iface: string, set: Int
 }
 
 /** Plugs in a network card: PVE lists it, but it is in no file. */
-export function plugCard(node: Node, iface: string): void {
+export function plugInNetworkCard(node: Node, iface: string): void {
   const card: Interface = { iface, type: 'eth', exists: 1, method: 'manual', method6: 'manual', families: ['inet'] }
   liveInterfaces(node).push(card)
 }

@@ -1,15 +1,15 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { nodeFigures } from '../stats/publish.ts'
-import { activity } from '../sim/activity.ts'
-import { flagsOf, hasKvm, type Node } from '../world/node.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { activityFactor } from '../sim/activity.ts'
+import { nodeMetricsOf } from '../stats/publish.ts'
+import { cpuFlagsOf, hasKvm, type Node } from '../world/node.ts'
 import { versionOf } from './cluster.ts'
 
 type Row = Record<string, unknown>
 
-function nodeStatus(call: Call): Row {
+function nodeStatus(call: ApiCall): Row {
   const { world, node } = call
   const now = world.now()
-  const figures = nodeFigures(world, node, now)
+  const figures = nodeMetricsOf(world, node, now)
   const kernel = { sysname: 'Linux', release: node.kernel, version: '#1 SMP PREEMPT_DYNAMIC', machine: 'x86_64' }
   const { swap = 8 * 1024 ** 3, swapUsed = 0 } = node.description
   const version = versionOf(world)
@@ -19,7 +19,7 @@ function nodeStatus(call: Call): Row {
     cpu: figures.cpu,
     wait: figures.cpu * 0.02,
     loadavg: [1, 5, 15].map((minutes) =>
-      (figures.cpu * node.cpus * (0.8 + 0.2 * activity(node.seed, now / 1000 / minutes))).toFixed(2),
+      (figures.cpu * node.cpus * (0.8 + 0.2 * activityFactor(node.seed, now / 1000 / minutes))).toFixed(2),
     ),
     kversion: `Linux ${kernel.release} ${kernel.version}`,
     'current-kernel': kernel,
@@ -43,7 +43,7 @@ function nodeStatus(call: Call): Row {
   }
 }
 
-const available = (call: Call, node: Node, used: number): Row =>
+const available = (call: ApiCall, node: Node, used: number): Row =>
   call.world.pve === '8.4' ? {} : { available: node.memory - used }
 
 const cpuInfo = (node: Node): Row => ({
@@ -56,7 +56,7 @@ const cpuInfo = (node: Node): Row => ({
   model: node.description.model ?? 'Example CPU @ 2.50GHz',
   family: '6',
   vendor: /\bAMD\b/.test(node.description.model ?? '') ? 'AuthenticAMD' : 'GenuineIntel',
-  flags: flagsOf(node),
+  flags: cpuFlagsOf(node),
 })
 
 const names = [

@@ -1,19 +1,19 @@
 import type { Matcher, Webhook } from '../notifications/matcher.ts'
-import { sendTo } from '../notifications/send.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure, noQuorum } from '../protocol/errors.ts'
+import { sendToWebhook } from '../notifications/send.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError, noQuorumError } from '../protocol/errors.ts'
 
 type Row = Record<string, unknown>
 
 /** Parses a list parameter whose entries have the form `name=<name>,value=<base64>`. */
-function pairs(call: Call, parameter: string): Record<string, string> | undefined {
+function pairs(call: ApiCall, parameter: string): Record<string, string> | undefined {
   const value = call.params[parameter]
   if (value === undefined) return undefined
   return Object.fromEntries(
     [value].flat().map((one) => {
       const [, name, encoded] = /^name=([^,]+),value=([A-Za-z0-9+/]*={0,2})$/.exec(String(one)) ?? []
       if (name === undefined || encoded === undefined)
-        throw badParams({ [parameter]: 'invalid format - format error\n' })
+        throw badParamsError({ [parameter]: 'invalid format - format error\n' })
       return [name, Buffer.from(encoded, 'base64').toString()]
     }),
   )
@@ -42,18 +42,18 @@ const matcherRow = ({ name, targets, comment, disable }: Matcher): Row => ({
   origin: 'user-created',
 })
 
-function found<Item>(items: ReadonlyMap<string, Item>, call: Call, what: string): Item {
+function found<Item>(items: ReadonlyMap<string, Item>, call: ApiCall, what: string): Item {
   const item = items.get(call.needed('name'))
-  if (!item) throw failure(`${what} '${call.needed('name')}' does not exist`)
+  if (!item) throw serverError(`${what} '${call.needed('name')}' does not exist`)
   return item
 }
 
-function saveHook(call: Call, before?: Webhook): null {
-  if (!call.world.isWritable(call.node)) throw noQuorum()
+function saveHook(call: ApiCall, before?: Webhook): null {
+  if (!call.world.isWritable(call.node)) throw noQuorumError()
   const name = call.needed('name')
   const body = call.text('body')
   if (!before && (call.world.webhooks.has(name) || call.world.matchers.has(name)))
-    throw badParams({ name: `endpoint or matcher with name '${name}' already exists` })
+    throw badParamsError({ name: `endpoint or matcher with name '${name}' already exists` })
   call.world.webhooks.set(name, {
     name,
     url: call.text('url') ?? before?.url ?? '',
@@ -67,24 +67,24 @@ function saveHook(call: Call, before?: Webhook): null {
   return null
 }
 
-function removeHook(call: Call): null {
-  if (!call.world.isWritable(call.node)) throw noQuorum()
+function removeHook(call: ApiCall): null {
+  if (!call.world.isWritable(call.node)) throw noQuorumError()
   const { name } = found(call.world.webhooks, call, 'webhook endpoint')
   const users = [...call.world.matchers.values()].filter(({ targets }) => targets.includes(name))
   if (users.length > 0)
-    throw failure(`cannot delete '${name}', referenced by: ${users.map((one) => one.name).join(', ')}`)
+    throw serverError(`cannot delete '${name}', referenced by: ${users.map((one) => one.name).join(', ')}`)
   call.world.webhooks.delete(name)
   return null
 }
 
-function saveMatcher(call: Call, before?: Matcher): null {
-  if (!call.world.isWritable(call.node)) throw noQuorum()
+function saveMatcher(call: ApiCall, before?: Matcher): null {
+  if (!call.world.isWritable(call.node)) throw noQuorumError()
   const name = call.needed('name')
   if (!before && (call.world.webhooks.has(name) || call.world.matchers.has(name)))
-    throw badParams({ name: `endpoint or matcher with name '${name}' already exists` })
+    throw badParamsError({ name: `endpoint or matcher with name '${name}' already exists` })
   const targets = call.params['target'] === undefined ? (before?.targets ?? []) : call.list('target')
   for (const target of targets)
-    if (!call.world.webhooks.has(target) && target !== 'mail-to-root') throw failure(`'${target}' does not exist`)
+    if (!call.world.webhooks.has(target) && target !== 'mail-to-root') throw serverError(`'${target}' does not exist`)
   call.world.matchers.set(name, {
     name,
     targets,
@@ -95,14 +95,14 @@ function saveMatcher(call: Call, before?: Matcher): null {
 }
 
 /** PVE sends the notification before it answers, and returns the reason of a failure. */
-async function test(call: Call): Promise<null> {
+async function test(call: ApiCall): Promise<null> {
   const hook = found(call.world.webhooks, call, 'endpoint')
   const message = `This is a test of the notification target '${hook.name}'.`
   try {
-    await sendTo(call.world, hook, { title: 'Test notification', message, severity: 'info', fields: {} })
+    await sendToWebhook(call.world, hook, { title: 'Test notification', message, severity: 'info', fields: {} })
   } catch (error) {
     const words = error instanceof Error ? error.message : String(error)
-    throw failure(`could not notify via endpoint(s): ${hook.name}: ${words}`)
+    throw serverError(`could not notify via endpoint(s): ${hook.name}: ${words}`)
   }
   return null
 }
@@ -128,7 +128,7 @@ export const notificationHandlers: Handlers = {
   'PUT /cluster/notifications/matchers/{name}': (call) =>
     saveMatcher(call, found(call.world.matchers, call, 'matcher')),
   'DELETE /cluster/notifications/matchers/{name}'(call) {
-    if (!call.world.isWritable(call.node)) throw noQuorum()
+    if (!call.world.isWritable(call.node)) throw noQuorumError()
     call.world.matchers.delete(found(call.world.matchers, call, 'matcher').name)
     return null
   },

@@ -1,8 +1,8 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
-import { needUserFile } from './access.ts'
-import { nameOf } from '../world/guest.ts'
 import type { Pool } from '../access/store.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
+import { nameOf } from '../world/guest.ts'
+import { requireWritableUserConfig } from './access.ts'
 
 type Row = Record<string, unknown>
 
@@ -11,14 +11,14 @@ const rowOf = (poolid: string, pool: Pool): Row => ({
   ...(pool.comment === undefined ? {} : { comment: pool.comment }),
 })
 
-function list(call: Call): Row[] {
+function list(call: ApiCall): Row[] {
   const wanted = call.text('poolid')
   return [...call.world.access.pools]
     .filter(([id]) => (wanted === undefined || wanted === id) && call.may(`/pool/${id}`, 'Pool.Audit'))
     .map(([id, pool]) => ({ ...rowOf(id, pool), ...(wanted === undefined ? {} : { members: members(call, pool) }) }))
 }
 
-function members(call: Call, pool: Pool): Row[] {
+function members(call: ApiCall, pool: Pool): Row[] {
   const { world } = call
   const guests = [...pool.guests].flatMap((vmid) => {
     const guest = world.guests.get(vmid)
@@ -44,23 +44,23 @@ function members(call: Call, pool: Pool): Row[] {
   return [...guests, ...storages]
 }
 
-function poolOf(call: Call): Pool {
+function poolOf(call: ApiCall): Pool {
   const pool = call.world.access.pools.get(call.needed('poolid'))
-  if (!pool) throw failure(`pool '${call.needed('poolid')}' does not exist`)
+  if (!pool) throw serverError(`pool '${call.needed('poolid')}' does not exist`)
   return pool
 }
 
-async function add(call: Call): Promise<null> {
+async function add(call: ApiCall): Promise<null> {
   const id = call.needed('poolid')
-  await needUserFile(call, 'create pool failed')
-  if (call.world.access.pools.has(id)) throw failure(`create pool failed: pool '${id}' already exists`)
+  await requireWritableUserConfig(call, 'create pool failed')
+  if (call.world.access.pools.has(id)) throw serverError(`create pool failed: pool '${id}' already exists`)
   call.world.access.pools.set(id, { comment: call.text('comment'), guests: new Set(), storages: new Set() })
   call.world.access.changed()
   return null
 }
 
-async function update(call: Call): Promise<null> {
-  await needUserFile(call, 'update pools failed')
+async function update(call: ApiCall): Promise<null> {
+  await requireWritableUserConfig(call, 'update pools failed')
   const pool = poolOf(call)
   pool.comment = call.text('comment') ?? pool.comment
   const remove = call.flag('delete')
@@ -71,21 +71,23 @@ async function update(call: Call): Promise<null> {
   return null
 }
 
-function change<T extends string | number>(call: Call, set: Set<T>, member: T, remove: boolean): void {
-  if (remove && !set.delete(member)) throw failure(`update pools failed: VM ${member} is not a pool member`)
+function change<T extends string | number>(call: ApiCall, set: Set<T>, member: T, remove: boolean): void {
+  if (remove && !set.delete(member)) throw serverError(`update pools failed: VM ${member} is not a pool member`)
   if (remove) return
   const other = typeof member === 'number' ? call.world.access.poolOf(member) : undefined
   if (other !== undefined && !call.flag('allow-move'))
-    throw failure(`update pools failed: VM ${member} belongs already to pool '${other}' and 'allow-move' is not set`)
+    throw serverError(
+      `update pools failed: VM ${member} belongs already to pool '${other}' and 'allow-move' is not set`,
+    )
   if (other !== undefined && typeof member === 'number') call.world.access.pools.get(other)?.guests.delete(member)
   set.add(member)
 }
 
-async function remove(call: Call): Promise<null> {
-  await needUserFile(call, 'delete pool failed')
+async function remove(call: ApiCall): Promise<null> {
+  await requireWritableUserConfig(call, 'delete pool failed')
   const pool = poolOf(call)
   const id = call.needed('poolid')
-  if (pool.guests.size > 0 || pool.storages.size > 0) throw failure(`delete pool failed: pool '${id}' is not empty`)
+  if (pool.guests.size > 0 || pool.storages.size > 0) throw serverError(`delete pool failed: pool '${id}' is not empty`)
   call.world.access.pools.delete(id)
   call.world.access.changed()
   return null

@@ -1,16 +1,16 @@
-import { noteReplicated, unreplicatedRollback } from '../guests/snapshot-limits.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
+import { markReplicated, unreplicatedRollback } from '../guests/snapshot-limits.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
 import type { ReplicationDescription } from '../world/description.ts'
-import { isSeen } from '../world/node.ts'
+import { isNodeVisibleTo } from '../world/node.ts'
 
 type Row = Record<string, unknown>
 
 /** PVE may correct the jobs while it lists them, so it needs their lock (pve-guest-common: src/PVE/ReplicationState.pm). */
-async function replication(call: Call): Promise<Row[]> {
+async function replication(call: ApiCall): Promise<Row[]> {
   if (!call.world.isWritable(call.node)) {
     await call.world.scheduler.sleep(10)
-    throw failure("cfs-lock 'file-replication_cfg' error: no quorum!")
+    throw serverError("cfs-lock 'file-replication_cfg' error: no quorum!")
   }
   return call.world.replications
     .filter((job) => job.source === call.node.name)
@@ -41,11 +41,11 @@ async function replication(call: Call): Promise<Row[]> {
  * When a replication job runs next. It waits longer after each failure, and never runs while its target is offline
  * (pve-guest-common: src/PVE/ReplicationState.pm).
  */
-function nextSync({ world, node }: Call, job: ReplicationDescription, lastTry: number): number {
+function nextSync({ world, node }: ApiCall, job: ReplicationDescription, lastTry: number): number {
   const failures = job.fail_count ?? 0
   if (failures > 0) {
     const target = world.nodes.get(job.target)
-    return target?.member && isSeen(node, target) ? lastTry + 60 * (failures <= 3 ? 5 * failures : 30) : 0
+    return target?.member && isNodeVisibleTo(node, target) ? lastTry + 60 * (failures <= 3 ? 5 * failures : 30) : 0
   }
   const every = 60 * Number(/^\*\/(\d+)$/.exec(job.schedule ?? '')?.[1] ?? 15)
   return (Math.floor(lastTry / every) + 1) * every
@@ -55,13 +55,13 @@ function nextSync({ world, node }: Call, job: ReplicationDescription, lastTry: n
  * Without `force`, the job waits for its source node to clean up, which an offline node never does (pve-manager:
  * PVE/API2/ReplicationConfig.pm).
  */
-function remove(call: Call): null {
+function remove(call: ApiCall): null {
   const { world } = call
-  if (!world.isWritable(call.node)) throw failure("cfs-lock 'file-replication_cfg' error: no quorum!")
+  if (!world.isWritable(call.node)) throw serverError("cfs-lock 'file-replication_cfg' error: no quorum!")
   const job = world.replications.find(({ id }) => id === call.text('id'))
   const vmid = /^\d+/.exec(call.needed('id'))?.[0] ?? ''
   if (world.pve !== '8.4') call.need(`/vms/${vmid}`, 'VM.Replicate')
-  if (!job) throw failure(`no such replication job '${call.needed('id')}'`)
+  if (!job) throw serverError(`no such replication job '${call.needed('id')}'`)
   const drop = () => {
     world.replications = world.replications.filter((one) => one !== job)
   }
@@ -71,15 +71,15 @@ function remove(call: Call): null {
 }
 
 /** PVE's scheduler starts the job within a minute (pve-manager: PVE/API2/Replication.pm, schedule_now). */
-function scheduleNow(call: Call): null {
+function scheduleNow(call: ApiCall): null {
   const { world } = call
   const id = call.needed('id')
   if (world.pve !== '8.4') call.need(`/vms/${id.split('-')[0] ?? ''}`, 'VM.Replicate')
   const job = world.replications.find((one) => one.id === id)
   const guest = job && world.guests.get(job.guest)
-  if (!job || !guest) throw failure(`no such replication job '${id}'`)
+  if (!job || !guest) throw serverError(`no such replication job '${id}'`)
   if (!job.fail_count && world.nodes.get(job.target)?.power === 'on')
-    world.scheduler.after(30, () => noteReplicated(guest))
+    world.scheduler.after(30, () => markReplicated(guest))
   return null
 }
 

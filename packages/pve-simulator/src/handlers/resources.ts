@@ -1,24 +1,24 @@
-import { Serialised } from '../protocol/serialised.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
+import { hastateOf, nodeHastate } from '../cluster/ha-view.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { SerializedJson } from '../protocol/serialised.ts'
 import { shuffled } from '../sim/random.ts'
-import { heardOf, isFresh } from '../stats/publish.ts'
-import { isTemplate, lockOf, maxCpu, maxDisk, maxMemory, nameOf, type Guest } from '../world/guest.ts'
-import { isSeen, type Node, type Published } from '../world/node.ts'
+import { metricsReceivedFrom, areMetricsFresh } from '../stats/publish.ts'
+import { isTemplate, lockOf, maxCpu, bootDiskBytes, maxMemory, nameOf, type Guest } from '../world/guest.ts'
+import { isNodeVisibleTo, type Node, type PublishedMetrics } from '../world/node.ts'
 import { isOnNode, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { hastateOf, nodeHastate } from '../cluster/ha-view.ts'
 
 type Row = Record<string, unknown>
 
 /** Another node's state as the responding node sees it: offline, silent for five minutes, or online. */
 function shownNodeStatus(world: World, viewer: Node, node: Node): 'online' | 'offline' | 'unknown' {
-  if (node !== viewer && !isSeen(viewer, node)) return 'offline'
-  return heardOf(world, viewer, node.name) ? 'online' : 'unknown'
+  if (node !== viewer && !isNodeVisibleTo(viewer, node)) return 'offline'
+  return metricsReceivedFrom(world, viewer, node.name) ? 'online' : 'unknown'
 }
 
-function nodeRow(call: Call, node: Node): Row {
+function nodeRow(call: ApiCall, node: Node): Row {
   const { world } = call
-  const record = heardOf(world, call.node, node.name)
+  const record = metricsReceivedFrom(world, call.node, node.name)
   const status = shownNodeStatus(world, call.node, node)
   const row: Row = { id: `node/${node.name}`, node: node.name, type: 'node', status }
   if (record) row.level = ''
@@ -28,7 +28,7 @@ function nodeRow(call: Call, node: Node): Row {
   return row
 }
 
-function guestRow(world: World, record: Published | undefined, guest: Guest): Row {
+function guestRow(world: World, record: PublishedMetrics | undefined, guest: Guest): Row {
   const row: Row = { id: `${guest.type}/${guest.vmid}`, type: guest.type, vmid: guest.vmid, node: guest.node }
   const lock = lockOf(guest)
   if (lock !== undefined) row.lock = lock
@@ -48,13 +48,13 @@ function guestRow(world: World, record: Published | undefined, guest: Guest): Ro
     template: isTemplate(guest) ? 1 : 0,
     maxcpu: maxCpu(guest),
     maxmem: maxMemory(guest),
-    maxdisk: maxDisk(guest),
+    maxdisk: bootDiskBytes(guest),
   }
 }
 
 function storageRow(world: World, viewer: Node, node: Node, storage: Storage): Row {
-  const record = heardOf(world, viewer, node.name)
-  const figures = record && isFresh(world, record.storagesAt) ? record.storages.get(storage.id) : undefined
+  const record = metricsReceivedFrom(world, viewer, node.name)
+  const figures = record && areMetricsFresh(world, record.storagesAt) ? record.storages.get(storage.id) : undefined
   return {
     id: `storage/${node.name}/${storage.id}`,
     type: 'storage',
@@ -79,11 +79,11 @@ function storageRow(world: World, viewer: Node, node: Node, storage: Storage): R
  */
 const fragments = new WeakMap<
   Node,
-  Map<string, { record: Published | undefined; version: number; all: Map<number, string> }>
+  Map<string, { record: PublishedMetrics | undefined; version: number; all: Map<number, string> }>
 >()
 
 function guestTexts(world: World, viewer: Node, name: string): Map<number, string> {
-  const record = heardOf(world, viewer, name)
+  const record = metricsReceivedFrom(world, viewer, name)
   const version = world.configVersion
   const ofViewer = fragments.get(viewer) ?? new Map()
   fragments.set(viewer, ofViewer)
@@ -94,7 +94,7 @@ function guestTexts(world: World, viewer: Node, name: string): Map<number, strin
   return all
 }
 
-function guestRows(call: Call): string[] {
+function guestRows(call: ApiCall): string[] {
   const { world, node, authid, permissions } = call
   const rows: string[] = []
   for (const name of shuffled([...world.foldersOf(node)])) {
@@ -104,14 +104,14 @@ function guestRows(call: Call): string[] {
   return rows
 }
 
-function poolRows(call: Call): Row[] {
+function poolRows(call: ApiCall): Row[] {
   const { world } = call
   return [...world.access.pools].flatMap(([id, pool]) => {
     if (!call.may(`/pool/${id}`, 'Pool.Audit')) return []
     const row = { id: `/pool/${id}`, type: 'pool', pool: id, cpu: 0, maxcpu: 0, mem: 0, maxmem: 0, uptime: 0 }
     for (const vmid of pool.guests) {
       const guest = world.guests.get(vmid)
-      const figures = guest && heardOf(world, call.node, guest.node)?.guests.get(vmid)
+      const figures = guest && metricsReceivedFrom(world, call.node, guest.node)?.guests.get(vmid)
       if (!guest || !figures) continue
       const before = row.maxcpu
       row.maxcpu += maxCpu(guest)
@@ -138,7 +138,7 @@ function networkRow(world: World, node: Node): Row {
   }
 }
 
-function resources(call: Call): Serialised {
+function resources(call: ApiCall): SerializedJson {
   const { world } = call
   const kind = call.text('type')
   const rows: string[] = []
@@ -157,17 +157,17 @@ function resources(call: Call): Serialised {
   }
   if ((kind === undefined || kind === 'sdn') && call.may('/sdn/zones/localnetwork', 'SDN.Audit'))
     rows.push(...members.map((node) => JSON.stringify(networkRow(world, node))))
-  return new Serialised(`[${rows.join(',')}]`)
+  return new SerializedJson(`[${rows.join(',')}]`)
 }
 
-function fullNodeRow(call: Call, node: Node): Row {
+function fullNodeRow(call: ApiCall, node: Node): Row {
   const row = nodeRow(call, node)
   if (call.node.heard.has(node.name)) row['cgroup-mode'] = 2
   const hastate = nodeHastate(call.world, node)
   return hastate === undefined || call.world.pve === '8.4' || row.uptime === undefined ? row : { ...row, hastate }
 }
 
-function nodes(call: Call): Row[] {
+function nodes(call: ApiCall): Row[] {
   return shuffled(call.world.knownTo(call.node)).map((node) => ({
     ...nodeRow(call, node),
     ...fingerprintOf(call.world, node),

@@ -1,10 +1,10 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { failure } from '../protocol/errors.ts'
-import { activity } from '../sim/activity.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { serverError } from '../protocol/errors.ts'
+import { activityFactor } from '../sim/activity.ts'
 import { guestMemoryShare } from '../stats/load.ts'
-import { isRunning, maxCpu, maxDisk, maxMemory, type Guest } from '../world/guest.ts'
+import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
-import { sizeOn, usedOn, type Storage } from '../world/storage.ts'
+import { totalBytesOn, usedBytesOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, number>
 
@@ -29,7 +29,7 @@ const frames8: Readonly<Record<string, readonly [step: number, points: number]>>
 /**
  * A row without data has only its time. There is no data from before the object was created, or while its node was off.
  */
-function series(call: Call, since: number, row: (seconds: number) => Row): Row[] {
+function series(call: ApiCall, since: number, row: (seconds: number) => Row): Row[] {
   const [step, points] = (call.world.pve === '8.4' ? frames8 : frames)[call.needed('timeframe')] ?? [60, 60]
   const last = Math.floor(call.world.seconds() / step) * step
   const rows: Row[] = []
@@ -43,18 +43,18 @@ function series(call: Call, since: number, row: (seconds: number) => Row): Row[]
 
 const round = (value: number): number => Math.round(value * 1000) / 1000
 
-function nodeSeries(call: Call): Row[] {
+function nodeSeries(call: ApiCall): Row[] {
   const { node, world } = call
   const guests = world.guestsOn(node.name).filter(isRunning)
   return series(call, 0, (time) => nodePoint(call, node, guests, time))
 }
 
-function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: number): Row {
-  let cpu = node.load * node.cpus * activity(node.seed, time)
+function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: number): Row {
+  let cpu = node.load * node.cpus * activityFactor(node.seed, time)
   let memory = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   let netin = 0
   for (const guest of guests.slice(0, 200)) {
-    cpu += guest.load * maxCpu(guest) * activity(guest.seed, time)
+    cpu += guest.load * maxCpu(guest) * activityFactor(guest.seed, time)
     memory += maxMemory(guest) * guestMemoryShare(guest, time)
     netin += guest.netRate
   }
@@ -71,8 +71,8 @@ function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: numbe
     swapused: node.description.swapUsed ?? 0,
     roottotal: node.root,
     rootused: node.rootUsed,
-    netin: netin * activity(node.seed, time),
-    netout: netin * 0.4 * activity(node.seed, time),
+    netin: netin * activityFactor(node.seed, time),
+    netout: netin * 0.4 * activityFactor(node.seed, time),
   }
   if (call.world.pve === '8.4') return base
   return {
@@ -88,15 +88,15 @@ function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: numbe
 }
 
 /** Throws PVE's error for a guest that has no data yet, or does not exist. */
-function noHistory(call: Call): never {
+function noHistory(call: ApiCall): never {
   const folder = call.world.pve === '8.4' ? 'pve2-vm' : 'pve-vm-9.0'
   const file = `/var/lib/rrdcached/db/${folder}/${call.vmid}`
-  throw failure(
+  throw serverError(
     `RRD error: rrdcached@unix:/var/run/rrdcached.sock: rrd_fetch_r failed: opening '${file}': No such file or directory`,
   )
 }
 
-function guestSeries(call: Call, type: Guest['type']): Row[] {
+function guestSeries(call: ApiCall, type: Guest['type']): Row[] {
   const guest = call.world.guests.get(call.vmid)
   // Each node has a copy of all data, so the requested node answers.
   if (guest?.type !== type || call.world.age(guest.createdAt) < 60) return noHistory(call)
@@ -104,16 +104,16 @@ function guestSeries(call: Call, type: Guest['type']): Row[] {
   return series(call, guest.createdAt / 1000, (time) => guestPoint(call, guest, time, time >= from - 30 * 86_400))
 }
 
-function guestPoint(call: Call, guest: Guest, time: number, running: boolean): Row {
-  const busy = running ? activity(guest.seed, time) : 0
+function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean): Row {
+  const busy = running ? activityFactor(guest.seed, time) : 0
   const mem = running ? maxMemory(guest) * guestMemoryShare(guest, time) : 0
   const base: Row = {
     cpu: Math.min(0.99, guest.load * busy),
     maxcpu: maxCpu(guest),
     mem,
     maxmem: maxMemory(guest),
-    maxdisk: maxDisk(guest),
-    disk: guest.type === 'lxc' ? maxDisk(guest) * guest.diskUsed : 0,
+    maxdisk: bootDiskBytes(guest),
+    disk: guest.type === 'lxc' ? bootDiskBytes(guest) * guest.diskUsed : 0,
     netin: guest.netRate * busy,
     netout: guest.netRate * busy * 0.4,
     diskread: guest.diskRate * busy * 0.5,
@@ -132,11 +132,11 @@ function guestPoint(call: Call, guest: Guest, time: number, running: boolean): R
   }
 }
 
-function storageSeries(call: Call, storage: Storage): Row[] {
-  const used = usedOn(storage, call.node.name)
+function storageSeries(call: ApiCall, storage: Storage): Row[] {
+  const used = usedBytesOn(storage, call.node.name)
   return series(call, 0, (time) => {
     const daysAgo = (call.world.seconds() - time) / 86_400
-    return { total: sizeOn(storage, call.node.name), used: Math.max(0, used * (1 - daysAgo * 0.0008)) }
+    return { total: totalBytesOn(storage, call.node.name), used: Math.max(0, used * (1 - daysAgo * 0.0008)) }
   })
 }
 

@@ -1,11 +1,11 @@
-import type { Call, Handlers } from '../protocol/context.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
 import type { VnetDescription } from '../world/description.ts'
 import type { Interface } from '../world/node.ts'
 
 const pathOf = ({ zone, vnet }: VnetDescription): string => `/sdn/zones/${zone}/${vnet}`
 
 /** The VNet rows for a node's list of interfaces (pve-network: src/PVE/Network/SDN.pm, get_local_vnets). */
-export const localVnets = (call: Call): Interface[] =>
+export const localVnets = (call: ApiCall): Interface[] =>
   call.node.vnets
     .filter((one) => call.may(pathOf(one), 'SDN.Audit', 'SDN.Use'))
     .map(({ vnet, alias, vlanaware }) => ({

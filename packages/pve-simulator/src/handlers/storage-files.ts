@@ -1,14 +1,22 @@
 import { createHash } from 'node:crypto'
-import { needVolume } from '../access/guest-rights.ts'
-import { diskNamed, volumePath } from '../guests/files.ts'
+import { requireVolumeAccess } from '../access/guest-rights.ts'
+import { findDiskByVolume, volumePath } from '../guests/files.ts'
 import { importMetadata, virtualSize } from '../guests/import-source.ts'
 import { isZfs } from '../guests/snapshot-limits.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
-import { takeArrived, verifyImage } from '../protocol/upload-body.ts'
-import { downloadedSum, findFile, troubleAt } from '../vendors/files.ts'
-import { addUsed, isFileBased, pathOf, availOn, volumesOn, type Storage, type Volume } from '../world/storage.ts'
-import { needStorage } from './storage.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
+import { takeUploadedFile, verifyImage } from '../protocol/upload-body.ts'
+import { downloadedChecksum, findVendorFile, vendorFaultAt } from '../vendors/files.ts'
+import {
+  addUsedBytes,
+  isFileBased,
+  pathOf,
+  availableBytesOn,
+  volumesOn,
+  type Storage,
+  type Volume,
+} from '../world/storage.ts'
+import { requireStorage } from './storage.ts'
 
 type Row = Record<string, unknown>
 
@@ -18,26 +26,29 @@ const endings: Readonly<Record<string, RegExp>> = {
   import: /\.(?:ova|qcow2|raw|vmdk)$/,
 }
 
-function checkName(call: Call, kind: string, name: string): void {
+function checkName(call: ApiCall, kind: string, name: string): void {
   if (kind === 'import' && call.world.older !== undefined)
-    throw badParams({ content: `value '${kind}' does not have a value in the enumeration 'iso, vztmpl'` })
+    throw badParamsError({ content: `value '${kind}' does not have a value in the enumeration 'iso, vztmpl'` })
   // PVE 8 accepts only compressed templates (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
   const isOldPlain = kind === 'vztmpl' && call.world.pve === '8.4' && /\.tar$/i.test(name)
   if (isOldPlain || !endings[kind]?.test(name))
-    throw badParams({ filename: kind === 'import' ? 'invalid filename or wrong extension' : 'wrong file extension' })
+    throw badParamsError({
+      filename: kind === 'import' ? 'invalid filename or wrong extension' : 'wrong file extension',
+    })
 }
 
 const folders: Readonly<Record<string, string>> = { iso: 'template/iso', vztmpl: 'template/cache', import: 'import' }
 
-function download(call: Call): string {
+function download(call: ApiCall): string {
   const { world, node } = call
-  const storage = needStorage(call)
+  const storage = requireStorage(call)
   const kind = call.needed('content')
   const name = call.needed('filename').replace(/[^A-Za-z0-9_.-]/g, '_')
-  if (!isFileBased(storage)) throw failure(`can't upload to storage type '${storage.type}', not a file based storage!`)
+  if (!isFileBased(storage))
+    throw serverError(`can't upload to storage type '${storage.type}', not a file based storage!`)
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateTemplate')
   if (!storage.content.split(',').includes(kind))
-    throw failure(`storage '${storage.id}' is not configured for content-type '${kind}'`)
+    throw serverError(`storage '${storage.id}' is not configured for content-type '${kind}'`)
   checkName(call, kind, name)
   const path = `${pathOf(storage)}/${folders[kind] ?? kind}/${name}`
   const url = call.needed('url')
@@ -50,11 +61,11 @@ function download(call: Call): string {
       throw new Error(`checksum mismatch: got '${sumOf(there)}' != expect '${expected}', aborting`)
     if (there)
       return worker.log('calculating checksum of existing file...OK, got correct file already, no need to download')
-    const vendor = findFile(url)
+    const vendor = findVendorFile(url)
     const bytes = vendor?.bytes ?? fileSize
-    await fetchFile(call, worker, { url, path, bytes, free: availOn(storage, node.name) })
+    await fetchFile(call, worker, { url, path, bytes, free: availableBytesOn(storage, node.name) })
     const algorithm = call.text('checksum-algorithm') ?? 'sha256'
-    const sum = vendor ? downloadedSum(world, vendor, algorithm) : expected
+    const sum = vendor ? downloadedChecksum(world, vendor, algorithm) : expected
     const isWrong = /^0+$/.test(expected ?? 'x') || (expected !== undefined && sum !== expected)
     if (isWrong) {
       worker.log('calculating checksum...')
@@ -76,7 +87,7 @@ function download(call: Call): string {
       sum: (sum ?? hashOf(url)).toLowerCase(),
       ...(vendor ? { image: { virtualBytes: vendor.virtualBytes, agent: vendor.agent } } : {}),
     })
-    addUsed(storage, node.name, bytes)
+    addUsedBytes(storage, node.name, bytes)
     worker.log(`download of '${url}' to '${path}' finished`)
   })
 }
@@ -85,21 +96,21 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
 /** Files that a scenario describes have no checksum, so it is made from their name. */
 const sumOf = ({ name, sum }: Volume): string => sum ?? hashOf(name)
 
-function upload(call: Call): string {
+function upload(call: ApiCall): string {
   const { world, node } = call
-  const storage = needStorage(call)
+  const storage = requireStorage(call)
   const kind = call.needed('content')
   const name = call
     .needed('filename')
     .replace(/^.*[/\\]/, '')
     .replace(/[^A-Za-z0-9_.-]/g, '_')
   const temporary = call.needed('tmpfilename')
-  const file = takeArrived(temporary)
-  if (!isFileBased(storage)) throw failure(`can't upload to storage type '${storage.type}'`)
-  if (!file) throw failure(`temporary file '${temporary}' does not exist`)
+  const file = takeUploadedFile(temporary)
+  if (!isFileBased(storage)) throw serverError(`can't upload to storage type '${storage.type}'`)
+  if (!file) throw serverError(`temporary file '${temporary}' does not exist`)
   checkName(call, kind, name)
   if (!storage.content.split(',').includes(kind))
-    throw failure(`storage '${storage.id}' does not support '${kind}' content`)
+    throw serverError(`storage '${storage.id}' does not support '${kind}' content`)
   return world.tasks.start({ node: node.name, type: 'imgcopy', id: '', authid: call.authid }, async (worker) => {
     worker.log(`starting file import from: ${temporary}`)
     const expected = call.text('checksum')
@@ -112,7 +123,7 @@ function upload(call: Call): string {
     worker.log(`file size is: ${file.bytes}`)
     // A copy on the same machine, at 400 MB per second.
     await worker.sleep(Math.min(60, file.bytes / 4e8))
-    const free = availOn(storage, node.name)
+    const free = availableBytesOn(storage, node.name)
     if (file.bytes > free) throw new Error(`import failed: cp: error writing '${name}': No space left on device`)
     // The upload replaces a file of this name.
     storage.volumes = storage.volumes.filter((volume) => volume.name !== `${kind}/${name}`)
@@ -126,7 +137,7 @@ function upload(call: Call): string {
       ...(file.sha256 === undefined ? {} : { sum: file.sha256 }),
       ...(image && { image: { virtualBytes: image.virtualBytes, agent: false } }),
     })
-    addUsed(storage, node.name, file.bytes)
+    addUsedBytes(storage, node.name, file.bytes)
     worker.log(`finished file import successfully`)
   })
 }
@@ -142,14 +153,14 @@ interface Download {
 
 /** The simulator downloads nothing. Addresses with `nope` are not found, and port 9999 refuses connections. */
 async function fetchFile(
-  call: Call,
+  call: ApiCall,
   worker: { log(line: string): void; sleep(seconds: number): Promise<void> },
   { url, path, bytes, free }: Download,
 ): Promise<void> {
   const stamp = (): string => new Date(call.world.now()).toISOString().slice(0, 19).replace('T', ' ')
   worker.log(`--${stamp()}--  ${url}`)
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
-  const trouble = troubleAt(call.world, url)
+  const trouble = vendorFaultAt(call.world, url)
   if (host.endsWith(':9999') || trouble === 'away')
     throw new Error(`download failed: Connecting to ${host}... failed: Connection refused.`)
   worker.log(`Connecting to ${host}... connected.`)
@@ -177,40 +188,40 @@ async function fetchFile(
   worker.log(`${stamp()} (${(mib / 10).toFixed(1)} MB/s) - '${path}.tmp_dwnl.1045' saved [${bytes}/${bytes}]`)
 }
 
-async function urlMetadata(call: Call): Promise<Row> {
+async function urlMetadata(call: ApiCall): Promise<Row> {
   const url = call.needed('url')
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? ''
   const node = [...call.world.nodes.values()].find(({ ip }) => host === `${ip}:8006`)
   if (node) {
     if (!node.apiOpen || !call.world.linked(call.node, node))
-      throw failure(`invalid server response: '500 Can't connect to ${host} (No route to host)'`)
+      throw serverError(`invalid server response: '500 Can't connect to ${host} (No route to host)'`)
     return { mimetype: 'text/html', size: 2340 }
   }
-  if (host.endsWith(':9999') || troubleAt(call.world, url) === 'away')
-    throw failure(`invalid server response: '500 Can't connect to ${host} (Connection refused)'`)
+  if (host.endsWith(':9999') || vendorFaultAt(call.world, url) === 'away')
+    throw serverError(`invalid server response: '500 Can't connect to ${host} (Connection refused)'`)
   // An SSH server sends a greeting, which PVE accepts as an answer.
   if (host.endsWith(':22')) return {}
   // A qnetd waits for more data, so PVE waits until the timeout.
   if (host.endsWith(':5403')) {
     call.onStuck()
     await call.world.scheduler.sleep(180)
-    throw failure("invalid server response: '500 read timeout'")
+    throw serverError("invalid server response: '500 read timeout'")
   }
-  if (url.includes('nope')) throw failure("invalid server response: '404 File not found'")
+  if (url.includes('nope')) throw serverError("invalid server response: '404 File not found'")
   return {
     filename: url.split('/').at(-1) ?? '',
-    size: findFile(url)?.bytes ?? fileSize,
+    size: findVendorFile(url)?.bytes ?? fileSize,
     mimetype: 'application/octet-stream',
   }
 }
 
-function volumeOf(call: Call): { storage: Storage; name: string } {
-  const storage = needStorage(call)
+function volumeOf(call: ApiCall): { storage: Storage; name: string } {
+  const storage = requireStorage(call)
   const given = call.needed('volume')
   return { storage, name: given.startsWith(`${storage.id}:`) ? given.slice(storage.id.length + 1) : given }
 }
 
-function removeVolume(call: Call): string | null {
+function removeVolume(call: ApiCall): string | null {
   const { storage, name } = volumeOf(call)
   const volume = storage.volumes.find((one) => one.name === name)
   // PVE does not check whether the file is in use (pve-storage: src/PVE/API2/Storage/Content.pm, delete).
@@ -218,7 +229,7 @@ function removeVolume(call: Call): string | null {
     call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
     call.need(`/vms/${volume.vmid}`, 'VM.Backup')
   } else call.need(`/storage/${storage.id}`, 'Datastore.Allocate')
-  if (volume?.protected) throw failure(`cannot remove protected volume '${storage.id}:${name}'`)
+  if (volume?.protected) throw serverError(`cannot remove protected volume '${storage.id}:${name}'`)
   return call.world.tasks.start(
     {
       node: call.node.name,
@@ -229,7 +240,7 @@ function removeVolume(call: Call): string | null {
     async (worker) => {
       await worker.sleep(0.5)
       storage.volumes = storage.volumes.filter((one) => one !== volume)
-      addUsed(storage, call.node.name, -(volume?.size ?? 0))
+      addUsedBytes(storage, call.node.name, -(volume?.size ?? 0))
       worker.log(`Removed volume '${storage.id}:${name}'`)
     },
   )
@@ -242,19 +253,19 @@ function pathOfFile(storage: Storage, name: string): string {
     : `${pathOf(storage)}/${folders[kind]}/${file}`
 }
 
-async function volumeInfo(call: Call): Promise<Row> {
+async function volumeInfo(call: ApiCall): Promise<Row> {
   const { storage, name } = volumeOf(call)
   const volid = `${storage.id}:${name}`
-  needVolume(call, volid)
+  requireVolumeAccess(call, volid)
   await call.storageAnswers([storage.id])
-  const disk = diskNamed(call.world, call.node.name, volid)
+  const disk = findDiskByVolume(call.world, call.node.name, volid)
   if (disk) {
     const owner = call.world.guests.get(Number(/-(\d+)-[^/]*$/.exec(volid)?.[1]))
     const used = isZfs(storage) ? Math.floor(disk.size * (owner?.diskUsed ?? 0)) : 0
     return { path: volumePath(storage, volid), size: disk.size || 4 * 1024 ** 2, used, format: 'raw' }
   }
   const volume = volumesOn(storage, call.node.name).find((one) => one.name === name)
-  if (!volume) throw failure(`volume_size_info on '${volid}' failed - no format\n`)
+  if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format\n`)
   return {
     path: pathOfFile(storage, name),
     size: volume.content === 'import' || volume.name.endsWith('.img') ? virtualSize(volume) : volume.size,

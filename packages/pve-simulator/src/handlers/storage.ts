@@ -1,23 +1,23 @@
-import { digestText } from '../guests/digest.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import { sha1OfJson } from '../guests/digest.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
 import { storageKinds } from '../world/description.ts'
 import { allocatedDrives } from '../world/guest.ts'
 import {
-  availOn,
+  availableBytesOn,
   isFileBased,
   isOnNode,
   makeStorage,
-  sizeOn,
-  usedOn,
+  totalBytesOn,
+  usedBytesOn,
   volumesOn,
   type Storage,
 } from '../world/storage.ts'
 
 type Row = Record<string, unknown>
 
-const readable = (call: Call, storage: Storage): boolean =>
+const readable = (call: ApiCall, storage: Storage): boolean =>
   call.may(`/storage/${storage.id}`, 'Datastore.Audit', 'Datastore.AllocateSpace')
 
 /** Lists come from a Perl hash, so their order is random. */
@@ -28,7 +28,7 @@ function configRow(storage: Storage, all: readonly Storage[]): Row {
     storage: storage.id,
     type: storage.type,
     content: contentText(storage),
-    digest: digestText(all.map((one) => [one.id, one.content])),
+    digest: sha1OfJson(all.map((one) => [one.id, one.content])),
     ...storage.config,
     ...(storage.shared ? { shared: 1 } : {}),
     ...(storage.disabled ? { disable: 1 } : {}),
@@ -36,15 +36,15 @@ function configRow(storage: Storage, all: readonly Storage[]): Row {
   }
 }
 
-const index = (call: Call): Row[] => {
+const index = (call: ApiCall): Row[] => {
   const all = [...call.world.storages.values()]
   return all.filter((storage) => readable(call, storage)).map((storage) => configRow(storage, all))
 }
 
-function figures(call: Call, storage: Storage): Row {
+function figures(call: ApiCall, storage: Storage): Row {
   const active = !storage.offlineOn.has(call.node.name) && !storage.disabled
-  const used = active ? usedOn(storage, call.node.name) : 0
-  const total = active ? sizeOn(storage, call.node.name) : 0
+  const used = active ? usedBytesOn(storage, call.node.name) : 0
+  const total = active ? totalBytesOn(storage, call.node.name) : 0
   return {
     type: storage.type,
     content: contentText(storage),
@@ -53,7 +53,7 @@ function figures(call: Call, storage: Storage): Row {
     active: active ? 1 : 0,
     total,
     used,
-    avail: active ? availOn(storage, call.node.name) : 0,
+    avail: active ? availableBytesOn(storage, call.node.name) : 0,
   }
 }
 
@@ -61,7 +61,7 @@ function figures(call: Call, storage: Storage): Row {
  * PVE queries all of a node's storages even if only one is requested, so a hanging storage blocks the response and a
  * worker.
  */
-async function askAll(call: Call, contents: readonly string[] = []) {
+async function askAll(call: ApiCall, contents: readonly string[] = []) {
   const asked = [...call.world.storages.values()].filter(
     (storage) =>
       isOnNode(storage, call.node.name) &&
@@ -71,7 +71,7 @@ async function askAll(call: Call, contents: readonly string[] = []) {
   await call.storageAnswers(asked.map(({ id }) => id))
 }
 
-async function onNode(call: Call): Promise<Row[]> {
+async function onNode(call: ApiCall): Promise<Row[]> {
   const wanted = call.text('storage')
   const contents = call.list('content')
   const here = [...call.world.storages.values()].filter(
@@ -96,25 +96,25 @@ async function onNode(call: Call): Promise<Row[]> {
   })
 }
 
-async function status(call: Call): Promise<Row> {
+async function status(call: ApiCall): Promise<Row> {
   const storage = call.world.storages.get(call.needed('storage'))
-  if (!storage || !isOnNode(storage, call.node.name)) throw badParams({ storage: 'No such storage.' })
+  if (!storage || !isOnNode(storage, call.node.name)) throw badParamsError({ storage: 'No such storage.' })
   await askAll(call)
   return figures(call, storage)
 }
 
-export function needStorage(call: Call): Storage {
+export function requireStorage(call: ApiCall): Storage {
   const storage = call.world.storage(call.needed('storage'))
   if (!isOnNode(storage, call.node.name))
-    throw failure(`storage '${storage.id}' is not available on node '${call.node.name}'`)
-  if (storage.disabled) throw failure(`storage '${storage.id}' is disabled`)
+    throw serverError(`storage '${storage.id}' is not available on node '${call.node.name}'`)
+  if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
   return storage
 }
 
-async function content(call: Call): Promise<Row[]> {
-  const storage = needStorage(call)
+async function content(call: ApiCall): Promise<Row[]> {
+  const storage = requireStorage(call)
   await call.storageAnswers([storage.id])
-  if (storage.offlineOn.has(call.node.name)) throw failure(`storage '${storage.id}' is not online`)
+  if (storage.offlineOn.has(call.node.name)) throw serverError(`storage '${storage.id}' is not online`)
   const wanted = call.text('content')
   const vmid = call.number('vmid')
   const rows = [...files(call, storage), ...images(call, storage)]
@@ -129,11 +129,11 @@ async function content(call: Call): Promise<Row[]> {
  * Whether the caller may see a backup. Inaccessible volumes are omitted silently (pve-storage: src/PVE/Storage.pm,
  * check_volume_access).
  */
-const maySeeBackup = (call: Call, { id }: Storage, vmid: number | undefined): boolean =>
+const maySeeBackup = (call: ApiCall, { id }: Storage, vmid: number | undefined): boolean =>
   call.may(`/storage/${id}`, 'Datastore.Allocate') ||
   (vmid !== undefined && call.may(`/storage/${id}`, 'Datastore.AllocateSpace') && call.may(`/vms/${vmid}`, 'VM.Backup'))
 
-function files(call: Call, storage: Storage): Row[] {
+function files(call: ApiCall, storage: Storage): Row[] {
   const shown = volumesOn(storage, call.node.name).filter(
     ({ content: kind, vmid }) => kind !== 'backup' || maySeeBackup(call, storage, vmid),
   )
@@ -160,7 +160,7 @@ const parentOf = (volid: string): string | null => {
 }
 
 /** Finds the disks of guests by their configurations. */
-function images(call: Call, storage: Storage): Row[] {
+function images(call: ApiCall, storage: Storage): Row[] {
   return [...call.world.guests.values()]
     .filter((guest) => storage.shared || call.world.hasDisks(call.node.name, guest))
     .flatMap((guest) =>
@@ -184,27 +184,27 @@ function images(call: Call, storage: Storage): Row[] {
 }
 
 /** Changing the list of storages needs the cluster's lock, which fails after ten seconds without quorum. */
-async function needStorageFile(call: Call, verb: string): Promise<void> {
+async function needStorageFile(call: ApiCall, verb: string): Promise<void> {
   if (call.world.isWritable(call.node)) return
   await call.world.scheduler.sleep(10)
-  throw failure(`${verb}: cfs-lock 'file-storage_cfg' error: no quorum!`)
+  throw serverError(`${verb}: cfs-lock 'file-storage_cfg' error: no quorum!`)
 }
 
-async function add(call: Call): Promise<Row> {
+async function add(call: ApiCall): Promise<Row> {
   const id = call.needed('storage')
   const type = storageKinds.find((one) => one === call.text('type'))
   if (type === undefined)
-    throw failure(`create storage failed: storage type '${call.needed('type')}' is not played by the simulator`)
+    throw serverError(`create storage failed: storage type '${call.needed('type')}' is not played by the simulator`)
   await needStorageFile(call, 'create storage failed')
-  if (call.world.storages.has(id)) throw failure(`create storage failed: storage ID '${id}' already defined`)
+  if (call.world.storages.has(id)) throw serverError(`create storage failed: storage ID '${id}' already defined`)
   const server = call.text('server')
   // The server is unreachable, or the directory should be a mount point but is not mounted.
   if (server !== undefined && /\.99$|unreachable/.test(server))
-    throw failure(`create storage failed: storage '${id}' is not online`)
+    throw serverError(`create storage failed: storage '${id}' is not online`)
   const mount = call.text('is_mountpoint') ?? 'no'
   const path = mount.startsWith('/') ? mount : call.needed('path')
   if (!['0', 'no', 'false'].includes(mount) && !call.node.description.mounts?.includes(path))
-    throw failure(
+    throw serverError(
       `create storage failed: unable to activate storage '${id}' - directory is expected to be a mount point but is not mounted: '${path}'`,
     )
   const nodes = call.list('nodes')
@@ -240,7 +240,7 @@ async function add(call: Call): Promise<Row> {
   return { storage: id, type, ...(call.text('prune-backups') === undefined ? {} : { config: {} }) }
 }
 
-async function update(call: Call): Promise<Row> {
+async function update(call: ApiCall): Promise<Row> {
   const storage = call.world.storage(call.needed('storage'))
   await needStorageFile(call, 'update storage failed')
   storage.content = call.text('content') ?? storage.content
@@ -264,10 +264,10 @@ async function update(call: Call): Promise<Row> {
   return { storage: storage.id, type: storage.type }
 }
 
-async function remove(call: Call): Promise<null> {
+async function remove(call: ApiCall): Promise<null> {
   const id = call.needed('storage')
   await needStorageFile(call, 'delete storage failed')
-  if (!call.world.storages.delete(id)) throw failure(`delete storage failed: storage '${id}' does not exist`)
+  if (!call.world.storages.delete(id)) throw serverError(`delete storage failed: storage '${id}' does not exist`)
   call.world.touch()
   return null
 }

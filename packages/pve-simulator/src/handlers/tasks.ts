@@ -1,6 +1,6 @@
-import { ownerOf, tokenIdOf } from '../access/store.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, denied } from '../protocol/errors.ts'
+import { tokenOwnerOf, tokenIdOf } from '../access/store.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, permissionError } from '../protocol/errors.ts'
 import { PlainText } from '../protocol/serialised.ts'
 import type { Task } from '../tasks/task.ts'
 import { looksLikeUpid } from '../tasks/upid.ts'
@@ -16,21 +16,21 @@ const tokenOf = (task: Task): Row => {
  * Lists all tasks for a caller with Sys.Audit on /, and otherwise only the caller's own. PVE compares a token's full
  * name with the task's owner, so a token sees none.
  */
-function clusterTasks(call: Call): Row[] {
+function clusterTasks(call: ApiCall): Row[] {
   const { world, node } = call
   const all = call.may('/', 'Sys.Audit')
   const members = new Set(world.knownTo(node).map((member) => member.name))
   return [...node.heardTasks]
     .filter(([name]) => members.has(name))
     .flatMap(([, rows]) => rows)
-    .filter(({ task }) => all || ownerOf(task.authid) === call.authid)
+    .filter(({ task }) => all || tokenOwnerOf(task.authid) === call.authid)
     .toSorted((a, b) => b.task.starttime - a.task.starttime)
     .map(({ task, endtime, status, fresh }) => ({
       upid: task.upid,
       node: task.node,
       type: task.type,
       id: task.id,
-      user: ownerOf(task.authid),
+      user: tokenOwnerOf(task.authid),
       starttime: task.starttime,
       ...tokenOf(task),
       ...(endtime === undefined
@@ -46,12 +46,12 @@ function clusterTasks(call: Call): Row[] {
     }))
 }
 
-const isMine = (call: Call, task: Task): boolean => {
+const isMine = (call: ApiCall, task: Task): boolean => {
   if (call.authid.includes('!')) return task.authid === call.authid
-  return ownerOf(task.authid) === call.authid
+  return tokenOwnerOf(task.authid) === call.authid
 }
 
-function nodeTasks(call: Call): Row[] {
+function nodeTasks(call: ApiCall): Row[] {
   const { world, node } = call
   const source = call.text('source') ?? 'archive'
   const all = call.may(`/nodes/${node.name}`, 'Sys.Audit')
@@ -66,7 +66,7 @@ function nodeTasks(call: Call): Row[] {
   return rows.slice(start, start + (call.number('limit') ?? 50)).map((task) => nodeRow(task))
 }
 
-function passes(call: Call, task: Task): boolean {
+function passes(call: ApiCall, task: Task): boolean {
   const since = call.number('since')
   const until = call.number('until')
   const user = call.text('userfilter')
@@ -76,7 +76,7 @@ function passes(call: Call, task: Task): boolean {
   return (
     (since === undefined || task.starttime >= since) &&
     (until === undefined || task.starttime <= until) &&
-    (user === undefined || ownerOf(task.authid).toLowerCase().includes(user.toLowerCase())) &&
+    (user === undefined || tokenOwnerOf(task.authid).toLowerCase().includes(user.toLowerCase())) &&
     (type === undefined || task.type === type) &&
     (vmid === undefined || task.id === vmid) &&
     (!call.flag('errors') || (task.status !== undefined && task.status !== 'OK')) &&
@@ -103,25 +103,25 @@ function nodeRow(task: Task): Row {
     id: task.id,
   }
   if (task.endtime === undefined) return { ...row, user: task.authid, status: 'RUNNING', saved: '0' }
-  return { ...row, user: ownerOf(task.authid), ...tokenOf(task), endtime: task.endtime, status: task.status }
+  return { ...row, user: tokenOwnerOf(task.authid), ...tokenOf(task), endtime: task.endtime, status: task.status }
 }
 
-function taskOf(call: Call): Task {
+function taskOf(call: ApiCall): Task {
   const upid = call.needed('upid')
-  if (!looksLikeUpid(upid)) throw badParams({ upid: 'unable to parse worker upid' })
+  if (!looksLikeUpid(upid)) throw badParamsError({ upid: 'unable to parse worker upid' })
   const task = call.world.tasks.byUpid.get(upid)
-  if (task?.node !== call.node.name) throw badParams({ upid: 'no such task' })
+  if (task?.node !== call.node.name) throw badParamsError({ upid: 'no such task' })
   return task
 }
 
-function needView(call: Call, authid: string): void {
-  const own = call.authid.includes('!') ? authid === call.authid : ownerOf(authid) === call.authid
+function needView(call: ApiCall, authid: string): void {
+  const own = call.authid.includes('!') ? authid === call.authid : tokenOwnerOf(authid) === call.authid
   if (!own) call.need(`/nodes/${call.node.name}`, 'Sys.Audit')
 }
 
-function taskStatus(call: Call): Row {
+function taskStatus(call: ApiCall): Row {
   const upid = call.needed('upid')
-  if (!looksLikeUpid(upid)) throw badParams({ upid: 'unable to parse worker upid' })
+  if (!looksLikeUpid(upid)) throw badParamsError({ upid: 'unable to parse worker upid' })
   needView(call, upid.split(':')[7] ?? '')
   const task = taskOf(call)
   const { node, pid, pstart, starttime, type, id } = task
@@ -133,7 +133,7 @@ function taskStatus(call: Call): Row {
     starttime,
     type,
     id,
-    user: ownerOf(task.authid),
+    user: tokenOwnerOf(task.authid),
     ...tokenOf(task),
     ...(task.endtime === undefined
       ? { status: 'running' }
@@ -144,9 +144,9 @@ function taskStatus(call: Call): Row {
   }
 }
 
-function taskLog(call: Call): Row[] | PlainText {
+function taskLog(call: ApiCall): Row[] | PlainText {
   const upid = call.needed('upid')
-  if (!looksLikeUpid(upid)) throw badParams({ upid: 'unable to parse worker upid' })
+  if (!looksLikeUpid(upid)) throw badParamsError({ upid: 'unable to parse worker upid' })
   needView(call, upid.split(':')[7] ?? '')
   const task = call.world.tasks.byUpid.get(upid)
   const lines = task?.node === call.node.name ? task.log.filter((line) => line !== '') : undefined
@@ -164,13 +164,13 @@ function taskLog(call: Call): Row[] | PlainText {
 }
 
 /** Sends SIGTERM, then SIGKILL after five seconds. Stopping a finished task is no error. */
-function stopTask(call: Call): null {
+function stopTask(call: ApiCall): null {
   const upid = call.needed('upid')
-  if (!looksLikeUpid(upid)) throw badParams({ upid: 'unable to parse worker upid' })
+  if (!looksLikeUpid(upid)) throw badParamsError({ upid: 'unable to parse worker upid' })
   const authid = upid.split(':')[7] ?? ''
-  const own = call.authid.includes('!') ? authid === call.authid : ownerOf(authid) === call.authid
+  const own = call.authid.includes('!') ? authid === call.authid : tokenOwnerOf(authid) === call.authid
   const path = `/nodes/${call.node.name}`
-  if (!own && !call.may(path, 'Sys.Modify')) throw denied(`${path}, Sys.Modify`)
+  if (!own && !call.may(path, 'Sys.Modify')) throw permissionError(`${path}, Sys.Modify`)
   call.world.tasks.stop(taskOf(call))
   return null
 }

@@ -1,5 +1,5 @@
-import type { Call, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { badParamsError, serverError } from '../protocol/errors.ts'
 import { pathOf } from '../world/storage.ts'
 
 const mib = 1024 ** 2
@@ -34,14 +34,14 @@ const listed = [
   return { template, bytes, row: { ...rest, os, template, package: name, type: 'lxc', architecture: 'amd64' } }
 })
 
-function fetchListed(call: Call): string {
+function fetchListed(call: ApiCall): string {
   const storage = call.world.storage(call.needed('storage'))
   const name = call.needed('template')
   const found = listed.find(({ template }) => template === name)
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateTemplate')
-  if (!found) throw badParams({ template: 'no such template' })
+  if (!found) throw badParamsError({ template: 'no such template' })
   if (!storage.content.split(',').includes('vztmpl'))
-    throw failure(`storage '${storage.id}' does not support templates`)
+    throw serverError(`storage '${storage.id}' does not support templates`)
   return call.world.tasks.start(
     { node: call.node.name, type: 'download', id: name, authid: call.authid },
     async (worker) => {

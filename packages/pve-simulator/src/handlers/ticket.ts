@@ -1,11 +1,11 @@
-import { ownerOf } from '../access/store.ts'
-import { makeCsrf, makeTicket, readTicket } from '../access/tickets.ts'
-import { totpStep } from '../access/totp.ts'
-import { isUsable, nodeSeconds } from '../protocol/authenticate.ts'
-import type { Call, Handlers } from '../protocol/context.ts'
-import { ApiError, failure } from '../protocol/errors.ts'
-import { shuffled } from '../sim/random.ts'
+import { tokenOwnerOf } from '../access/store.ts'
 import type { User } from '../access/store.ts'
+import { makeCsrfToken, makeTicket, verifyTicket } from '../access/tickets.ts'
+import { findTotpStep } from '../access/totp.ts'
+import { isAccountUsable, nodeClockSeconds } from '../protocol/authenticate.ts'
+import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { ApiError, serverError } from '../protocol/errors.ts'
+import { shuffled } from '../sim/random.ts'
 
 type Row = Record<string, unknown>
 
@@ -14,7 +14,7 @@ const refused = (): ApiError => new ApiError(401, 'authentication failure')
 /** The last TOTP time step used with each secret, because a code is only valid once. */
 const usedSteps = new Map<string, number>()
 
-function login(call: Call): Row {
+function login(call: ApiCall): Row {
   const { world } = call
   const realm = call.text('realm')
   const given = call.needed('username')
@@ -22,49 +22,54 @@ function login(call: Call): Row {
   // src/PVE/API2/AccessControl.pm).
   const userid = realm !== undefined ? `${given}@${realm}` : given
   const user = world.access.users.get(userid)
-  if (!user || !isUsable(world, userid)) throw refused()
+  if (!user || !isAccountUsable(world, userid)) throw refused()
   const challenge = call.text('tfa-challenge')
   if (challenge !== undefined) return finishSecond(call, user, challenge)
   const password = call.needed('password')
-  const renewed = password.startsWith('PVE:') ? readTicket(password, now(call), call.node.keys) : undefined
+  const renewed = password.startsWith('PVE:') ? verifyTicket(password, now(call), call.node.keys) : undefined
   // root may sign in as any user, with its own ticket as the password.
-  if (renewed === userid || renewed === 'root@pam') return whole(call, user)
+  if (renewed === userid || renewed === 'root@pam') return fullTicketResponse(call, user)
   if (user.password === undefined || password !== user.password) throw refused()
-  if (!needsSecond(user)) return whole(call, user)
+  if (!needsSecond(user)) return fullTicketResponse(call, user)
   const otp = call.text('otp')
   if (otp === undefined) return half(call, user)
   verifySecond(call, user, otp)
-  return whole(call, user)
+  return fullTicketResponse(call, user)
 }
 
-const now = (call: Call): number => nodeSeconds(call.world, call.node)
+const now = (call: ApiCall): number => nodeClockSeconds(call.world, call.node)
 
 const needsSecond = (user: User): boolean =>
   user.totpSecret !== undefined || user.recoveryCodes.some((code) => code !== undefined)
 
 /** The partial ticket contains the challenge and is valid for the second step only. */
-function half(call: Call, user: User): Row {
+function half(call: ApiCall, user: User): Row {
   const recovery = user.recoveryCodes.flatMap((code, index) => (code === undefined ? [] : [index]))
   const challenge = JSON.stringify({
     totp: user.totpSecret !== undefined,
     ...(recovery.length > 0 ? { recovery: recovery.map(String) } : {}),
   })
   const ticket = makeTicket(`!tfa!${encodeURIComponent(challenge)}`, now(call), call.node.keys, user.id)
-  return { NeedTFA: 1, ticket, username: user.id, CSRFPreventionToken: makeCsrf(user.id, now(call), call.node.keys) }
+  return {
+    NeedTFA: 1,
+    ticket,
+    username: user.id,
+    CSRFPreventionToken: makeCsrfToken(user.id, now(call), call.node.keys),
+  }
 }
 
-function finishSecond(call: Call, user: User, challenge: string): Row {
-  const data = readTicket(challenge, now(call), call.node.keys, user.id)
+function finishSecond(call: ApiCall, user: User, challenge: string): Row {
+  const data = verifyTicket(challenge, now(call), call.node.keys, user.id)
   if (!data?.startsWith('!tfa!')) throw refused()
-  if (call.text('otp') !== undefined) throw failure('cannot use otp and tfa-challenge together')
+  if (call.text('otp') !== undefined) throw serverError('cannot use otp and tfa-challenge together')
   verifySecond(call, user, call.needed('password'))
-  return whole(call, user)
+  return fullTicketResponse(call, user)
 }
 
-function verifySecond(call: Call, user: User, response: string): void {
+function verifySecond(call: ApiCall, user: User, response: string): void {
   const [kind = '', code = ''] = response.split(':')
   if (kind === 'totp' && user.totpSecret !== undefined) {
-    const step = totpStep(user.totpSecret, code, now(call))
+    const step = findTotpStep(user.totpSecret, code, now(call))
     if (step === undefined || (usedSteps.get(user.totpSecret) ?? 0) >= step) throw refused()
     usedSteps.set(user.totpSecret, step)
     return
@@ -76,13 +81,13 @@ function verifySecond(call: Call, user: User, response: string): void {
   user.recoveryCodes[index] = undefined
 }
 
-export function whole(call: Call, user: User): Row {
+export function fullTicketResponse(call: ApiCall, user: User): Row {
   const { world } = call
   world.record(call.node.name, { user: user.id, msg: `successful auth for user '${user.id}'` })
   return {
     username: user.id,
     ticket: makeTicket(user.id, now(call), call.node.keys),
-    CSRFPreventionToken: makeCsrf(user.id, now(call), call.node.keys),
+    CSRFPreventionToken: makeCsrfToken(user.id, now(call), call.node.keys),
     cap: capabilities(call, user.id),
     ...(world.cluster && world.permissions.has(user.id, '/', 'Sys.Audit') ? { clustername: world.cluster.name } : {}),
   }
@@ -108,7 +113,7 @@ const kinds: Readonly<Record<string, { paths: readonly string[]; fits: (name: st
  * A rough summary for PVE's web interface: a privilege on any path of a kind counts (pve-access-control:
  * RPCEnvironment.pm).
  */
-function capabilities(call: Call, userid: string): Row {
+function capabilities(call: ApiCall, userid: string): Row {
   const { access, permissions } = call.world
   const own = access.acl.map((entry) => entry.path)
   return Object.fromEntries(
@@ -125,10 +130,10 @@ function capabilities(call: Call, userid: string): Row {
 
 const roots = ['/', '/access', '/access/groups', '/nodes', '/pool', '/sdn', '/storage', '/vms']
 
-function permissionsOf(call: Call): Row {
+function permissionsOf(call: ApiCall): Row {
   const { world } = call
   const asked = call.text('userid') ?? call.authid
-  if (asked !== call.authid && ownerOf(asked) !== call.authid) call.need('/access', 'Sys.Audit')
+  if (asked !== call.authid && tokenOwnerOf(asked) !== call.authid) call.need('/access', 'Sys.Audit')
   const path = call.text('path')
   const paths =
     path === undefined ? [...roots, ...world.access.acl.map((entry) => entry.path), ...poolMembers(call)] : [path]
@@ -140,7 +145,7 @@ function permissionsOf(call: Call): Row {
   return result
 }
 
-const poolMembers = ({ world }: Call): string[] =>
+const poolMembers = ({ world }: ApiCall): string[] =>
   [...world.access.pools].flatMap(([, pool]) => [
     ...[...pool.guests].map((vmid) => `/vms/${vmid}`),
     ...[...pool.storages].map((storage) => `/storage/${storage}`),

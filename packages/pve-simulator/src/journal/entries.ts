@@ -1,13 +1,21 @@
 import { noise } from '../sim/random.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { bootEntries, downtimesOf, type Entry, eventsOf, firstBootOf, linkDown, serviceEntries } from './events.ts'
+import {
+  bootEntries,
+  downtimesOf,
+  type JournalEntry,
+  loggedEventsOf,
+  firstBootOf,
+  linkDownMessage,
+  serviceEntries,
+} from './events.ts'
 
 const hour = 3600
 /** Routine journal entries go back this many seconds. */
 const routineSeconds = 8 * 24 * hour
 
-type Routine = Omit<Entry, 'time'> & { every: number }
+type Routine = Omit<JournalEntry, 'time'> & { every: number }
 
 /** The lines that daemons write all day, or repeat about a fault. */
 function routinesOf(world: World, node: Node): Routine[] {
@@ -46,10 +54,10 @@ function routinesOf(world: World, node: Node): Routine[] {
   ]
 }
 
-function routineEntries(world: World, node: Node): Entry[] {
+function routineEntries(world: World, node: Node): JournalEntry[] {
   const now = world.seconds()
   const from = Math.max(firstBootOf(node).time + 1, now - routineSeconds)
-  const entries: Entry[] = []
+  const entries: JournalEntry[] = []
   for (const { every, ...entry } of routinesOf(world, node)) {
     const phase = Math.floor(noise(node.seed, every) * every)
     for (let time = Math.ceil((from - phase) / every) * every + phase; time <= now; time += every)
@@ -59,7 +67,7 @@ function routineEntries(world: World, node: Node): Entry[] {
 }
 
 /** Tasks are taken from the node's own list, which also has those from before the simulation began. */
-function taskEntries(world: World, node: Node): Entry[] {
+function taskEntries(world: World, node: Node): JournalEntry[] {
   return (world.tasks.byNode.get(node.name) ?? []).flatMap(({ authid, upid, starttime, endtime, status }) => {
     const entry = (time: number, text: string) => ({ time, unit: 'pvedaemon', source: 'pvedaemon[1100]', text })
     const started = entry(starttime, `<${authid}> starting task ${upid}`)
@@ -68,7 +76,7 @@ function taskEntries(world: World, node: Node): Entry[] {
 }
 
 /** Nodes that were lost before the simulation began. */
-const lostEntries = (world: World): Entry[] =>
+const lostEntries = (world: World): JournalEntry[] =>
   world
     .members()
     .filter(({ description }) => description.offFor !== undefined)
@@ -76,10 +84,10 @@ const lostEntries = (world: World): Entry[] =>
       time: Math.floor(downtimesOf(lost)[0]?.from ?? lost.lostAt / 1000),
       unit: 'corosync',
       source: 'corosync[812]',
-      text: linkDown(lost.id),
+      text: linkDownMessage(lost.id),
     }))
 
-const clusterLogEntries = (world: World, node: Node): Entry[] =>
+const clusterLogEntries = (world: World, node: Node): JournalEntry[] =>
   world.log
     .filter((entry) => entry.node === node.name && !/^(starting|end) task /.test(entry.msg))
     .map(({ time, tag, pid, user, msg }) => ({ time, unit: tag, source: `${tag}[${pid}]`, text: `<${user}> ${msg}` }))
@@ -88,11 +96,11 @@ const clusterLogEntries = (world: World, node: Node): Entry[] =>
  * A node's journal, oldest first. The messages were not recorded, and only resemble those of the real programs. The
  * current second is omitted, because the order of its entries may still change.
  */
-export function journalOf(world: World, node: Node): Entry[] {
+export function journalOf(world: World, node: Node): JournalEntry[] {
   const boot = firstBootOf(node)
   const failedAtBoot = Object.keys(node.description.services ?? {})
     .filter((service) => node.services.get(service) !== 'running')
-    .filter((service) => !eventsOf(node).some(({ unit, source }) => unit === service && source === 'systemd[1]'))
+    .filter((service) => !loggedEventsOf(node).some(({ unit, source }) => unit === service && source === 'systemd[1]'))
   return [
     ...bootEntries(node, boot.time, boot.kernel),
     ...failedAtBoot.flatMap((service) => serviceEntries(node, service, Math.max(boot.time, startOf(world) - 60))),
@@ -100,7 +108,7 @@ export function journalOf(world: World, node: Node): Entry[] {
     ...taskEntries(world, node),
     ...clusterLogEntries(world, node),
     ...lostEntries(world),
-    ...eventsOf(node),
+    ...loggedEventsOf(node),
     ...hangingEntries(world, node),
   ]
     .filter(({ time }) => time < world.seconds())
@@ -116,7 +124,7 @@ function startOf(world: World): number {
 }
 
 /** pvestatd complains in each of its rounds. */
-function hangingEntries(world: World, node: Node): Entry[] {
+function hangingEntries(world: World, node: Node): JournalEntry[] {
   const first = startOf(world) - 120
   const rounds = Math.floor((world.seconds() - first) / 10)
   return [...node.hanging].flatMap((id) =>

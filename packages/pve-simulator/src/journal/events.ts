@@ -2,20 +2,30 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
 /** A journal entry. `time` is in Unix seconds, and `unit` is the systemd unit without `.service`, or `kernel`. */
-export type Entry = { readonly time: number; readonly unit: string; readonly source: string; readonly text: string }
+export type JournalEntry = {
+  readonly time: number
+  readonly unit: string
+  readonly source: string
+  readonly text: string
+}
 
 const keptEvents = 2000
-const events = new WeakMap<Node, Entry[]>()
+const events = new WeakMap<Node, JournalEntry[]>()
 
 /** The journal entries that cannot be derived from the node's current state. */
-export const eventsOf = (node: Node): readonly Entry[] => events.get(node) ?? []
+export const loggedEventsOf = (node: Node): readonly JournalEntry[] => events.get(node) ?? []
 
-const add = (node: Node, entries: readonly Entry[]): void =>
-  void events.set(node, [...eventsOf(node), ...entries].slice(-keptEvents))
+const add = (node: Node, entries: readonly JournalEntry[]): void =>
+  void events.set(node, [...loggedEventsOf(node), ...entries].slice(-keptEvents))
 
-const bySystemd = (time: number, unit: string, text: string): Entry => ({ time, unit, source: 'systemd[1]', text })
+const bySystemd = (time: number, unit: string, text: string): JournalEntry => ({
+  time,
+  unit,
+  source: 'systemd[1]',
+  text,
+})
 
-export function serviceEntries(node: Node, service: string, time: number): Entry[] {
+export function serviceEntries(node: Node, service: string, time: number): JournalEntry[] {
   const unit = service === 'sshd' ? 'ssh' : service
   const texts = {
     running: [`Starting ${unit}.service...`, `Started ${unit}.service.`],
@@ -28,7 +38,7 @@ export function serviceEntries(node: Node, service: string, time: number): Entry
   return texts.map((text) => bySystemd(time, unit, text))
 }
 
-export function bootEntries(node: Node, time: number, kernel: string): Entry[] {
+export function bootEntries(node: Node, time: number, kernel: string): JournalEntry[] {
   const fromKernel = [
     `Linux version ${kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC`,
     `Command line: BOOT_IMAGE=/boot/vmlinuz-${kernel} root=/dev/mapper/pve-root ro quiet`,
@@ -57,16 +67,16 @@ const firstBoots = new WeakMap<Node, { time: number; kernel: string }>()
 export const firstBootOf = (node: Node) =>
   firstBoots.get(node) ?? { time: Math.floor(node.bootedAt / 1000), kernel: node.kernel }
 
-export const linkDown = (id: number): string => `  [KNET  ] link: host: ${id} link: 0 is down`
+export const linkDownMessage = (id: number): string => `  [KNET  ] link: host: ${id} link: 0 is down`
 
-export function logMembers(world: World, node: Node, before: ReadonlySet<string>): void {
+export function logMembershipChange(world: World, node: Node, before: ReadonlySet<string>): void {
   const all = world.members()
   const left = all.filter(({ name }) => before.has(name) && !node.members.has(name))
   // The initial membership of a simulation is long established, so it is not logged.
-  if (left.length === 0 && eventsOf(node).length === 0) return
+  if (left.length === 0 && loggedEventsOf(node).length === 0) return
   const present = all.filter(({ name }) => node.members.has(name)).map(({ id }) => id)
   const texts = [
-    ...left.map(({ id }) => linkDown(id)),
+    ...left.map(({ id }) => linkDownMessage(id)),
     ...(left.length > 0 ? ['  [TOTEM ] A processor failed, forming new configuration.'] : []),
     node.quorate
       ? '  [QUORUM] This node is within the primary component and will provide service.'

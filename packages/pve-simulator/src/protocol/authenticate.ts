@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
-import { ownerOf, tokenIdOf } from '../access/store.ts'
-import { isCsrf, readTicket } from '../access/tickets.ts'
+import { tokenOwnerOf, tokenIdOf } from '../access/store.ts'
+import { isValidCsrfToken, verifyTicket } from '../access/tickets.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { ApiError } from './errors.ts'
@@ -35,29 +35,30 @@ export function authenticate(world: World, node: Node, method: string, headers: 
   const { ticket, token } = credentials(headers)
   if (token !== undefined) return { authid: checkToken(world, token), kind: 'token' }
   if (ticket === undefined || ticket.startsWith('PVE:!tfa!')) throw refused('No ticket')
-  const user = readTicket(ticket, nodeSeconds(world, node), node.keys)
-  if (user === undefined || !isUsable(world, user)) throw refused('Authentication failed!')
+  const user = verifyTicket(ticket, nodeClockSeconds(world, node), node.keys)
+  if (user === undefined || !isAccountUsable(world, user)) throw refused('Authentication failed!')
   const csrf = headers.csrfpreventiontoken
   if (
     method !== 'GET' &&
-    !isCsrf(typeof csrf === 'string' ? csrf : undefined, user, nodeSeconds(world, node), node.keys)
+    !isValidCsrfToken(typeof csrf === 'string' ? csrf : undefined, user, nodeClockSeconds(world, node), node.keys)
   )
     throw refused('Permission denied - invalid csrf token')
   return { authid: user, kind: 'ticket' }
 }
 
-export const nodeSeconds = (world: World, node: Node): number => world.seconds() + (node.description.clockAhead ?? 0)
+export const nodeClockSeconds = (world: World, node: Node): number =>
+  world.seconds() + (node.description.clockAhead ?? 0)
 
 function checkToken(world: World, text: string): string {
   const [authid = '', value = ''] = text.split('=')
-  const token = world.access.users.get(ownerOf(authid))?.tokens.get(tokenIdOf(authid) ?? '')
+  const token = world.access.users.get(tokenOwnerOf(authid))?.tokens.get(tokenIdOf(authid) ?? '')
   const expired = token !== undefined && token.expire > 0 && token.expire < world.seconds()
-  if (!token || expired || token.value !== value || !isUsable(world, ownerOf(authid)))
+  if (!token || expired || token.value !== value || !isAccountUsable(world, tokenOwnerOf(authid)))
     throw refused('Authentication failed!')
   return authid
 }
 
-export function isUsable(world: World, userid: string): boolean {
+export function isAccountUsable(world: World, userid: string): boolean {
   const user = world.access.users.get(userid)
   return user !== undefined && user.enable && (user.expire === 0 || user.expire > world.seconds())
 }

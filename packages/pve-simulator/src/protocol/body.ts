@@ -1,12 +1,12 @@
 import type { IncomingMessage } from 'node:http'
+import type { Params, ParamValue } from './check-params.ts'
 import { ApiError } from './errors.ts'
-import type { Params, Value } from './check-params.ts'
 
 const maxBody = 512 * 1024
 
 /** Reads forms as PVE does: pairs end at `&` or `;`, and `a=b=c` is read as `a=b`. */
 function parseForm(text: string): Params {
-  const result: Record<string, Value> = {}
+  const result: Record<string, ParamValue> = {}
   for (const pair of text.split(/[&;]/)) {
     const [rawKey, rawValue] = pair.split('=')
     if (rawKey === undefined || rawKey === '') continue
@@ -73,12 +73,12 @@ function parseJson(text: string): Params {
     )
   }
   if (typeof decoded !== 'object' || decoded === null) throw new ApiError(500, 'Not a HASH reference')
-  const result: Record<string, Value> = {}
+  const result: Record<string, ParamValue> = {}
   for (const [key, value] of Object.entries(decoded)) if (value !== null) result[key] = plain(value)
   return result
 }
 
-const plain = (value: unknown): Value =>
+const plain = (value: unknown): ParamValue =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
     ? value
     : Array.isArray(value)

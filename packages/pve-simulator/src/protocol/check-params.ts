@@ -1,15 +1,15 @@
 import { params as pool } from '../generated/call-table.ts'
-import type { CallRow, Param } from './call-types.ts'
-import { badParams } from './errors.ts'
-import { formatProblem } from './formats.ts'
+import type { CallSchema, ParamSchema } from './call-types.ts'
+import { badParamsError } from './errors.ts'
+import { formatErrorOf } from './formats.ts'
 
-export type Value = string | number | boolean | readonly string[]
-export type Params = Readonly<Record<string, Value>>
+export type ParamValue = string | number | boolean | readonly string[]
+export type Params = Readonly<Record<string, ParamValue>>
 
 const unknownProperty = 'property is not defined in schema and the schema does not allow additional properties'
 
 /** `net0` is described under `net[n]`. */
-function paramOf(row: CallRow, name: string): Param | undefined {
+function paramOf(row: CallSchema, name: string): ParamSchema | undefined {
   const index = row.params[name] ?? row.params[name.replace(/\d+$/, '[n]')]
   return index === undefined ? undefined : pool[index]
 }
@@ -18,9 +18,9 @@ function paramOf(row: CallRow, name: string): Param | undefined {
  * Checks parameters as PVE's schema does, with its error messages, and returns typed values (pve-common:
  * src/PVE/JSONSchema.pm).
  */
-export function checkParams(row: CallRow, given: Params): Params {
+export function checkParams(row: CallSchema, given: Params): Params {
   const errors: Record<string, string> = {}
-  const result: Record<string, Value> = {}
+  const result: Record<string, ParamValue> = {}
   for (const [name, value] of Object.entries(given)) {
     const param = paramOf(row, name)
     if (!param) {
@@ -38,18 +38,18 @@ export function checkParams(row: CallRow, given: Params): Params {
     if (!pool[index]?.optional && !name.endsWith('[n]') && given[name] === undefined)
       errors[name] = 'property is missing and it is not optional'
   }
-  if (Object.keys(errors).length > 0) throw badParams(errors)
+  if (Object.keys(errors).length > 0) throw badParamsError(errors)
   return result
 }
 
-function typed(param: Param, value: Value): Value {
+function typed(param: ParamSchema, value: ParamValue): ParamValue {
   if (param.type === 'boolean') return value === true || value === 1 || value === '1'
   if (param.type === 'integer' || param.type === 'number') return Number(value)
   if (param.type === 'array') return Array.isArray(value) ? value : [String(value)]
   return typeof value === 'number' ? String(value) : value
 }
 
-function problemOf(param: Param, value: Value, name: string): string | undefined {
+function problemOf(param: ParamSchema, value: ParamValue, name: string): string | undefined {
   if (Array.isArray(value) && param.type === 'array') {
     const items = param.items
     return items ? value.map((item) => problemOf(items, item, name)).find((text) => text !== undefined) : undefined
@@ -62,7 +62,7 @@ function problemOf(param: Param, value: Value, name: string): string | undefined
   return typeProblem(param, text) ?? limitProblem(param, text) ?? shapeProblem(param, text, name)
 }
 
-function typeProblem(param: Param, text: string): string | undefined {
+function typeProblem(param: ParamSchema, text: string): string | undefined {
   const fits =
     param.type === 'integer'
       ? /^[+-]?\d+$/.test(text)
@@ -72,7 +72,7 @@ function typeProblem(param: Param, text: string): string | undefined {
   return fits ? undefined : `type check ('${param.type}') failed - got '${text}'`
 }
 
-function limitProblem(param: Param, text: string): string | undefined {
+function limitProblem(param: ParamSchema, text: string): string | undefined {
   const number = Number(text)
   if (param.enum && !param.enum.some((one) => String(one) === text))
     return `value '${text}' does not have a value in the enumeration '${param.enum.join(', ')}'`
@@ -89,11 +89,11 @@ function limitProblem(param: Param, text: string): string | undefined {
   return undefined
 }
 
-function shapeProblem(param: Param, text: string, name: string): string | undefined {
+function shapeProblem(param: ParamSchema, text: string, name: string): string | undefined {
   if (param.pattern !== undefined && !perlPattern(param.pattern).test(text))
     return 'value does not match the regex pattern'
   if (param.format !== undefined && text !== '') {
-    const problem = formatProblem(param.format, text, name)
+    const problem = formatErrorOf(param.format, text, name)
     if (problem !== undefined) return `invalid format - ${problem}\n`
   }
   if (param.properties) return propertyStringProblem(param.properties, text, name)
@@ -124,7 +124,7 @@ function perlPattern(source: string): RegExp {
  * spellings of booleans than parameters do.
  */
 function propertyStringProblem(
-  properties: Readonly<Record<string, Param>>,
+  properties: Readonly<Record<string, ParamSchema>>,
   text: string,
   name: string,
 ): string | undefined {

@@ -2,11 +2,11 @@ import type { Permissions } from '../access/permissions.ts'
 import type { Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { noQuorum } from './errors.ts'
-import type { Params, Value } from './check-params.ts'
+import type { Params, ParamValue } from './check-params.ts'
+import { noQuorumError } from './errors.ts'
 
 /** An API call with validated parameters, on the node that executes it. */
-export class Call {
+export class ApiCall {
   readonly world: World
   readonly node: Node
   /** `user@realm` or `user@realm!token`. */
@@ -38,7 +38,7 @@ export class Call {
   }
 
   text(name: string): string | undefined {
-    const value: Value | undefined = this.params[name]
+    const value: ParamValue | undefined = this.params[name]
     return value === undefined ? undefined : Array.isArray(value) ? value.join(',') : String(value)
   }
 
@@ -79,7 +79,7 @@ export class Call {
   }
 
   needQuorum(): void {
-    if (!this.world.isWritable(this.node)) throw noQuorum()
+    if (!this.world.isWritable(this.node)) throw noQuorumError()
   }
 
   /** Waits while one of these storages hangs on this node. */
@@ -93,5 +93,5 @@ export class Call {
   }
 }
 
-export type Handler = (call: Call) => unknown
+export type Handler = (call: ApiCall) => unknown
 export type Handlers = Readonly<Record<string, Handler>>

@@ -16,12 +16,12 @@ export class ApiError extends Error {
 }
 
 /** The error response for a plain `die` in a PVE handler. */
-export const failure = (message: string): ApiError => new ApiError(500, message)
+export const serverError = (message: string): ApiError => new ApiError(500, message)
 
-export const badParams = (errors: Record<string, string>): ApiError =>
+export const badParamsError = (errors: Record<string, string>): ApiError =>
   new ApiError(400, 'Parameter verification failed.', { errors })
 
-export const denied = (what?: string): ApiError =>
+export const permissionError = (what?: string): ApiError =>
   new ApiError(403, what === undefined ? 'Permission check failed' : `Permission check failed (${what})`)
 
-export const noQuorum = (): ApiError => failure('cluster not ready - no quorum?')
+export const noQuorumError = (): ApiError => serverError('cluster not ready - no quorum?')

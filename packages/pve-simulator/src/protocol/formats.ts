@@ -11,7 +11,7 @@ const dnsLabel = '[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?'
 const ipv4 = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(?:25[0-5]|2[0-4]\d|1?\d?\d)$/
 const ipv6 = /^[0-9a-fA-F:]*:[0-9a-fA-F:.]*$/
 
-export const privileges = { isKnown: (_name: string): boolean => true }
+export const privilegeRegistry = { isKnown: (_name: string): boolean => true }
 
 const formats: Record<string, FormatCheck> = {
   'pve-vmid': matching(/^[1-9]\d{2,8}$/, says('value does not look like a valid VM ID')),
@@ -38,7 +38,7 @@ const formats: Record<string, FormatCheck> = {
     /^[^\s:/]+@[A-Za-z][A-Za-z0-9.\-_]+$/,
     (v) => `value '${v}' does not look like a valid user name`,
   ),
-  'pve-priv': (v) => (privileges.isKnown(v) ? undefined : `invalid privilege '${v}'`),
+  'pve-priv': (v) => (privilegeRegistry.isKnown(v) ? undefined : `invalid privilege '${v}'`),
   'pve-task-status-type': (v) => (/^(?:ok|error|warning|unknown)$/i.test(v) ? undefined : `invalid status '${v}'`),
   'pve-startup-order': (v) =>
     v.split(',').every((part) => /^(?:(?:order=)?\d+|up=\d+|down=\d+)$/.test(part.trim()))
@@ -78,7 +78,7 @@ const ofNetwork: Readonly<Record<string, (value: string) => string | undefined>>
 }
 
 /** Validates the addresses in a container's network card or in `ipconfigN`, and returns the error, if any. */
-export function addressProblem(value: string): string | undefined {
+export function addressFormatError(value: string): string | undefined {
   const wrong = value.split(',').flatMap((part) => {
     const [key = '', text = ''] = part.split('=')
     const problem = ofNetwork[key]?.(text)
@@ -97,14 +97,14 @@ function ipconfig(value: string): string | undefined {
   if (lacking) return `format error\n@.${lacking[1]}: missing property required by '@.${lacking[0]}'`
   const strange = [...parts.keys()].find((key) => !(key in ofNetwork))
   return strange === undefined
-    ? addressProblem(value)
+    ? addressFormatError(value)
     : `format error\n@.${strange}: property is not defined in schema and the schema does not allow additional properties`
 }
 
 const split = (value: string): string[] => value.split(/[,;\s\0]+/).filter((part) => part !== '')
 
 /** Returns the error for a value, if any. `-list` and `-opt` variants are derived as in pve-common's JSONSchema.pm. */
-export function formatProblem(format: string, value: string, name: string): string | undefined {
+export function formatErrorOf(format: string, value: string, name: string): string | undefined {
   const own = formats[format]
   if (own) return own(value)?.replaceAll('@', name)
   const listed = /^(.*)-a?list$/.exec(format)?.[1]

@@ -4,27 +4,27 @@ import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { WebSocketServer } from 'ws'
-import { withdraw } from '../screen/offers.ts'
-import { showScreen } from '../screen/rfb.ts'
-import { serveTerminal } from '../screen/termproxy.ts'
-import { isUp, runs, type Node } from '../world/node.ts'
-import type { World } from '../world/world.ts'
-import type { Certificate } from '../world/certificates.ts'
+import type { FaultInjector } from '../control/disturbances.ts'
 import type { RequestLog } from '../control/request-log.ts'
-import type { Disturbances } from '../control/disturbances.ts'
-import { answer, type Answer } from './pipeline.ts'
+import { claimConsole } from '../screen/offers.ts'
+import { serveVncScreen } from '../screen/rfb.ts'
+import { serveTerminal } from '../screen/termproxy.ts'
+import type { Certificate } from '../world/certificates.ts'
+import { isUp, isServiceRunning, type Node } from '../world/node.ts'
+import type { World } from '../world/world.ts'
+import { handleRequest, type ApiResponse } from './pipeline.ts'
 import { listen } from './ports.ts'
 
-export interface Surroundings {
+export interface CallEnvironment {
   readonly log: RequestLog
-  readonly disturbances: Disturbances
+  readonly disturbances: FaultInjector
 }
 
 /**
  * The HTTPS port of a node. It opens and closes with the node's power and daemons, and uses a renewed certificate for
  * new connections.
  */
-export class Listener {
+export class NodeHttpsListener {
   readonly name: string
   #port: number
   #world: World
@@ -32,11 +32,11 @@ export class Listener {
   readonly #sockets = new Set<Socket>()
   /** Connections with an open request. */
   readonly #waiting = new Set<Socket>()
-  readonly #around: Surroundings
+  readonly #around: CallEnvironment
   #certificate: Certificate
   readonly #consoles = new WebSocketServer({ noServer: true })
 
-  constructor(given: { world: World; name: string; port: number; certificate: Certificate; around: Surroundings }) {
+  constructor(given: { world: World; name: string; port: number; certificate: Certificate; around: CallEnvironment }) {
     this.#world = given.world
     this.name = given.name
     this.#port = given.port
@@ -103,7 +103,8 @@ export class Listener {
 
   /** Opens or closes the port according to the node's state. */
   async follow(node: Node): Promise<void> {
-    const shouldAnswer = node.power === 'on' && !node.cutOff && node.apiOpen && (node.hung || runs(node, 'pveproxy'))
+    const shouldAnswer =
+      node.power === 'on' && !node.cutOff && node.apiOpen && (node.hung || isServiceRunning(node, 'pveproxy'))
     if (!shouldAnswer) this.close()
     else if (!this.#server) await this.open()
   }
@@ -123,15 +124,15 @@ export class Listener {
   async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const node = this.#world.nodes.get(this.name)
     if (!node || node.hung || node.frozen.has('pveproxy')) return
-    const result = await answer(this.#world, node, request)
+    const result = await handleRequest(this.#world, node, request)
     const port = new URL(request.url ?? '', 'https://node').searchParams.get('port')
-    const offer = result.status === 200 ? withdraw(this.#world, Number(port)) : undefined
+    const offer = result.status === 200 ? claimConsole(this.#world, Number(port)) : undefined
     if (!offer) return void socket.end(`HTTP/1.1 ${result.status === 200 ? 500 : result.status} refused\r\n\r\n`)
     const { screen, ticket } = offer
     this.#consoles.handleUpgrade(request, socket, head, (console) =>
       screen.terminal
         ? serveTerminal(console, { ...screen.terminal, ticket, isOn: screen.isOn })
-        : showScreen(console, screen),
+        : serveVncScreen(console, screen),
     )
   }
 
@@ -148,7 +149,7 @@ export class Listener {
     await this.#around.disturbances.delay(this.name, path)
     if (this.#around.disturbances.spoil(this.name, path, response)) return
     if (/^\/(?:pve2|novnc|xtermjs)?\/?(?:\?.*)?$/.test(path)) return page(response)
-    const result = await answer(this.#world, node, request)
+    const result = await handleRequest(this.#world, node, request)
     this.#around.log.add({
       at,
       node: this.name,
@@ -168,7 +169,7 @@ function page(response: ServerResponse): void {
 }
 
 /** An error closes the connection. The status line may contain any text, so it is written as raw bytes. */
-function send(request: IncomingMessage, response: ServerResponse, result: Answer): void {
+function send(request: IncomingMessage, response: ServerResponse, result: ApiResponse): void {
   const headers: Record<string, string | number> = { Server: 'pve-api-daemon/3.0' }
   headers['Cache-Control'] = 'max-age=0'
   headers.Pragma = 'no-cache'

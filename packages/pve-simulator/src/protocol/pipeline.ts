@@ -5,17 +5,17 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { authenticate, type Caller } from './authenticate.ts'
 import { checkFraming, readParams } from './body.ts'
-import { isUpload, readUpload } from './upload-body.ts'
-import type { CallRow } from './call-types.ts'
+import type { CallSchema } from './call-types.ts'
 import { checkParams, type Params } from './check-params.ts'
-import { Call, type Handler } from './context.ts'
-import { ApiError, badParams, denied } from './errors.ts'
-import { needFileSystem, reach, withWorker } from './reach.ts'
+import { ApiCall, type Handler } from './context.ts'
+import { ApiError, badParamsError, permissionError } from './errors.ts'
+import { requireClusterFileSystem, forwardToNode, withDaemonWorker } from './reach.ts'
 import { findRoute, type Route } from './route.ts'
-import { PlainText, Serialised } from './serialised.ts'
-import { isInVersion } from './versions.ts'
+import { PlainText, SerializedJson } from './serialised.ts'
+import { isUpload, readUpload } from './upload-body.ts'
+import { callExistsInVersion } from './versions.ts'
 
-export interface Answer {
+export interface ApiResponse {
   readonly status: number
   readonly reason: string
   /** A body that is already serialized, for large responses. */
@@ -27,7 +27,7 @@ export interface Answer {
 }
 
 /** Handles a request in the same steps and order as pveproxy. */
-export async function answer(world: World, entry: Node, request: IncomingMessage): Promise<Answer> {
+export async function handleRequest(world: World, entry: Node, request: IncomingMessage): Promise<ApiResponse> {
   const method = request.method ?? ''
   const url = request.url ?? ''
   const cut = url.indexOf('?')
@@ -51,14 +51,14 @@ interface Asked {
   readonly seen: { authid: string; key: string }
 }
 
-async function handle(world: World, entry: Node, asked: Asked): Promise<Answer> {
+async function handle(world: World, entry: Node, asked: Asked): Promise<ApiResponse> {
   const { request, method, path, seen } = asked
   const upload = isUpload(method, path)
   checkFraming(request, upload)
   // Missing permissions are reported before the file is read.
   if (upload) authenticate(world, entry, method, request.headers)
   const given = upload ? await readUpload(request, entry.root - entry.rootUsed) : await readParams(request, asked.query)
-  await needFileSystem(world, entry)
+  await requireClusterFileSystem(world, entry)
   const decodedPath = path.split('/').map(decodePart).join('/')
   const route = routeOf(world, method, path)
   if (route) seen.key = route.key
@@ -68,7 +68,7 @@ async function handle(world: World, entry: Node, asked: Asked): Promise<Answer> 
   const handler = route && handlers[route.key]
   if (!route || !handler) throw new ApiError(501, `Method '${method} ${decodedPath}' not implemented`)
   if (route.row.ticketOnly && caller.kind === 'token')
-    throw denied(`URI '${decodedPath}' not available with API token, need proper ticket.\n`)
+    throw permissionError(`URI '${decodedPath}' not available with API token, need proper ticket.\n`)
   const merged = merge(given, route)
   if (!open)
     checkPermission(route.row, {
@@ -77,7 +77,7 @@ async function handle(world: World, entry: Node, asked: Asked): Promise<Answer> 
       permissions: world.permissions,
       store: world.access,
     })
-  const target = route.row.proxied ? await reach(world, entry, route.pathParams.node ?? '') : entry
+  const target = route.row.proxied ? await forwardToNode(world, entry, route.pathParams.node ?? '') : entry
   return { ...(await carryOut(world, { route, handler, target, caller, params: merged })), ...seen }
 }
 
@@ -95,18 +95,19 @@ async function carryOut(
 ): Promise<{ status: number; reason: string; body: string; contentType?: string }> {
   const run = async (): Promise<{ data: unknown; beside: Record<string, unknown> }> => {
     const params = checkParams(work.route.row, work.params)
-    const call = new Call({ world, node: work.target, authid: work.caller.authid, params })
+    const call = new ApiCall({ world, node: work.target, authid: work.caller.authid, params })
     return { data: await work.handler(call), beside: call.beside }
   }
-  const { data, beside } = work.route.row.protected ? await withWorker(world, work.target, run) : await run()
+  const { data, beside } = work.route.row.protected ? await withDaemonWorker(world, work.target, run) : await run()
   if (data instanceof PlainText) return { status: 200, reason: 'OK', body: data.text, contentType: 'text/plain' }
-  const body = data instanceof Serialised ? `{"data":${data.text}}` : JSON.stringify({ ...beside, data: data ?? null })
+  const body =
+    data instanceof SerializedJson ? `{"data":${data.text}}` : JSON.stringify({ ...beside, data: data ?? null })
   return { status: 200, reason: 'OK', body }
 }
 
-function routeOf(world: World, method: string, path: string): (Route & { row: CallRow }) | undefined {
+function routeOf(world: World, method: string, path: string): (Route & { row: CallSchema }) | undefined {
   const route = findRoute(method, path)
-  if (!route || !isInVersion(world.pve, route.key)) return undefined
+  if (!route || !callExistsInVersion(world.pve, route.key)) return undefined
   return {
     ...route,
     pathParams: Object.fromEntries(Object.entries(route.pathParams).map(([name, value]) => [name, decodePart(value)])),
@@ -125,7 +126,7 @@ function merge(given: Params, route: Route): Params {
   const rest = Object.fromEntries(Object.entries(given).filter(([name]) => name !== '_dc'))
   for (const [name, value] of Object.entries(route.pathParams)) {
     if (rest[name] !== undefined && String(rest[name]) !== value)
-      throw badParams({ [name]: 'duplicate parameter (already defined in URI) with conflicting values!' })
+      throw badParamsError({ [name]: 'duplicate parameter (already defined in URI) with conflicting values!' })
   }
   return { ...rest, ...route.pathParams }
 }

@@ -1,6 +1,6 @@
-import { lookupFailure, needAddress } from '../cluster/addresses.ts'
+import { hostLookupError, requireResolvableNode } from '../cluster/addresses.ts'
 import { isReinstalled } from '../cluster/reinstall.ts'
-import { isUp, runs, type Node } from '../world/node.ts'
+import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { ApiError } from './errors.ts'
 
@@ -19,12 +19,12 @@ function lostAfter(age: number): { seconds: number; text: string } {
 }
 
 /** Returns the node in the path. If it cannot be reached, throws PVE's error after its delay. */
-export async function reach(world: World, entry: Node, name: string): Promise<Node> {
+export async function forwardToNode(world: World, entry: Node, name: string): Promise<Node> {
   const target = world.nodes.get(name)
   const known = target !== undefined && (world.foldersOf(entry).has(name) || target.former !== undefined)
-  if (!target || !known) throw lookupFailure(name)
+  if (!target || !known) throw hostLookupError(name)
   if (target === entry) return target
-  needAddress(world, entry, name)
+  requireResolvableNode(world, entry, name)
   if (!world.linked(entry, target) || target.power !== 'on') {
     const lost = target.hung
       ? { seconds: innerTimeout, text: 'Connection timed out' }
@@ -34,14 +34,14 @@ export async function reach(world: World, entry: Node, name: string): Promise<No
   }
   if (entry.member && (isReinstalled(target) || (!target.member && !world.ghosts.has(name))))
     throw hop(596, 'error:0A000086:SSL routines::certificate verify failed')
-  if (!runs(target, 'pveproxy') || !target.apiOpen) throw hop(595, 'Connection refused')
+  if (!isServiceRunning(target, 'pveproxy') || !target.apiOpen) throw hop(595, 'Connection refused')
   if (target.frozen.has('pveproxy')) {
     await world.scheduler.sleep(innerTimeout)
     throw hop(596, 'Connection timed out')
   }
   // The forwarding node keeps working and gives up after its timeout; the worker on the other node keeps waiting.
   let isHere = false
-  const there = needFileSystem(world, target).finally(() => (isHere = true))
+  const there = requireClusterFileSystem(world, target).finally(() => (isHere = true))
   const gaveUp = world.scheduler.sleep(innerTimeout).then(() => {
     if (!isHere) throw hop(596, 'Connection timed out')
   })
@@ -67,7 +67,7 @@ async function untilThawed(world: World, node: Node): Promise<void> {
 }
 
 /** Without pmxcfs, permissions cannot be read, so every call fails. */
-export async function needFileSystem(world: World, node: Node): Promise<void> {
+export async function requireClusterFileSystem(world: World, node: Node): Promise<void> {
   await untilThawed(world, node)
   if (!isUp(node) || node.services.get('pve-cluster') === 'running') return
   await world.scheduler.sleep(3)
@@ -81,8 +81,8 @@ export async function needFileSystem(world: World, node: Node): Promise<void> {
 const workersPerNode = 3
 
 /** pvedaemon has three workers. A call that waits too long for one gets no answer. */
-export async function withWorker<T>(world: World, node: Node, work: () => Promise<T>): Promise<T> {
-  if (!runs(node, 'pvedaemon')) throw hop(595, 'Connection refused')
+export async function withDaemonWorker<T>(world: World, node: Node, work: () => Promise<T>): Promise<T> {
+  if (!isServiceRunning(node, 'pvedaemon')) throw hop(595, 'Connection refused')
   if (node.frozen.has('pvedaemon')) {
     await world.scheduler.sleep(innerTimeout)
     throw hop(596, 'Connection timed out')

@@ -1,16 +1,16 @@
 import { callTable } from '../generated/call-table.ts'
-import type { CallRow } from './call-types.ts'
+import type { CallSchema } from './call-types.ts'
 
 export interface Route {
   readonly key: string
-  readonly row: CallRow
+  readonly row: CallSchema
   readonly pathParams: Readonly<Record<string, string>>
 }
 
 interface Branch {
   readonly fixed: Map<string, Branch>
   variable?: { name: string; branch: Branch }
-  readonly calls: Map<string, { key: string; row: CallRow }>
+  readonly calls: Map<string, { key: string; row: CallSchema }>
 }
 
 const branch = (): Branch => ({ fixed: new Map(), calls: new Map() })

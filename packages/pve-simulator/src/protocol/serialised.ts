@@ -1,5 +1,5 @@
 /** Data that is already JSON text: large lists are joined from cached pieces. */
-export class Serialised {
+export class SerializedJson {
   readonly text: string
 
   constructor(text: string) {

@@ -4,7 +4,7 @@ import type { Params } from './check-params.ts'
 import { ApiError } from './errors.ts'
 
 /** Metadata about an uploaded file. Its content is not kept. */
-export interface Arrived {
+export interface UploadedFile {
   readonly bytes: number
   /** Only calculated if the client wants it compared. */
   readonly sha256: string | undefined
@@ -12,10 +12,10 @@ export interface Arrived {
   readonly head: Buffer
 }
 
-const arrived = new Map<string, Arrived>()
+const arrived = new Map<string, UploadedFile>()
 
 /** Returns the uploaded file with this name, and forgets it. */
-export function takeArrived(tmpfilename: string): Arrived | undefined {
+export function takeUploadedFile(tmpfilename: string): UploadedFile | undefined {
   const file = arrived.get(tmpfilename)
   arrived.delete(tmpfilename)
   return file
@@ -31,7 +31,7 @@ const headBytes = 512
  * Checks the file as `qemu-img info` and `tar -t` do (pve-storage: src/PVE/Storage/Plugin.pm, file_size_info). An image
  * with a backing file could read any file of the node.
  */
-export function verifyImage(name: string, path: string, { head, bytes }: Arrived): { virtualBytes: number } {
+export function verifyImage(name: string, path: string, { head, bytes }: UploadedFile): { virtualBytes: number } {
   const isQcow2 = head.subarray(0, 4).toString('latin1') === 'QFI\xfb'
   if (name.endsWith('.ova') && !/^[^\0]*\.ovf\0/.test(head.subarray(0, 100).toString('latin1')))
     throw new Error('ova archive has no .ovf file inside')

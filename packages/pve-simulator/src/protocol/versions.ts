@@ -10,5 +10,5 @@ const since9 = [
   /^PUT \/access\/users\/\{userid\}\/token\/\{tokenid\}\/regenerate/,
 ]
 
-export const isInVersion = (pve: PveVersion, key: string): boolean =>
+export const callExistsInVersion = (pve: PveVersion, key: string): boolean =>
   pve !== '8.4' || !since9.some((pattern) => pattern.test(key))

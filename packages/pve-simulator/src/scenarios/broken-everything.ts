@@ -1,15 +1,15 @@
 import {
-  container,
+  describeContainer,
   day,
   gib,
   homeNode,
   hour,
-  local,
-  localLvm,
-  machine,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
   mib,
   minute,
-  nas,
+  nasStorage,
   tib,
 } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
@@ -22,7 +22,7 @@ const longNote =
   )
 
 /** As many problems as possible at the same time, and names that look like code. */
-export const brokenEverything: Scenario = () => ({
+export const brokenEverythingScenario: Scenario = () => ({
   cluster: { name: 'trouble', version: 14, qdevice: { host: '192.168.1.9:5403', connected: false } },
   nodes: [
     homeNode('alpha', {
@@ -162,9 +162,9 @@ export const brokenEverything: Scenario = () => ({
     homeNode('former', { member: false, offFor: 30 * day }),
   ],
   storages: [
-    local({ used: 92 * gib, content: 'iso,vztmpl,backup,images' }),
-    localLvm({ total: 100 * gib, used: 98 * gib }),
-    nas({ used: 7 * tib - 2 * gib, hangsOn: ['bravo'], hangingFor: 100 }),
+    localStorageDescription({ used: 92 * gib, content: 'iso,vztmpl,backup,images' }),
+    localLvmStorage({ total: 100 * gib, used: 98 * gib }),
+    nasStorage({ used: 7 * tib - 2 * gib, hangsOn: ['bravo'], hangingFor: 100 }),
     {
       id: 'gone-nas',
       type: 'nfs',
@@ -184,19 +184,23 @@ export const brokenEverything: Scenario = () => ({
     },
   ],
   guests: [
-    machine([101, 'web', 'alpha'], {}, { behaviour: 'ignores-acpi', agent: 'dead', config: { description: longNote } }),
-    machine([102, 'stale-backup', 'alpha'], {}, { lock: 'backup' }),
-    machine([103, 'full-disk', 'alpha'], {}, { run: 'io-error' }),
-    machine([104, 'paused', 'alpha'], {}, { run: 'paused' }),
-    machine([105, 'uefi', 'alpha'], {}, { config: { bios: 'ovmf', boot: 'order=net0', scsihw: 'lsi' } }),
-    machine([106, 'fails-to-start-1', 'alpha'], {}, { run: 'stopped' }),
-    machine(
+    describeVm(
+      [101, 'web', 'alpha'],
+      {},
+      { behaviour: 'ignores-acpi', agent: 'dead', config: { description: longNote } },
+    ),
+    describeVm([102, 'stale-backup', 'alpha'], {}, { lock: 'backup' }),
+    describeVm([103, 'full-disk', 'alpha'], {}, { run: 'io-error' }),
+    describeVm([104, 'paused', 'alpha'], {}, { run: 'paused' }),
+    describeVm([105, 'uefi', 'alpha'], {}, { config: { bios: 'ovmf', boot: 'order=net0', scsihw: 'lsi' } }),
+    describeVm([106, 'fails-to-start-1', 'alpha'], {}, { run: 'stopped' }),
+    describeVm(
       [107, 'missing-disk', 'alpha'],
       {},
       { run: 'stopped', config: { scsi0: 'local-lvm:vm-107-missing-disk-0,size=8G' } },
     ),
-    machine([108, 'huge', 'alpha'], { memory: 14_336, cores: 16 }, { memoryUse: 0.75, config: { sockets: 4 } }),
-    machine(
+    describeVm([108, 'huge', 'alpha'], { memory: 14_336, cores: 16 }, { memoryUse: 0.75, config: { sockets: 4 } }),
+    describeVm(
       [109, '<img-src=x-onerror=alert(1)>', 'alpha'],
       {},
       {
@@ -206,11 +210,15 @@ export const brokenEverything: Scenario = () => ({
         },
       },
     ),
-    container([110, `ct-${rightToLeft}`, 'bravo'], {}, { config: { description: 'line1\u0000line2\r\nline3' } }),
-    container([111, 'ct-locked', 'bravo'], {}, { lock: 'mounted', run: 'stopped' }),
-    machine([112, 'panicked', 'bravo'], {}, { run: 'guest-panicked' }),
-    machine([113, 'internal', 'bravo'], {}, { run: 'internal-error' }),
-    machine(
+    describeContainer(
+      [110, `ct-${rightToLeft}`, 'bravo'],
+      {},
+      { config: { description: 'line1\u0000line2\r\nline3' } },
+    ),
+    describeContainer([111, 'ct-locked', 'bravo'], {}, { lock: 'mounted', run: 'stopped' }),
+    describeVm([112, 'panicked', 'bravo'], {}, { run: 'guest-panicked' }),
+    describeVm([113, 'internal', 'bravo'], {}, { run: 'internal-error' }),
+    describeVm(
       [114, 'cloud', 'bravo'],
       { disk: 3 },
       {
@@ -223,26 +231,26 @@ export const brokenEverything: Scenario = () => ({
         snapshots: [{ name: 'ancient', age: 700 * day, description: 'before everything' }],
       },
     ),
-    machine(
+    describeVm(
       [115, 'web.with.dots', 'bravo'],
       {},
       { config: { boot: 'order=scsi0', onboot: 0 }, pending: { memory: '4096', cores: 4 } },
     ),
-    machine([116, 'on-dead-node', 'charlie'], {}, { run: 'stopped' }),
-    machine([117, 'ghost', 'former'], {}, { run: 'stopped' }),
-    machine(
+    describeVm([116, 'on-dead-node', 'charlie'], {}, { run: 'stopped' }),
+    describeVm([117, 'ghost', 'former'], {}, { run: 'stopped' }),
+    describeVm(
       [118, 'ha-broken', 'delta'],
       {},
       { run: 'stopped', config: { scsi0: 'local-lvm:vm-118-missing-disk-0,size=8G' } },
     ),
-    machine(
+    describeVm(
       [119, 'old-qemu', 'alpha'],
       {},
       { uptime: 390 * day, config: { cpu: 'host', hostpci0: '0000:01:00.0', usb0: 'host=1a86:55d4' } },
     ),
-    machine([120, 'shut-inside', 'bravo'], {}, { run: 'shutdown' }),
-    machine([121, 'half-started', 'bravo'], {}, { run: 'prelaunch' }),
-    machine(
+    describeVm([120, 'shut-inside', 'bravo'], {}, { run: 'shutdown' }),
+    describeVm([121, 'half-started', 'bravo'], {}, { run: 'prelaunch' }),
+    describeVm(
       [122, 'slim-kernel', 'alpha'],
       { memory: 128 },
       {

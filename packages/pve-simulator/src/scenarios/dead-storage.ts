@@ -1,4 +1,12 @@
-import { container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
+import {
+  describeContainer,
+  day,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  nasStorage,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** The NAS stopped answering 30 seconds ago. PVE does not show it yet, but every call to the NAS hangs. */
@@ -9,12 +17,16 @@ export const deadStorage: Scenario = () => ({
     homeNode('cellar', { uptime: 14 * day }),
     homeNode('garage', { uptime: 14 * day }),
   ],
-  storages: [local(), localLvm(), nas({ hangsOn: ['attic', 'cellar'], hangingFor: 30 })],
+  storages: [
+    localStorageDescription(),
+    localLvmStorage(),
+    nasStorage({ hangsOn: ['attic', 'cellar'], hangingFor: 30 }),
+  ],
   guests: [
-    machine([101, 'web', 'attic'], { storage: 'nas' }, { behaviour: 'writes-to-dead-storage' }),
-    machine([102, 'db', 'attic']),
-    container([103, 'dns', 'cellar']),
-    machine([104, 'media', 'cellar'], { storage: 'nas' }, { run: 'stopped' }),
-    machine([105, 'files', 'garage'], { storage: 'nas' }),
+    describeVm([101, 'web', 'attic'], { storage: 'nas' }, { behaviour: 'writes-to-dead-storage' }),
+    describeVm([102, 'db', 'attic']),
+    describeContainer([103, 'dns', 'cellar']),
+    describeVm([104, 'media', 'cellar'], { storage: 'nas' }, { run: 'stopped' }),
+    describeVm([105, 'files', 'garage'], { storage: 'nas' }),
   ],
 })

@@ -1,5 +1,15 @@
 import type { GuestDescription } from '../world/description.ts'
-import { backupsOf, container, day, gib, homeNode, local, localLvm, machine, tib } from './builders/common.ts'
+import {
+  nightlyBackupsOf,
+  describeContainer,
+  day,
+  gib,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  tib,
+} from './builders/common.ts'
 import { installerNetwork } from './networks.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -31,19 +41,23 @@ const notes = (app: string): string =>
 function scripted(app: string, at: number): GuestDescription {
   const { config, ...more } = extras.get(app) ?? {}
   const usual = { features: 'keyctl=1,nesting=1', tags: 'community-script', description: notes(app) }
-  return container([100 + at, app, 'pve'], { disk: 4 }, { load: 0.01, ...more, config: { ...usual, ...config } })
+  return describeContainer(
+    [100 + at, app, 'pve'],
+    { disk: 4 },
+    { load: 0.01, ...more, config: { ...usual, ...config } },
+  )
 }
 
 const efiDisk = (vmid: number): string => `local-lvm:vm-${vmid}-disk-1,efitype=4m,size=4M`
 const diskIds = ['WDC_WD80EFPX_WD-RD1A2B3C', 'WDC_WD80EFPX_WD-RD4D5E6F']
 
 const machines = [
-  machine(
+  describeVm(
     [120, 'haos', 'pve'],
     { memory: 4096 },
     { config: { bios: 'ovmf', efidisk0: efiDisk(120), usb0: 'host=10c4:ea60' } },
   ),
-  machine(
+  describeVm(
     [121, 'win11', 'pve'],
     { memory: 8192, cores: 4, disk: 64 },
     {
@@ -59,7 +73,7 @@ const machines = [
       },
     },
   ),
-  machine(
+  describeVm(
     [122, 'nas', 'pve'],
     { memory: 8192 },
     {
@@ -74,8 +88,12 @@ const machines = [
  * One node with the installer's defaults, twenty containers from helper scripts, and VMs with passed-through devices.
  */
 export const firstInstallation: Scenario = () => {
-  const guests = [...apps.map(scripted), ...machines, container([123, 'steward', 'pve'], { disk: 4 }, { load: 0.01 })]
-  const { tasks, volumes } = backupsOf(guests, 'local', 1)
+  const guests = [
+    ...apps.map(scripted),
+    ...machines,
+    describeContainer([123, 'steward', 'pve'], { disk: 4 }, { load: 0.01 }),
+  ]
+  const { tasks, volumes } = nightlyBackupsOf(guests, 'local', 1)
   const files = [
     { name: 'iso/debian-13.1.0-amd64-netinst.iso', content: 'iso', format: 'iso', size: 0.75 * gib },
     { name: 'vztmpl/debian-13-standard_13.1-2_amd64.tar.zst', content: 'vztmpl', format: 'tzst', size: gib / 8 },
@@ -113,7 +131,10 @@ export const firstInstallation: Scenario = () => {
   )
   return {
     nodes: [{ ...node, disks: [...(node.disks ?? []).slice(0, 1), ...passed] }],
-    storages: [local({ content: 'iso,vztmpl,backup,import', volumes: [...files, ...volumes] }), localLvm()],
+    storages: [
+      localStorageDescription({ content: 'iso,vztmpl,backup,import', volumes: [...files, ...volumes] }),
+      localLvmStorage(),
+    ],
     guests,
     jobs: [
       {

@@ -1,4 +1,12 @@
-import { container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
+import {
+  describeContainer,
+  day,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  nasStorage,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /**
@@ -12,12 +20,12 @@ export const ghostNode: Scenario = () => ({
     homeNode('pine', { uptime: 21 * day }),
     homeNode('walnut', { member: false, offFor: 3 * day }),
   ],
-  storages: [local(), localLvm({ nodes: ['oak', 'pine', 'walnut'] }), nas()],
+  storages: [localStorageDescription(), localLvmStorage({ nodes: ['oak', 'pine', 'walnut'] }), nasStorage()],
   guests: [
-    machine([101, 'web', 'oak'], { storage: 'nas' }),
-    container([102, 'dns', 'pine']),
-    machine([301, 'old-mail', 'walnut'], { storage: 'nas' }, { run: 'stopped' }),
-    container([302, 'old-wiki', 'walnut'], {}, { run: 'stopped' }),
+    describeVm([101, 'web', 'oak'], { storage: 'nas' }),
+    describeContainer([102, 'dns', 'pine']),
+    describeVm([301, 'old-mail', 'walnut'], { storage: 'nas' }, { run: 'stopped' }),
+    describeContainer([302, 'old-wiki', 'walnut'], {}, { run: 'stopped' }),
   ],
   jobs: [{ id: 'backup-all', schedule: '02:00', storage: 'nas', all: true }],
 })

@@ -1,22 +1,22 @@
-import { day, homeNode, hour, local, localLvm, machine } from './builders/common.ts'
+import { day, homeNode, hour, localStorageDescription, localLvmStorage, describeVm } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /**
  * An unfinished repair: one of two nodes is in pieces, and the vote, HA and the replication are still disabled. A lock
  * shows what the dead node was doing.
  */
-export const halfRepaired: Scenario = () => ({
+export const halfRepairedScenario: Scenario = () => ({
   cluster: { name: 'halfway', version: 4, expected: 1 },
   nodes: [homeNode('bench', { uptime: 30 * day }), homeNode('shelf', { offFor: 3 * day })],
   storages: [
-    local(),
-    localLvm(),
+    localStorageDescription(),
+    localLvmStorage(),
     { id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 1_992_864_825_344, used: 400_000_000_000 },
   ],
   guests: [
-    machine([101, 'home-assistant', 'bench'], { storage: 'tank' }),
-    machine([102, 'files', 'bench'], { storage: 'tank' }),
-    machine([201, 'mail', 'shelf'], {}, { run: 'stopped', lock: 'backup' }),
+    describeVm([101, 'home-assistant', 'bench'], { storage: 'tank' }),
+    describeVm([102, 'files', 'bench'], { storage: 'tank' }),
+    describeVm([201, 'mail', 'shelf'], {}, { run: 'stopped', lock: 'backup' }),
   ],
   ha: { disarmed: true, resources: [{ sid: 'vm:101' }] },
   replications: [

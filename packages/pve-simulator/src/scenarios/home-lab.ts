@@ -1,16 +1,16 @@
 import {
-  backupsOf,
-  container,
+  nightlyBackupsOf,
+  describeContainer,
   day,
   gib,
   homeNode,
   hour,
-  local,
-  localLvm,
-  machine,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
   minute,
-  nas,
-  updates,
+  nasStorage,
+  pendingUpdates,
 } from './builders/common.ts'
 import { withNotes } from './builders/home-lab-notes.ts'
 import type { Scenario } from './scenario.ts'
@@ -26,7 +26,7 @@ const debianNotes = [
 ].join('\n')
 
 const guests = [
-  machine(
+  describeVm(
     [101, 'home-assistant', 'alder'],
     { memory: 4096, disk: 32 },
     {
@@ -39,31 +39,47 @@ const guests = [
       load: 0.12,
     },
   ),
-  container([102, 'pihole', 'alder'], { memory: 512 }, { config: { tags: 'network', startup: 'order=1' }, load: 0.01 }),
-  machine(
+  describeContainer(
+    [102, 'pihole', 'alder'],
+    { memory: 512 },
+    { config: { tags: 'network', startup: 'order=1' }, load: 0.01 },
+  ),
+  describeVm(
     [103, 'jellyfin', 'birch'],
     { memory: 8192, cores: 4, disk: 64 },
     { config: { tags: 'media' }, load: 0.15, netRate: 600_000, diskRate: 900_000 },
   ),
-  container(
+  describeContainer(
     [104, 'paperless', 'birch'],
     { memory: 2048, cores: 2, disk: 24 },
     { config: { tags: 'family' }, load: 0.04 },
   ),
-  machine(
+  describeVm(
     [105, 'nextcloud', 'cedar'],
     { memory: 6144, cores: 4, disk: 120, storage: 'nas' },
     { config: { tags: 'family' }, load: 0.08 },
   ),
-  container([106, 'unifi', 'cedar'], { memory: 2048, cores: 2, disk: 16 }, { config: { tags: 'network' }, load: 0.05 }),
-  container([107, 'vaultwarden', 'alder'], { memory: 512, disk: 6 }, { config: { tags: 'family' }, load: 0.01 }),
-  machine(
+  describeContainer(
+    [106, 'unifi', 'cedar'],
+    { memory: 2048, cores: 2, disk: 16 },
+    { config: { tags: 'network' }, load: 0.05 },
+  ),
+  describeContainer(
+    [107, 'vaultwarden', 'alder'],
+    { memory: 512, disk: 6 },
+    { config: { tags: 'family' }, load: 0.01 },
+  ),
+  describeVm(
     [108, 'immich', 'cedar'],
     { memory: 8192, cores: 4, disk: 200, storage: 'nas' },
     { config: { tags: 'family;photos' }, load: 0.1, memoryUse: 0.7 },
   ),
-  container([109, 'grafana', 'birch'], { memory: 1024, disk: 12 }, { config: { tags: 'monitoring' }, load: 0.03 }),
-  machine(
+  describeContainer(
+    [109, 'grafana', 'birch'],
+    { memory: 1024, disk: 12 },
+    { config: { tags: 'monitoring' }, load: 0.03 },
+  ),
+  describeVm(
     [110, 'minecraft', 'birch'],
     { memory: 6144, cores: 3, disk: 40 },
     {
@@ -72,17 +88,17 @@ const guests = [
       snapshots: [{ name: 'before-update', description: 'before 1.21', age: 20 * day }],
     },
   ),
-  machine(
+  describeVm(
     [111, 'windows-taxes', 'alder'],
     { memory: 8192, cores: 4, disk: 80 },
     { run: 'stopped', config: { ostype: 'win11', tags: 'office', onboot: 0 } },
   ),
-  container(
+  describeContainer(
     [112, 'frigate', 'cedar'],
     { memory: 4096, cores: 4, disk: 32 },
     { config: { tags: 'smart-home' }, load: 0.2, netRate: 2_000_000 },
   ),
-  machine(
+  describeVm(
     [113, 'docker-host', 'birch'],
     { memory: 8192, cores: 4 },
     {
@@ -93,7 +109,7 @@ const guests = [
       load: 0.09,
     },
   ),
-  machine(
+  describeVm(
     [900, 'debian-13-template', 'alder'],
     { memory: 2048, disk: 3, storage: 'nas' },
     {
@@ -111,7 +127,7 @@ const guests = [
       },
     },
   ),
-  container(
+  describeContainer(
     [901, 'alpine-template', 'birch'],
     { memory: 256, disk: 2 },
     { run: 'stopped', config: { template: 1, onboot: 0, ostype: 'alpine' } },
@@ -119,7 +135,7 @@ const guests = [
 ]
 
 const backedUp = guests.filter((guest) => guest.vmid < 900 && guest.vmid !== 111)
-const backups = backupsOf(backedUp, 'nas', 6)
+const backups = nightlyBackupsOf(backedUp, 'nas', 6)
 
 /** Three small nodes and a NAS on a normal day: busy, and without serious problems. */
 export const homeLab: Scenario = () => ({
@@ -127,12 +143,12 @@ export const homeLab: Scenario = () => ({
   nodes: [
     homeNode('alder', {
       uptime: 41 * day + 5 * hour,
-      updates,
+      updates: pendingUpdates,
     }),
-    homeNode('birch', { uptime: 40 * day + 2 * hour, updates }),
+    homeNode('birch', { uptime: 40 * day + 2 * hour, updates: pendingUpdates }),
     homeNode('cedar', {
       uptime: 12 * day + 7 * hour,
-      updates,
+      updates: pendingUpdates,
       cpus: 4,
       memory: 24 * gib,
       model: 'Intel(R) N100',
@@ -178,7 +194,7 @@ export const homeLab: Scenario = () => ({
     pci: [],
   },
   storages: [
-    local({
+    localStorageDescription({
       volumes: [
         {
           name: 'vztmpl/debian-13-standard_13.1-1_amd64.tar.zst',
@@ -189,8 +205,8 @@ export const homeLab: Scenario = () => ({
         },
       ],
     }),
-    localLvm(),
-    nas({
+    localLvmStorage(),
+    nasStorage({
       volumes: [
         ...backups.volumes,
         {

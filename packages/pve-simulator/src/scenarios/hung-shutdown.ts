@@ -1,18 +1,25 @@
-import { container, day, homeNode, local, localLvm, machine } from './builders/common.ts'
+import {
+  describeContainer,
+  day,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** Guests that ignore their shutdown: the tasks wait and hold the lock, so every further attempt fails. */
 export const hungShutdown: Scenario = () => ({
   cluster: { name: 'stuck', version: 2 },
   nodes: [homeNode('attic', { uptime: 12 * day }), homeNode('cellar', { uptime: 12 * day })],
-  storages: [local(), localLvm()],
+  storages: [localStorageDescription(), localLvmStorage()],
   guests: [
-    machine([101, 'web', 'attic'], {}, { behaviour: 'ignores-acpi', config: { agent: '0' } }),
-    machine([102, 'mail', 'attic'], {}, { behaviour: 'ignores-acpi', agent: 'dead' }),
-    machine([103, 'windows', 'attic'], {}, { behaviour: 'frozen-qemu' }),
-    container([104, 'dns', 'attic'], {}, { behaviour: 'ignores-acpi' }),
-    machine([105, 'files', 'cellar']),
-    machine([106, 'database', 'cellar'], {}, { uptime: 20, bootTime: 240 }),
+    describeVm([101, 'web', 'attic'], {}, { behaviour: 'ignores-acpi', config: { agent: '0' } }),
+    describeVm([102, 'mail', 'attic'], {}, { behaviour: 'ignores-acpi', agent: 'dead' }),
+    describeVm([103, 'windows', 'attic'], {}, { behaviour: 'frozen-qemu' }),
+    describeContainer([104, 'dns', 'attic'], {}, { behaviour: 'ignores-acpi' }),
+    describeVm([105, 'files', 'cellar']),
+    describeVm([106, 'database', 'cellar'], {}, { uptime: 20, bootTime: 240 }),
   ],
   tasks: [
     {

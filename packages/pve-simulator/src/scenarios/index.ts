@@ -1,55 +1,55 @@
 import type { PveVersion } from '../world/description.ts'
-import { brokenEverything } from './broken-everything.ts'
-import { withPast } from './builders/home-lab-past.ts'
+import { brokenEverythingScenario } from './broken-everything.ts'
+import { withDemoHistory } from './builders/home-lab-past.ts'
 import { deadStorage } from './dead-storage.ts'
 import { firstInstallation } from './first-installation.ts'
 import { ghostNode } from './ghost-node.ts'
-import { halfRepaired } from './half-repaired.ts'
-import { healthy } from './healthy.ts'
+import { halfRepairedScenario } from './half-repaired.ts'
+import { healthyScenario } from './healthy.ts'
 import { homeLab } from './home-lab.ts'
 import { hungShutdown } from './hung-shutdown.ts'
-import { joinable } from './joinable.ts'
-import { large } from './large.ts'
-import { maintenance } from './maintenance.ts'
-import { neglected } from './neglected.ts'
-import { poorToken } from './poor-token.ts'
+import { joinableNodesScenario } from './joinable.ts'
+import { largeClusterScenario } from './large.ts'
+import { maintenanceScenario } from './maintenance.ts'
+import { neglectedClusterScenario } from './neglected.ts'
+import { unprivilegedTokenScenario } from './poor-token.ts'
 import type { Scenario } from './scenario.ts'
 import { singleNode } from './single-node.ts'
 import { smallFirm } from './small-firm.ts'
-import { split } from './split.ts'
+import { networkSplitScenario } from './split.ts'
 import { staleLocks } from './stale-locks.ts'
 import { threeNodesOneDead } from './three-nodes-one-dead.ts'
 import { twoNodes } from './two-nodes.ts'
 import { twoNodesOneDown } from './two-nodes-one-down.ts'
-import { upgraded } from './upgraded.ts'
-import { worn } from './worn.ts'
+import { upgradedFromPve6Scenario } from './upgraded.ts'
+import { degradedClusterScenario } from './worn.ts'
 import { zfsAtHome } from './zfs-at-home.ts'
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
-  'home-lab': (flags) => (flags.withPast ? withPast(homeLab(flags), Date.now() / 1000) : homeLab(flags)),
-  healthy,
+  'home-lab': (flags) => (flags.withPast ? withDemoHistory(homeLab(flags), Date.now() / 1000) : homeLab(flags)),
+  healthy: healthyScenario,
   'first-installation': firstInstallation,
   'zfs-at-home': zfsAtHome,
   'two-nodes': twoNodes,
   'small-firm': smallFirm,
-  upgraded,
-  'broken-everything': brokenEverything,
-  neglected,
-  worn,
+  upgraded: upgradedFromPve6Scenario,
+  'broken-everything': brokenEverythingScenario,
+  neglected: neglectedClusterScenario,
+  worn: degradedClusterScenario,
   'single-node': singleNode,
   'two-nodes-one-down': twoNodesOneDown,
-  'half-repaired': halfRepaired,
+  'half-repaired': halfRepairedScenario,
   'three-nodes-one-dead': threeNodesOneDead,
-  split,
-  maintenance,
+  split: networkSplitScenario,
+  maintenance: maintenanceScenario,
   'ghost-node': ghostNode,
   'hung-shutdown': hungShutdown,
   'stale-locks': staleLocks,
   'dead-storage': deadStorage,
-  'poor-token': poorToken,
-  joinable,
-  large,
+  'poor-token': unprivilegedTokenScenario,
+  joinable: joinableNodesScenario,
+  large: largeClusterScenario,
 }
 
 /** Scenarios that are about one version of PVE. */
-export const ownVersions: ReadonlyMap<string, PveVersion> = new Map([['upgraded', '8.4']])
+export const scenarioPveVersions: ReadonlyMap<string, PveVersion> = new Map([['upgraded', '8.4']])

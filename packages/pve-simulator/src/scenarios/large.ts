@@ -1,6 +1,15 @@
 import { noise } from '../sim/random.ts'
 import type { GuestDescription } from '../world/description.ts'
-import { container, gib, homeNode, local, localLvm, machine, nas, tib } from './builders/common.ts'
+import {
+  describeContainer,
+  gib,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  nasStorage,
+  tib,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const nodeCount = 32
@@ -15,12 +24,12 @@ function guest(index: number): GuestDescription {
   const tags = `${roles[index % roles.length] ?? 'app'};rack${(index % 4) + 1}`
   const more = { run, config: { tags, onboot: run === 'running' ? 1 : 0 } } as const
   return index % 5 < 2
-    ? container([vmid, name, node], { memory: 1024 }, more)
-    : machine([vmid, name, node], { memory: 4096, storage: 'nas' }, more)
+    ? describeContainer([vmid, name, node], { memory: 1024 }, more)
+    : describeVm([vmid, name, node], { memory: 4096, storage: 'nas' }, more)
 }
 
 /** 32 nodes with 5,000 guests by default, to test speed. */
-export const large: Scenario = ({ guests = defaultGuests }) => ({
+export const largeClusterScenario: Scenario = ({ guests = defaultGuests }) => ({
   cluster: { name: 'large', version: 40 },
   nodes: Array.from({ length: nodeCount }, (_, index) =>
     homeNode(`node${String(index + 1).padStart(2, '0')}`, {
@@ -29,7 +38,11 @@ export const large: Scenario = ({ guests = defaultGuests }) => ({
       ip: `10.20.0.${index + 11}`,
     }),
   ),
-  storages: [local(), localLvm({ total: 8 * tib, used: 3 * tib }), nas({ total: 400 * tib, used: 150 * tib })],
+  storages: [
+    localStorageDescription(),
+    localLvmStorage({ total: 8 * tib, used: 3 * tib }),
+    nasStorage({ total: 400 * tib, used: 150 * tib }),
+  ],
   guests: Array.from({ length: guests }, (_, index) => guest(index)),
   jobs: [{ id: 'backup-all', schedule: '01:00', storage: 'nas', all: true, mode: 'snapshot' }],
 })

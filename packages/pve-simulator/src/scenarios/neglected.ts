@@ -1,5 +1,14 @@
 import type { TaskDescription } from '../world/description.ts'
-import { day, gib, homeNode, hour, local, localLvm, minute, verifiedBackup } from './builders/common.ts'
+import {
+  day,
+  gib,
+  homeNode,
+  hour,
+  localStorageDescription,
+  localLvmStorage,
+  minute,
+  verifiedBackup,
+} from './builders/common.ts'
 import { neglectedCloudInit } from './builders/neglected-cloud-init.ts'
 import { neglectedGuests } from './builders/neglected-guests.ts'
 import type { Scenario } from './scenario.ts'
@@ -86,12 +95,12 @@ const starts: readonly TaskDescription[] = [5, 4, 3, 2, 1].map((hours) => ({
  * Two nodes that were set up in one weekend and not maintained since: first attempts with cloud-init, leftovers,
  * repositories of two releases, backups to a NAS that no longer exists. Everything runs, but not well.
  */
-export const neglected: Scenario = () => ({
+export const neglectedClusterScenario: Scenario = () => ({
   cluster: { name: 'neglected', version: 2 },
   nodes: [dusty, rusty],
   storages: [
-    local({ content: 'iso,vztmpl,backup,import,snippets' }),
-    localLvm({ used: 240 * gib, growth: 9 * gib }),
+    localStorageDescription({ content: 'iso,vztmpl,backup,import,snippets' }),
+    localLvmStorage({ used: 240 * gib, growth: 9 * gib }),
     { id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 460 * gib, used: 90 * gib, nodes: ['dusty'] },
     // The directory is on a different file system on each node.
     {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { nodeFigures } from '../stats/publish.ts'
+import { nodeMetricsOf } from '../stats/publish.ts'
 import { testBench } from '../testing/bench.ts'
-import { ownVersions, scenarios } from './index.ts'
+import { scenarioPveVersions, scenarios } from './index.ts'
 
 describe('every scenario', () => {
   it.each(Object.keys(scenarios).flatMap((name) => [[name, '9.2'] as const, [name, '8.4'] as const]))(
@@ -13,7 +13,7 @@ describe('every scenario', () => {
       expect(reply.status).toBe(200)
       expect((reply.data as unknown[]).length).toBeGreaterThan(0)
       const version = (await bench.ask('GET', '/version', { node: open?.name ?? '' })).data
-      expect(version).toMatchObject({ release: ownVersions.get(scenario) ?? pve })
+      expect(version).toMatchObject({ release: scenarioPveVersions.get(scenario) ?? pve })
       await bench.advance(scenario === 'large' ? 20 : 400)
       bench.simulator.stop()
     },
@@ -27,7 +27,7 @@ describe('every scenario', () => {
       const minutes = Array.from({ length: 30 * 24 * 6 }, (_, index) => evening + index * 600_000)
       for (const node of world.nodes.values()) {
         const moments = scenario === 'large' ? minutes.slice(0, 40) : minutes
-        expect(Math.max(...moments.map((now) => nodeFigures(world, node, now).cpu)), node.name).toBeLessThan(0.85)
+        expect(Math.max(...moments.map((now) => nodeMetricsOf(world, node, now).cpu)), node.name).toBeLessThan(0.85)
       }
       simulator.stop()
     },

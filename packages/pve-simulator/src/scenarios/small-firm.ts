@@ -1,14 +1,14 @@
 import { demoPassword } from '../world/accounts.ts'
 import type { NodeDescription } from '../world/description.ts'
 import {
-  backupsOf,
-  container,
+  nightlyBackupsOf,
+  describeContainer,
   gib,
   homeNode,
   hour,
-  local,
-  localLvm,
-  machine,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
   tib,
   verifiedBackup,
 } from './builders/common.ts'
@@ -38,7 +38,7 @@ const anna = 'anna.berg@example.org@office'
 /** Ceph on three of four nodes, of which the first has none; users from Active Directory; VNets; certificates by ACME. */
 export const smallFirm: Scenario = () => {
   const machines = [
-    machine([100, 'dc01', 'node2'], onCeph, {
+    describeVm([100, 'dc01', 'node2'], onCeph, {
       config: {
         ...card(100, 'staff'),
         ostype: 'win11',
@@ -47,11 +47,11 @@ export const smallFirm: Scenario = () => {
         tpmstate0: 'ceph-vm:vm-100-disk-2,size=4M,version=v2.0',
       },
     }),
-    machine([101, 'erp', 'node3'], onCeph, { config: card(101, 'staff') }),
-    machine([102, 'shop', 'node4'], onCeph, { config: card(102, 'dmz') }),
-    machine([103, 'build', 'node1'], { memory: 16_384 }, { config: card(103, 'vmbr0,tag=30') }),
+    describeVm([101, 'erp', 'node3'], onCeph, { config: card(101, 'staff') }),
+    describeVm([102, 'shop', 'node4'], onCeph, { config: card(102, 'dmz') }),
+    describeVm([103, 'build', 'node1'], { memory: 16_384 }, { config: card(103, 'vmbr0,tag=30') }),
   ]
-  const proxy = container(
+  const proxy = describeContainer(
     [104, 'proxy', 'node2'],
     { storage: 'ceph-vm' },
     { config: { net0: 'name=eth0,bridge=dmz,hwaddr=BC:24:11:00:04:01,ip=10.20.0.4/24,gw=10.20.0.1,type=veth' } },
@@ -71,8 +71,8 @@ export const smallFirm: Scenario = () => {
       { vnet: 'dmz', zone: 'vlans', tag: 20 },
     ],
     storages: [
-      local({ content: 'iso,vztmpl,import' }),
-      localLvm(),
+      localStorageDescription({ content: 'iso,vztmpl,import' }),
+      localLvmStorage(),
       { id: 'ceph-vm', type: 'rbd', content: 'images,rootdir', total: 5 * tib, config: { pool: 'ceph-vm', krbd: 0 } },
       {
         id: 'pbs',
@@ -95,6 +95,6 @@ export const smallFirm: Scenario = () => {
       ],
     },
     jobs: [{ id: 'backup-nightly', schedule: '22:30', storage: 'pbs', all: true }],
-    tasks: backupsOf(guests, 'pbs', 3).tasks,
+    tasks: nightlyBackupsOf(guests, 'pbs', 3).tasks,
   }
 }

@@ -1,8 +1,8 @@
-import { day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
+import { day, homeNode, localStorageDescription, localLvmStorage, describeVm, nasStorage } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** The network is cut: two nodes still reach each other, and the third considers both offline. */
-export const split: Scenario = () => ({
+export const networkSplitScenario: Scenario = () => ({
   cluster: { name: 'split', version: 3 },
   nodes: [
     homeNode('left', { uptime: 9 * day }),
@@ -10,11 +10,11 @@ export const split: Scenario = () => ({
     homeNode('right', { uptime: 9 * day }),
   ],
   cut: [['left', 'middle'], ['right']],
-  storages: [local(), localLvm(), nas()],
+  storages: [localStorageDescription(), localLvmStorage(), nasStorage()],
   guests: [
-    machine([101, 'web', 'left'], { storage: 'nas' }),
-    machine([102, 'db', 'middle'], { storage: 'nas' }),
-    machine([103, 'mail', 'right'], { storage: 'nas' }),
-    machine([104, 'spare', 'right'], {}, { run: 'stopped', config: { onboot: 0 } }),
+    describeVm([101, 'web', 'left'], { storage: 'nas' }),
+    describeVm([102, 'db', 'middle'], { storage: 'nas' }),
+    describeVm([103, 'mail', 'right'], { storage: 'nas' }),
+    describeVm([104, 'spare', 'right'], {}, { run: 'stopped', config: { onboot: 0 } }),
   ],
 })

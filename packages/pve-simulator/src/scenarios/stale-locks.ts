@@ -1,4 +1,13 @@
-import { container, day, homeNode, hour, local, localLvm, machine, minute } from './builders/common.ts'
+import {
+  describeContainer,
+  day,
+  homeNode,
+  hour,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  minute,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const lost = 'unexpected status'
@@ -7,31 +16,31 @@ const lost = 'unexpected status'
 export const staleLocks: Scenario = () => ({
   cluster: { name: 'locks', version: 2 },
   nodes: [homeNode('attic', { uptime: 5 * day }), homeNode('cellar', { uptime: 5 * day })],
-  storages: [local(), localLvm()],
+  storages: [localStorageDescription(), localLvmStorage()],
   guests: [
-    machine([101, 'backup-killed', 'attic'], {}, { lock: 'backup' }),
-    machine([102, 'backup-alive', 'cellar'], { disk: 200 }, { lock: 'backup' }),
-    machine([103, 'half-clone', 'attic'], {}, { lock: 'clone', run: 'stopped' }),
-    machine([104, 'migrate-lost', 'attic'], {}, { lock: 'migrate', run: 'stopped' }),
-    machine(
+    describeVm([101, 'backup-killed', 'attic'], {}, { lock: 'backup' }),
+    describeVm([102, 'backup-alive', 'cellar'], { disk: 200 }, { lock: 'backup' }),
+    describeVm([103, 'half-clone', 'attic'], {}, { lock: 'clone', run: 'stopped' }),
+    describeVm([104, 'migrate-lost', 'attic'], {}, { lock: 'migrate', run: 'stopped' }),
+    describeVm(
       [105, 'snapshot-stuck', 'attic'],
       {},
       { lock: 'snapshot-delete', snapshots: [{ name: 'before', snapstate: 'delete', age: 2 * day }] },
     ),
-    machine(
+    describeVm(
       [106, 'hibernated', 'cellar'],
       {},
       { lock: 'suspended', run: 'suspended', config: { vmstate: 'local-lvm:vm-106-state-suspend-2026-01-01' } },
     ),
-    machine([107, 'suspending-failed', 'cellar'], {}, { lock: 'suspending' }),
-    container([108, 'ct-backup', 'attic'], {}, { lock: 'backup' }),
-    container([109, 'ct-mounted', 'attic'], {}, { lock: 'mounted', run: 'stopped' }),
-    machine(
+    describeVm([107, 'suspending-failed', 'cellar'], {}, { lock: 'suspending' }),
+    describeContainer([108, 'ct-backup', 'attic'], {}, { lock: 'backup' }),
+    describeContainer([109, 'ct-mounted', 'attic'], {}, { lock: 'mounted', run: 'stopped' }),
+    describeVm(
       [110, 'create-stub', 'cellar'],
       {},
       { lock: 'create', run: 'stopped', config: { scsi0: 'none,media=cdrom' } },
     ),
-    machine([111, 'free', 'cellar']),
+    describeVm([111, 'free', 'cellar']),
   ],
   tasks: [
     {

@@ -1,16 +1,26 @@
-import { backupsOf, container, day, homeNode, hour, local, localLvm, machine, nas } from './builders/common.ts'
+import {
+  nightlyBackupsOf,
+  describeContainer,
+  day,
+  homeNode,
+  hour,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  nasStorage,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const guests = [
-  machine([101, 'web', 'red'], { storage: 'nas' }),
-  container([102, 'dns', 'red']),
-  machine([103, 'db', 'green'], { memory: 4096, storage: 'nas' }),
-  machine([301, 'mail', 'blue'], { storage: 'nas' }, { run: 'stopped' }),
-  container([302, 'camera', 'blue'], {}, { run: 'stopped' }),
-  machine([303, 'photos', 'blue'], {}, { run: 'stopped' }),
+  describeVm([101, 'web', 'red'], { storage: 'nas' }),
+  describeContainer([102, 'dns', 'red']),
+  describeVm([103, 'db', 'green'], { memory: 4096, storage: 'nas' }),
+  describeVm([301, 'mail', 'blue'], { storage: 'nas' }, { run: 'stopped' }),
+  describeContainer([302, 'camera', 'blue'], {}, { run: 'stopped' }),
+  describeVm([303, 'photos', 'blue'], {}, { run: 'stopped' }),
 ]
 /** Keeps only the backups from before the node died. */
-const backups = backupsOf(guests, 'nas', 7).volumes.filter(({ age = 0 }) => age > 2 * day)
+const backups = nightlyBackupsOf(guests, 'nas', 7).volumes.filter(({ age = 0 }) => age > 2 * day)
 
 /** One of three nodes died two days ago for good, and should be removed properly. */
 export const threeNodesOneDead: Scenario = () => ({
@@ -21,9 +31,9 @@ export const threeNodesOneDead: Scenario = () => ({
     homeNode('blue', { offFor: 2 * day }),
   ],
   storages: [
-    local(),
-    localLvm(),
-    nas({ volumes: backups }),
+    localStorageDescription(),
+    localLvmStorage(),
+    nasStorage({ volumes: backups }),
     {
       id: 'blue-usb',
       type: 'dir',

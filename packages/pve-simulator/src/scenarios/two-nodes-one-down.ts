@@ -1,4 +1,13 @@
-import { container, day, hour, homeNode, local, localLvm, machine, minute } from './builders/common.ts'
+import {
+  describeContainer,
+  day,
+  hour,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  minute,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /**
@@ -11,13 +20,13 @@ export const twoNodesOneDown: Scenario = () => ({
     homeNode('north', { uptime: 30 * day }),
     homeNode('south', { offFor: 20 * minute, wakeOnLan: 'BC:24:11:00:00:12' }),
   ],
-  storages: [local(), localLvm()],
+  storages: [localStorageDescription(), localLvmStorage()],
   guests: [
-    machine([101, 'home-assistant', 'north'], { memory: 4096 }),
-    container([102, 'pihole', 'north']),
-    machine([103, 'old-pc', 'north'], {}, { run: 'stopped', config: { onboot: 0 } }),
-    machine([201, 'media', 'south'], { memory: 4096 }, { run: 'stopped' }),
-    container([202, 'backup-target', 'south'], {}, { run: 'stopped' }),
+    describeVm([101, 'home-assistant', 'north'], { memory: 4096 }),
+    describeContainer([102, 'pihole', 'north']),
+    describeVm([103, 'old-pc', 'north'], {}, { run: 'stopped', config: { onboot: 0 } }),
+    describeVm([201, 'media', 'south'], { memory: 4096 }, { run: 'stopped' }),
+    describeContainer([202, 'backup-target', 'south'], {}, { run: 'stopped' }),
   ],
   jobs: [{ id: 'backup-all', schedule: '03:00', storage: 'local', all: true }],
   tasks: [

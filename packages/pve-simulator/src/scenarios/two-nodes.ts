@@ -1,23 +1,27 @@
-import { backupsOf, gib, local, machine, nas } from './builders/common.ts'
-import { localZfs, zfsContainer, zfsNode } from './builders/zfs.ts'
+import { nightlyBackupsOf, gib, localStorageDescription, describeVm, nasStorage } from './builders/common.ts'
+import { localZfsStorage, zfsContainer, zfsNode } from './builders/zfs.ts'
 import { installerNetwork } from './networks.ts'
 import type { Scenario } from './scenario.ts'
 
 /** Two nodes and a QDevice. HA guests are on local ZFS, and are replicated to the other node. */
 export const twoNodes: Scenario = () => {
   const managed = [
-    machine([100, 'router', 'pve1'], { storage: 'local-zfs' }),
+    describeVm([100, 'router', 'pve1'], { storage: 'local-zfs' }),
     zfsContainer([101, 'dns', 'pve1']),
-    machine([102, 'home-assistant', 'pve2'], { memory: 4096, storage: 'local-zfs' }),
+    describeVm([102, 'home-assistant', 'pve2'], { memory: 4096, storage: 'local-zfs' }),
   ]
   const guests = [...managed, zfsContainer([103, 'wiki', 'pve2'])]
-  const { tasks, volumes } = backupsOf(guests, 'nas', 3)
+  const { tasks, volumes } = nightlyBackupsOf(guests, 'nas', 3)
   return {
     cluster: { name: 'pair', qdevice: { host: '192.168.1.5:5403' } },
     nodes: ['pve1', 'pve2'].map((name, at) =>
       zfsNode(name, { arc: 3 * gib, network: installerNetwork(`192.168.1.${11 + at}`) }),
     ),
-    storages: [local({ content: 'iso,vztmpl,import' }), localZfs(), nas({ content: 'backup', volumes })],
+    storages: [
+      localStorageDescription({ content: 'iso,vztmpl,import' }),
+      localZfsStorage(),
+      nasStorage({ content: 'backup', volumes }),
+    ],
     guests,
     ha: { resources: managed.map(({ type, vmid }) => ({ sid: `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}` })) },
     replications: managed.map(({ vmid, node }) => ({

@@ -1,11 +1,19 @@
 import type { GuestDescription, NodeDescription } from '../world/description.ts'
-import { backupsOf, container, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
+import {
+  nightlyBackupsOf,
+  describeContainer,
+  homeNode,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  nasStorage,
+} from './builders/common.ts'
 import { handWrittenNetwork } from './networks.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A VM as PVE 6 wrote it. */
-const oldMachine = (place: Parameters<typeof machine>[0], more: Partial<GuestDescription> = {}): GuestDescription =>
-  machine(
+const oldMachine = (place: Parameters<typeof describeVm>[0], more: Partial<GuestDescription> = {}): GuestDescription =>
+  describeVm(
     place,
     {},
     {
@@ -36,7 +44,7 @@ const oldNode = (name: string, at: number): NodeDescription =>
   })
 
 /** Installed with PVE 6 and upgraded since. It runs 8.4, and its repositories are already those of 9. */
-export const upgraded: Scenario = () => {
+export const upgradedFromPve6Scenario: Scenario = () => {
   const guests = [
     oldMachine([100, 'mail', 'px1']),
     oldMachine([101, 'files', 'px2'], {
@@ -46,13 +54,13 @@ export const upgraded: Scenario = () => {
       without: ['meta', 'cpu', 'boot'],
       config: { agent: 'enabled=1,fstrim_cloned_disks=1', net1: 'e1000=BC:24:11:00:02:02,bridge=vmbr1' },
     }),
-    container([103, 'ldap', 'px1'], {}, { without: ['unprivileged', 'features'] }),
+    describeContainer([103, 'ldap', 'px1'], {}, { without: ['unprivileged', 'features'] }),
   ]
-  const { tasks, volumes } = backupsOf(guests, 'nas', 3)
+  const { tasks, volumes } = nightlyBackupsOf(guests, 'nas', 3)
   return {
     cluster: { name: 'cellar', version: 11, ringnumbers: true },
     nodes: ['px1', 'px2', 'px3'].map(oldNode),
-    storages: [local({ content: 'iso,vztmpl' }), localLvm(), nas({ volumes })],
+    storages: [localStorageDescription({ content: 'iso,vztmpl' }), localLvmStorage(), nasStorage({ volumes })],
     guests,
     jobs: [
       {

@@ -1,4 +1,14 @@
-import { day, gib, homeNode, hour, local, localLvm, machine, minute, nas } from './builders/common.ts'
+import {
+  day,
+  gib,
+  homeNode,
+  hour,
+  localStorageDescription,
+  localLvmStorage,
+  describeVm,
+  minute,
+  nasStorage,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const noManager = { 'pve-ha-crm': 'dead' } as const
@@ -34,22 +44,22 @@ const refresh = {
  * Three nodes that no longer work together: no HA manager, a stopped replication, a wrong clock, an expired
  * certificate, and a QDevice that does harm.
  */
-export const worn: Scenario = () => ({
+export const degradedClusterScenario: Scenario = () => ({
   cluster: { name: 'worn', version: 9, qdevice: { host: '192.168.1.9:5403' } },
   nodes: [pine, larch, yew],
   storages: [
-    local(),
-    localLvm(),
-    nas(),
+    localStorageDescription(),
+    localLvmStorage(),
+    nasStorage(),
     { id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 460 * gib, used: 240 * gib },
   ],
   guests: [
-    machine([101, 'mail', 'pine'], { memory: 8192, storage: 'nas' }, { memoryUse: 1.2 }),
-    machine([102, 'waits-for-ha', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
-    machine([103, 'in-recovery', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
-    machine([104, 'never-copied', 'yew'], { storage: 'tank' }),
-    machine([105, 'copied-late', 'yew'], { storage: 'tank' }),
-    machine([106, 'copied-to-nowhere', 'yew'], { storage: 'tank' }),
+    describeVm([101, 'mail', 'pine'], { memory: 8192, storage: 'nas' }, { memoryUse: 1.2 }),
+    describeVm([102, 'waits-for-ha', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
+    describeVm([103, 'in-recovery', 'yew'], { storage: 'nas' }, { run: 'stopped' }),
+    describeVm([104, 'never-copied', 'yew'], { storage: 'tank' }),
+    describeVm([105, 'copied-late', 'yew'], { storage: 'tank' }),
+    describeVm([106, 'copied-to-nowhere', 'yew'], { storage: 'tank' }),
   ],
   ha: {
     masterGoneFor: 3 * hour,

@@ -1,5 +1,14 @@
-import { backupsOf, day, gib, hour, local, machine, tib, verifiedBackup } from './builders/common.ts'
-import { localZfs, rootPool, zfsContainer, zfsNode } from './builders/zfs.ts'
+import {
+  nightlyBackupsOf,
+  day,
+  gib,
+  hour,
+  localStorageDescription,
+  describeVm,
+  tib,
+  verifiedBackup,
+} from './builders/common.ts'
+import { localZfsStorage, rootPool, zfsContainer, zfsNode } from './builders/zfs.ts'
 import type { Scenario } from './scenario.ts'
 
 const tank = {
@@ -16,13 +25,13 @@ const tank = {
  */
 export const zfsAtHome: Scenario = ({ pve }) => {
   const guests = [
-    machine(
+    describeVm(
       [100, 'nextcloud', 'proxmox'],
       { memory: 16_384, storage: 'local-zfs' },
       { memoryUse: 0.9, snapshots: [{ name: 'before-upgrade', age: 2 * day }] },
     ),
-    machine([101, 'archive', 'proxmox'], { memory: 8192, disk: 1400, storage: 'tank' }, { memoryUse: 0.9 }),
-    machine([102, 'home-assistant', 'proxmox'], { memory: 4096, storage: 'local-zfs' }, { memoryUse: 0.9 }),
+    describeVm([101, 'archive', 'proxmox'], { memory: 8192, disk: 1400, storage: 'tank' }, { memoryUse: 0.9 }),
+    describeVm([102, 'home-assistant', 'proxmox'], { memory: 4096, storage: 'local-zfs' }, { memoryUse: 0.9 }),
     zfsContainer([103, 'samba', 'proxmox'], { config: { mp0: '/tank/media,mp=/srv/media' } }),
     zfsContainer([104, 'gitea', 'proxmox'], {
       config: { mp0: 'tank:subvol-104-disk-1,mp=/var/lib/gitea,backup=1,size=50G' },
@@ -32,8 +41,8 @@ export const zfsAtHome: Scenario = ({ pve }) => {
     // PVE 8 does not report the ARC.
     nodes: [zfsNode('proxmox', { memory: 64 * gib, arc: (pve === '8.4' ? 16 : 32) * gib, zfs: [rootPool, tank] })],
     storages: [
-      local({ content: 'iso,vztmpl,import,snippets', total: 600 * gib }),
-      localZfs({ foreignSnapshotsEvery: hour }),
+      localStorageDescription({ content: 'iso,vztmpl,import,snippets', total: 600 * gib }),
+      localZfsStorage({ foreignSnapshotsEvery: hour }),
       {
         id: 'tank',
         type: 'zfspool',
@@ -57,6 +66,6 @@ export const zfsAtHome: Scenario = ({ pve }) => {
     jobs: [
       { id: 'backup-night', schedule: '02:00', storage: 'pbs', all: true, more: { script: '/usr/local/bin/wake-pbs' } },
     ],
-    tasks: backupsOf(guests, 'pbs', 3).tasks,
+    tasks: nightlyBackupsOf(guests, 'pbs', 3).tasks,
   }
 }

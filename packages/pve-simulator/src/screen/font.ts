@@ -43,7 +43,7 @@ const columns: Readonly<Record<string, string>> = {
   '>': '0041221408',
 }
 
-export const dotsOf = (sign: string): number[] =>
+export const glyphColumnsOf = (sign: string): number[] =>
   (columns[sign.toUpperCase()] ?? (sign === ' ' ? '0000000000' : '7f4141417f'))
     .match(/../g)
     ?.map((two) => Number.parseInt(two, 16)) ?? []

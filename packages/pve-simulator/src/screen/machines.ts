@@ -3,11 +3,11 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
 /** The host of a simulated shell: its name, and the output of its commands. */
-export type Machine = { readonly name: string; readonly commands: ReadonlyMap<string, () => string> }
+export type ShellHost = { readonly name: string; readonly commands: ReadonlyMap<string, () => string> }
 
 type Facts = { name: string; kernel: string; memory: number; uptime: () => number }
 
-function machineOf(world: World, facts: Facts, more: Record<string, () => string>): Machine {
+function machineOf(world: World, facts: Facts, more: Record<string, () => string>): ShellHost {
   const { name, kernel, memory, uptime } = facts
   const commands = {
     date: () => new Date(world.now()).toUTCString(),
@@ -22,13 +22,13 @@ function machineOf(world: World, facts: Facts, more: Record<string, () => string
   return { name, commands: new Map(Object.entries(commands)) }
 }
 
-export function guestMachine(world: World, guest: Guest): Machine {
+export function guestShellHost(world: World, guest: Guest): ShellHost {
   const { kernel } = world.node(guest.node)
   const uptime = () => uptimeOf(guest, world.now())
   return machineOf(world, { name: nameOf(guest), kernel, memory: maxMemory(guest), uptime }, {})
 }
 
-export function nodeMachine(world: World, node: Node): Machine {
+export function nodeShellHost(world: World, node: Node): ShellHost {
   const list = (type: Guest['type']) => () =>
     [
       'VMID       Status     Name',

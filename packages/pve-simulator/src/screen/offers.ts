@@ -2,7 +2,7 @@ import type { World } from '../world/world.ts'
 import type { Terminal } from './termproxy.ts'
 
 /** The content of a console. */
-export interface Screen {
+export interface ConsoleScreen {
   readonly vmid?: number
   readonly name: string
   readonly isOn: () => boolean
@@ -12,7 +12,7 @@ export interface Screen {
 
 interface Offer {
   readonly ticket: string
-  readonly screen: Screen
+  readonly screen: ConsoleScreen
 }
 
 const firstPort = 5900
@@ -24,7 +24,7 @@ const offersIn = (world: World): Map<number, Offer> => {
   return known
 }
 
-export function offer(world: World, one: Offer): number {
+export function registerConsole(world: World, one: Offer): number {
   const all = offersIn(world)
   let port = firstPort
   while (all.has(port)) port += 1
@@ -32,11 +32,11 @@ export function offer(world: World, one: Offer): number {
   return port
 }
 
-export const isOffered = (world: World, port: number, ticket: string): boolean =>
+export const isConsoleWaiting = (world: World, port: number, ticket: string): boolean =>
   offersIn(world).get(port)?.ticket === ticket
 
 /** Claims the console that is waiting at a port; undefined if there is none, or it has already been claimed. */
-export function withdraw(world: World, port: number): Offer | undefined {
+export function claimConsole(world: World, port: number): Offer | undefined {
   const all = offersIn(world)
   const one = all.get(port)
   all.delete(port)

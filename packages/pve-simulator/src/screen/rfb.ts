@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { WebSocket } from 'ws'
-import { dotsOf } from './font.ts'
-import type { Screen } from './offers.ts'
+import { glyphColumnsOf } from './font.ts'
+import type { ConsoleScreen } from './offers.ts'
 
 /** A character takes 6 by 10 pixels, each drawn as 2 by 2. */
 const sign = { width: 12, height: 20 }
@@ -20,7 +20,7 @@ const backspace = 0xff08
  * A screen that answers as QEMU's VNC server does (RFC 6143): a login prompt that shows the typed text. Any password is
  * accepted, because the websocket has already checked the ticket.
  */
-export function showScreen(socket: WebSocket, { name, isOn }: Screen): void {
+export function serveVncScreen(socket: WebSocket, { name, isOn }: ConsoleScreen): void {
   const lines = ['SIMULATED SCREEN', '', `${name} login: `]
   let received = Buffer.alloc(0)
   let stage: 'version' | 'security' | 'response' | 'start' | 'running' = 'version'
@@ -131,7 +131,7 @@ function picture(lines: readonly string[]): Buffer {
 }
 
 function drawSign(dots: Buffer, one: string, { left, top }: { left: number; top: number }) {
-  for (const [x, bits] of dotsOf(one).entries())
+  for (const [x, bits] of glyphColumnsOf(one).entries())
     for (let y = 0; y < 14; y += 1) {
       if (((bits >> Math.floor(y / 2)) & 1) === 0) continue
       const at = ((top + y) * width + left + x * 2) * 4

@@ -1,4 +1,4 @@
-import type { Machine } from './machines.ts'
+import type { ShellHost } from './machines.ts'
 
 export type Shell = { type(text: string): void; resize(columns: number, rows: number): void }
 type Output = { write(text: string): void; close(): void }
@@ -18,7 +18,7 @@ const colours = [
   .join('\n')
 
 /** A line editor with history and completion, and a few commands that change nothing. */
-export function startShell(machine: Machine, output: Output): Shell {
+export function startShell(machine: ShellHost, output: Output): Shell {
   const prompt = `${csi}1;32mroot@${machine.name}${csi}0m:${csi}1;34m~${csi}0m# `
   const history: string[] = []
   let place = 0

@@ -1,9 +1,9 @@
 import type { WebSocket } from 'ws'
-import type { Machine } from './machines.ts'
+import type { ShellHost } from './machines.ts'
 import { type Shell, startShell } from './small-shell.ts'
 
 /** A text console. `refusal` is the error that the program behind it prints before exiting. */
-export type Terminal = { readonly user: string; readonly machine: Machine; readonly refusal: string | undefined }
+export type Terminal = { readonly user: string; readonly machine: ShellHost; readonly refusal: string | undefined }
 type Served = Terminal & { ticket: string; isOn: () => boolean }
 
 /** The server's side of PVE's termproxy; see docs/pve-behaviour.md §15.1. */

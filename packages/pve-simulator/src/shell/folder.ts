@@ -11,16 +11,16 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, extname, join, normalize } from 'node:path'
-import { corosyncText } from '../cluster/corosync-file.ts'
+import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { hasPath, hostPathsOf } from '../guests/host-paths.ts'
+import { hasHostPath, hostPathsOf } from '../guests/host-paths.ts'
 import { UsageError } from '../usage-error.ts'
 import type { Guest } from '../world/guest.ts'
-import { isSeen, runs, type Node } from '../world/node.ts'
+import { isNodeVisibleTo, isServiceRunning, type Node } from '../world/node.ts'
 import { isFileBased, isOnNode, pathOf, volumesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { HeldNetworkFiles } from './held-network.ts'
-import { programs } from './programs.ts'
+import { NetworkRollbackFiles } from './held-network.ts'
+import { simulatedPrograms } from './programs.ts'
 
 interface FolderOptions {
   readonly node: string
@@ -40,12 +40,12 @@ const guestFolders = { qemu: 'qemu-server', lxc: 'lxc' } as const
  * The root directory of a simulated node. Its programs query the world, and its files are regenerated from the world
  * before each command.
  */
-export class NodeFolder {
+export class NodeRootDirectory {
   /** The path of the dispatcher. */
   readonly dispatcher: string
   readonly #folder = mkdtempSync(join(tmpdir(), 'steward-simulated-node-'))
   readonly #root = join(this.#folder, 'root')
-  readonly #network = new HeldNetworkFiles(this.#root)
+  readonly #network = new NetworkRollbackFiles(this.#root)
   /** The nodes whose directories were written into /etc/pve/nodes. */
   #written: string[] = []
 
@@ -55,7 +55,7 @@ export class NodeFolder {
     // The dispatcher clears the environment, so the cache path has to be passed on explicitly.
     const cacheFolder = process.env['NODE_COMPILE_CACHE']
     const cache = cacheFolder ? `export NODE_COMPILE_CACHE='${cacheFolder}'\n` : ''
-    for (const program of Object.keys(programs))
+    for (const program of Object.keys(simulatedPrograms))
       write(
         join(bin, program),
         `#!/bin/sh\n${program === 'systemctl' ? timerUnits : ''}${cache}exec '${process.execPath}' '${standIn}' '${control}' '${node}' '${program}' "$@"\n`,
@@ -81,9 +81,9 @@ export class NodeFolder {
     for (const stale of ['etc/pve', 'etc/corosync', 'etc/apt', 'proc', 'boot', 'var/log/steward-upgrade.log'])
       rmSync(this.#at(stale), { recursive: true, force: true })
     if (world.cluster && node.member) {
-      write(this.#at(corosyncShared), node.corosyncShared ?? corosyncText(world))
-      write(this.#at(corosyncLocal), node.corosyncFile ?? corosyncText(world))
-      if (runs(node, 'pve-cluster')) write(this.#at('etc/pve/.members'), membersText(world, node))
+      write(this.#at(corosyncShared), node.corosyncShared ?? renderCorosyncConf(world))
+      write(this.#at(corosyncLocal), node.corosyncFile ?? renderCorosyncConf(world))
+      if (isServiceRunning(node, 'pve-cluster')) write(this.#at('etc/pve/.members'), membersText(world, node))
       write(this.#at(authorizedKeys), keysText(world))
     }
     // The clock file runs at the world's speed, so that the dispatcher's waits get shorter too.
@@ -105,7 +105,7 @@ export class NodeFolder {
     for (const { path } of [...world.guests.values()].flatMap(hostPathsOf)) {
       const place = this.#at(normalize(path))
       if (place === `${this.#root}/`) continue
-      if (!hasPath(node, path)) rmSync(place, { recursive: true, force: true })
+      if (!hasHostPath(node, path)) rmSync(place, { recursive: true, force: true })
       else if (existsSync(place)) continue
       else if (!isDevice(path)) mkdirSync(place, { recursive: true })
       else {
@@ -155,7 +155,7 @@ export class NodeFolder {
     for (const [storage, folder] of this.#snippetFolders(world, node)) takeSnippets(world, { storage, folder, node })
     if (existsSync(this.#at(corosyncLocal))) {
       const text = readFileSync(this.#at(corosyncLocal), 'utf8')
-      if (text !== (node.corosyncFile ?? corosyncText(world))) node.corosyncFile = text
+      if (text !== (node.corosyncFile ?? renderCorosyncConf(world))) node.corosyncFile = text
     }
     if (!world.cluster || !node.member || !existsSync(this.#at(corosyncShared))) return
     await worldEvents['corosync-write']?.(world, { text: readFileSync(this.#at(corosyncShared), 'utf8') })
@@ -248,7 +248,7 @@ function membersText(world: World, node: Node): string {
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   const members = world.members()
   const rows = members.map(
-    (one) => `  "${one.name}": { "id": ${one.id}, "online": ${isSeen(node, one) ? 1 : 0}, "ip": "${one.ip}"}`,
+    (one) => `  "${one.name}": { "id": ${one.id}, "online": ${isNodeVisibleTo(node, one) ? 1 : 0}, "ip": "${one.ip}"}`,
   )
   const cluster = `{ "name": "${name}", "version": ${version}, "nodes": ${members.length}, "quorate": ${node.quorate ? 1 : 0} }`
   return `{\n"nodename": "${node.name}",\n"version": 1,\n"cluster": ${cluster},\n"nodelist": {\n${rows.join(',\n')}\n  }\n}\n`

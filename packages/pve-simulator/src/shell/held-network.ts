@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { returnNetwork } from '../handlers/node-network.ts'
-import { fileText, liveInterfaces } from '../world/interfaces.ts'
+import { rollBackNetwork } from '../handlers/node-network.ts'
+import { renderInterfacesFile, liveInterfaces } from '../world/interfaces.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
@@ -13,7 +13,7 @@ const about = `${folder}/waiting/about`
  * Simulates the timer that rolls back an unconfirmed network change on a node. The dispatcher keeps its state in files;
  * the world provides the timer and the reload.
  */
-export class HeldNetworkFiles {
+export class NetworkRollbackFiles {
   readonly #root: string
   /**
    * The world's interfaces as last written to the file. Whatever a command adds to the file stays until they change.
@@ -27,7 +27,7 @@ export class HeldNetworkFiles {
   /** Writes the network files. Call it before a command. */
   fill(node: Node): void {
     const rows = liveInterfaces(node).filter(({ priority }) => priority !== undefined)
-    const text = `${fileText(rows, node.networkByPve).join('\n')}\n`
+    const text = `${renderInterfacesFile(rows, node.networkByPve).join('\n')}\n`
     if (text !== this.#written) this.#write(interfacesFile, text)
     this.#written = text
     const held = node.heldNetwork
@@ -66,7 +66,7 @@ function startTimer(world: World, node: Node, seconds: number): void {
   const { heldNetwork: held, bootedAt } = node
   world.scheduler.after(seconds, () => {
     if (node.heldNetwork !== held) return
-    if (node.power === 'on' && node.bootedAt === bootedAt) returnNetwork(world, node)
+    if (node.power === 'on' && node.bootedAt === bootedAt) rollBackNetwork(world, node)
     else startTimer(world, node, seconds)
   })
 }

@@ -1,29 +1,29 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { zfsSnapshots } from '../guests/snapshot-limits.ts'
+import { zfsSnapshotListOutput } from '../guests/snapshot-limits.ts'
+import { aptUpdateErrorLines } from '../handlers/apt.ts'
 import { removeMember } from '../handlers/cluster-config.ts'
-import { refreshError } from '../handlers/apt.ts'
-import { setService } from '../handlers/node-admin.ts'
-import { returnNetwork } from '../handlers/node-network.ts'
+import { setServiceState } from '../handlers/node-admin.ts'
+import { rollBackNetwork } from '../handlers/node-network.ts'
 import type { Guest } from '../world/guest.ts'
-import { runs, type Node } from '../world/node.ts'
+import { isServiceRunning, type Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
 import { isOnNode, pathOf } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 /** The result of a program in a node's shell. */
-export interface Ran {
+export interface ProgramResult {
   readonly status: number
   readonly output: string
 }
 
-type Program = (world: World, node: Node, words: readonly string[]) => Promise<Ran> | Ran
+type Program = (world: World, node: Node, words: readonly string[]) => Promise<ProgramResult> | ProgramResult
 
 const presentTo = (world: World, node: Node): Node[] => world.members().filter((other) => world.hears(node, other))
-const ok = (output = ''): Ran => ({ status: 0, output })
+const ok = (output = ''): ProgramResult => ({ status: 0, output })
 /** PVE's command line tools end with 255 after an error (pve-common: src/PVE/CLIHandler.pm). */
-const dies = (output: string): Ran => ({ status: 255, output: `${output}\n` })
+const dies = (output: string): ProgramResult => ({ status: 255, output: `${output}\n` })
 
 const lockFile = (guest: Guest): string =>
   guest.type === 'qemu'
@@ -31,7 +31,7 @@ const lockFile = (guest: Guest): string =>
     : `/run/lock/lxc/pve-config-${guest.vmid}.lock`
 
 /** Takes the guest's lock file first, then writes the configuration, which needs quorum. */
-async function changeConfig(world: World, node: Node, change: Change): Promise<Ran> {
+async function changeConfig(world: World, node: Node, change: Change): Promise<ProgramResult> {
   const guest = world.guests.get(change.vmid)
   const folder = change.type === 'qemu' ? 'qemu-server' : 'lxc'
   if (guest?.node !== node.name || guest.type !== change.type)
@@ -87,20 +87,20 @@ const networkUnit = 'steward-network.service'
 
 const systemctl: Program = (world, node, [what, service = '']) => {
   if (service === networkUnit) {
-    returnNetwork(world, node)
+    rollBackNetwork(world, node)
     return ok()
   }
   if (service === upgradeUnit) return { status: isUpgrading(node) ? 0 : 3, output: '' }
   if (what === 'restart') {
     if (service === 'corosync') node.corosyncVersion = undefined
     if (service === 'corosync' && hasBrokenCorosync(node)) {
-      setService(world, node, service, 'failed')
+      setServiceState(world, node, service, 'failed')
       return {
         status: 1,
         output: 'Job for corosync.service failed because the control process exited with error code.\n',
       }
     }
-    setService(world, node, service, 'running')
+    setServiceState(world, node, service, 'running')
     return ok()
   }
   const active = node.services.get(service) === 'running'
@@ -112,7 +112,7 @@ const isUpgrading = ({ upgrade }: Node): boolean => upgrade?.isOver === false
 /** Only the read-only commands of `apt-get` are simulated, because the upgrade runs in a systemd unit. */
 const aptGet: Program = (_, node, words) => {
   if (!words.includes('-s')) {
-    const errors = refreshError(node)
+    const errors = aptUpdateErrorLines(node)
     return errors.length === 0 ? ok('Reading package lists...\n') : { status: 100, output: `${errors.join('\n')}\n` }
   }
   const lines = node.updates.map(
@@ -154,7 +154,8 @@ const pvesm: Program = (world, node, words) => {
 }
 
 const links: Program = (world, node) => {
-  if (!runs(node, 'corosync')) return { status: 1, output: 'Could not initialize corosync configuration API error 2\n' }
+  if (!isServiceRunning(node, 'corosync'))
+    return { status: 1, output: 'Could not initialize corosync configuration API error 2\n' }
   const others = world.members().filter((other) => other !== node)
   const rows = others.map((other) => {
     const heard = world.hears(node, other)
@@ -183,7 +184,7 @@ const journalctl: Program = (world, node, words) => {
 const stampOf = (seconds: number): string =>
   new Date(seconds * 1000).toUTCString().replace(/^\w+, (\d+) (\w+) \d+ (\S+) GMT$/, '$2 $1 $3')
 
-function status(world: World, node: Node): Ran {
+function status(world: World, node: Node): ProgramResult {
   const { cluster } = world
   if (!cluster || !node.member)
     return dies("Error: Corosync config '/etc/pve/corosync.conf' does not exist - is this node part of a cluster?")
@@ -213,7 +214,7 @@ function memberList(node: Node, present: readonly Node[], form: 'status' | 'node
   return `Membership information\n----------------------\n    Nodeid      Votes Name\n${rows.join('\n')}\n`
 }
 
-const event = async (type: string, world: World, body: Record<string, unknown>): Promise<Ran> => {
+const event = async (type: string, world: World, body: Record<string, unknown>): Promise<ProgramResult> => {
   await worldEvents[type]?.(world, body)
   return ok()
 }
@@ -250,7 +251,7 @@ const haManager: Program = (world, _, [, , what, name]) =>
  * The simulated programs in a node's shell. Each takes its output from the world, and exits with the same status as
  * PVE's real program, as far as that is known.
  */
-export const programs: Readonly<Record<string, Program>> = {
+export const simulatedPrograms: Readonly<Record<string, Program>> = {
   qm,
   pct,
   systemctl,
@@ -263,7 +264,7 @@ export const programs: Readonly<Record<string, Program>> = {
   'ha-manager': haManager,
   'corosync-cfgtool': links,
   pvecm,
-  zfs: (world, _, words) => ok(zfsSnapshots(world, words.at(-1) ?? '')),
+  zfs: (world, _, words) => ok(zfsSnapshotListOutput(world, words.at(-1) ?? '')),
   uname: (_, node, [what]) => ok(`${what === '-r' ? node.kernel : node.name}\n`),
   chronyc: (_, node) =>
     ok(

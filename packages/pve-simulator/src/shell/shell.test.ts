@@ -2,20 +2,20 @@ import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import ssh2, { type ConnectConfig } from 'ssh2'
 import { afterEach, describe, expect, test } from 'vitest'
-import { startControl } from '../control/server.ts'
+import { startControlServer } from '../control/server.ts'
 import { worldEvents } from '../control/world-events.ts'
 import { Simulator } from '../simulator.ts'
-import { makeKey } from './keys.ts'
+import { generateSshKeyPair } from './keys.ts'
 
 const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/changes/channel/steward-dispatch.sh')
-const { private: privateKey } = makeKey()
+const { private: privateKey } = generateSshKeyPair()
 
 let simulator: Simulator
 afterEach(() => simulator.stop())
 
 async function open(scenario: string, speed = 50): Promise<void> {
   simulator = new Simulator({ scenario, pve: '9.2', speed, port: 0, controlPort: 0, dispatcher })
-  await startControl(simulator, 0)
+  await startControlServer(simulator, 0)
   await simulator.start()
 }
 const portOf = (name: string) => simulator.ready().nodes.find((node) => node.name === name)?.sshPort ?? 0

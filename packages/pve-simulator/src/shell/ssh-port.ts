@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process'
 import { createServer, type Server as NetServer } from 'node:net'
 import ssh2, { type AuthContext, type Connection, type ServerChannel } from 'ssh2'
 import { listen } from '../protocol/ports.ts'
-import { isUp, runs, type Node } from '../world/node.ts'
+import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { makeKey } from './keys.ts'
-import { NodeFolder } from './folder.ts'
+import { NodeRootDirectory } from './folder.ts'
+import { generateSshKeyPair } from './keys.ts'
 
 interface Given {
   readonly world: () => World
@@ -23,10 +23,10 @@ export class SshPort {
   readonly name: string
   readonly #given: Given
   readonly #connections = new Set<Connection>()
-  #key = makeKey()
+  #key = generateSshKeyPair()
   #listener: NetServer | undefined
   #server = this.#makeServer()
-  #folder: NodeFolder | undefined
+  #folder: NodeRootDirectory | undefined
   #port = 0
   /** Commands run one after the other, because they share the files. */
   #last: Promise<void> = Promise.resolve()
@@ -43,14 +43,14 @@ export class SshPort {
   /** Opens or closes the port according to the node's state. Its number stays the same. */
   async follow(): Promise<void> {
     const node = this.#node()
-    const answers = node !== undefined && isUp(node) && !node.cutOff && runs(node, 'sshd')
+    const answers = node !== undefined && isUp(node) && !node.cutOff && isServiceRunning(node, 'sshd')
     if (!answers) this.#shut()
     else if (!this.#listener) await this.#open()
   }
 
   /** Creates a new key, as a new installation of the node does. */
   async renewKey(): Promise<void> {
-    this.#key = makeKey()
+    this.#key = generateSshKeyPair()
     this.#server = this.#makeServer()
     this.#folder?.remove()
     this.#folder = undefined
@@ -119,7 +119,7 @@ export class SshPort {
       return
     }
     const { control, dispatcher } = this.#given
-    this.#folder ??= new NodeFolder({ node: this.name, control, text: dispatcher, hostKey: this.#key.public })
+    this.#folder ??= new NodeRootDirectory({ node: this.name, control, text: dispatcher, hostKey: this.#key.public })
     const folder = this.#folder
     folder.fill(world, node)
     const status = await dispatch(channel, folder.dispatcher, command)

@@ -17,13 +17,13 @@ export function noise(seed: number, step: number): number {
 }
 
 /** Noise without jumps, interpolated between two steps. */
-export function smooth(seed: number, position: number): number {
+export function smoothNoise(seed: number, position: number): number {
   const step = Math.floor(position)
   const part = position - step
   return noise(seed, step) * (1 - part) + noise(seed, step + 1) * part
 }
 
-export function hex(seed: number, digits: number): string {
+export function seededHex(seed: number, digits: number): string {
   let text = ''
   for (let index = 0; text.length < digits; index += 1)
     text += Math.floor(noise(seed, index) * 65536)
@@ -32,8 +32,8 @@ export function hex(seed: number, digits: number): string {
   return text.slice(0, digits)
 }
 
-export function uuid(seed: number): string {
-  const digits = hex(seed, 32)
+export function seededUuid(seed: number): string {
+  const digits = seededHex(seed, 32)
   return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-a${digits.slice(17, 20)}-${digits.slice(20)}`
 }
 

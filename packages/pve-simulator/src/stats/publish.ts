@@ -1,10 +1,16 @@
 import { hash } from '../sim/random.ts'
-import { drivesOf, isRunning, maxCpu, maxDisk, maxMemory, uptimeOf, type Guest } from '../world/guest.ts'
-import { runs, type GuestFigures, type Node, type Published, type StorageFigures } from '../world/node.ts'
-import { isOnNode, sizeOn, usedOn } from '../world/storage.ts'
 import type { Task } from '../tasks/task.ts'
+import { drivesOf, isRunning, maxCpu, bootDiskBytes, maxMemory, uptimeOf, type Guest } from '../world/guest.ts'
+import {
+  isServiceRunning,
+  type GuestMetrics,
+  type Node,
+  type PublishedMetrics,
+  type StorageMetrics,
+} from '../world/node.ts'
+import { isOnNode, totalBytesOn, usedBytesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { burst, guestCpu, guestMemoryShare, nodeCpuBase } from './load.ts'
+import { burstFactor, guestCpu, guestMemoryShare, nodeCpuBase } from './load.ts'
 
 /**
  * pvestatd's cycle, and how long pmxcfs keeps its data (pve-manager: PVE/Service/pvestatd.pm). Neither depends on the
@@ -21,7 +27,7 @@ export function startStatistics(world: World): void {
     const report = (): void => {
       round += 1
       // When days are skipped at once, only their last minutes are visible.
-      if (world.scheduler.ahead() < 2 * keptFor || round % 6 === 0) publish(world, node)
+      if (world.scheduler.ahead() < 2 * keptFor || round % 6 === 0) publishNodeMetrics(world, node)
     }
     world.scheduler.every(real(cycle), report, real(phase))
   }
@@ -31,27 +37,27 @@ export function startStatistics(world: World): void {
  * One round of pvestatd. It asks the storages last, and a hanging storage blocks it there, so there are no further
  * rounds.
  */
-export function publish(world: World, node: Node): void {
-  if (!runs(node, 'pvestatd') || !runs(node, 'pve-cluster') || node.frozen.has('pmxcfs')) return
+export function publishNodeMetrics(world: World, node: Node): void {
+  if (!isServiceRunning(node, 'pvestatd') || !isServiceRunning(node, 'pve-cluster') || node.frozen.has('pmxcfs')) return
   const stuck = node.hanging.size > 0
   if (stuck && node.statisticsStuck) return
   node.statisticsStuck = stuck
   const now = world.now()
-  const guests = new Map<number, GuestFigures>()
-  for (const guest of world.guestsOn(node.name)) guests.set(guest.vmid, guestFigures(world, guest, now))
+  const guests = new Map<number, GuestMetrics>()
+  for (const guest of world.guestsOn(node.name)) guests.set(guest.vmid, guestMetricsOf(world, guest, now))
   const before = stuck ? node.heard.get(node.name) : undefined
-  const storages = new Map<string, StorageFigures>(before?.storages)
+  const storages = new Map<string, StorageMetrics>(before?.storages)
   for (const storage of stuck ? [] : world.storages.values()) {
     if (isOnNode(storage, node.name) && !storage.disabled)
       storages.set(storage.id, {
-        used: usedOn(storage, node.name),
-        total: sizeOn(storage, node.name),
+        used: usedBytesOn(storage, node.name),
+        total: totalBytesOn(storage, node.name),
         active: !storage.offlineOn.has(node.name),
       })
   }
-  const record: Published = {
+  const record: PublishedMetrics = {
     at: now,
-    node: nodeFigures(world, node, now),
+    node: nodeMetricsOf(world, node, now),
     guests,
     storages,
     storagesAt: before?.storagesAt ?? now,
@@ -72,7 +78,7 @@ export function publishTasks(world: World, name: string, changed?: Task): void {
   for (const other of world.nodes.values()) if (world.hears(other, node)) other.heardTasks.set(name, tasks)
 }
 
-export function nodeFigures(world: World, node: Node, now: number): Published['node'] {
+export function nodeMetricsOf(world: World, node: Node, now: number): PublishedMetrics['node'] {
   const seconds = now / 1000
   let cpu = nodeCpuBase(node, seconds) * node.cpus
   let mem = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
@@ -90,7 +96,7 @@ export function nodeFigures(world: World, node: Node, now: number): Published['n
 }
 
 /** Advances a guest's I/O counters by its activity since they were last read. */
-export function count(guest: Guest, now: number, storageHangs: boolean): Guest['counters'] {
+export function advanceIoCounters(guest: Guest, now: number, storageHangs: boolean): Guest['counters'] {
   const counters = guest.counters
   const seconds = (now - counters.at) / 1000
   counters.at = now
@@ -98,7 +104,7 @@ export function count(guest: Guest, now: number, storageHangs: boolean): Guest['
   if (!active || seconds <= 0) return counters
   const rate = (guestCpu(guest, now / 1000) / Math.max(guest.load, 0.001)) * seconds
   const grown = (perSecond: number, counter: number): number =>
-    Math.floor(perSecond * rate * burst(guest, counter, now / 1000))
+    Math.floor(perSecond * rate * burstFactor(guest, counter, now / 1000))
   counters.netin += grown(guest.netRate, 1)
   counters.netout += grown(guest.netRate * 0.4, 2)
   if (storageHangs) return counters
@@ -107,7 +113,7 @@ export function count(guest: Guest, now: number, storageHangs: boolean): Guest['
   return counters
 }
 
-export const touchesHanging = (world: World, guest: Guest): boolean => {
+export const usesHangingStorage = (world: World, guest: Guest): boolean => {
   const hanging = world.nodes.get(guest.node)?.hanging
   return (
     hanging !== undefined &&
@@ -118,10 +124,10 @@ export const touchesHanging = (world: World, guest: Guest): boolean => {
 
 const isMute = (guest: Guest): boolean => guest.behaviour === 'frozen-qemu'
 
-export function guestFigures(world: World, guest: Guest, now: number): GuestFigures {
+export function guestMetricsOf(world: World, guest: Guest, now: number): GuestMetrics {
   const seconds = now / 1000
   const running = isRunning(guest)
-  const counters = running ? count(guest, now, touchesHanging(world, guest)) : undefined
+  const counters = running ? advanceIoCounters(guest, now, usesHangingStorage(world, guest)) : undefined
   const share = running ? guestMemoryShare(guest, seconds) : 0
   const mem = Math.floor(maxMemory(guest) * share)
   return {
@@ -130,7 +136,7 @@ export function guestFigures(world: World, guest: Guest, now: number): GuestFigu
     cpu: running ? guestCpu(guest, seconds) : 0,
     mem,
     memhost: guest.type === 'qemu' && running ? Math.floor(mem * 1.04 + 64 * 1024 * 1024) : 0,
-    disk: guest.type === 'lxc' && running ? Math.floor(maxDisk(guest) * guest.diskUsed) : 0,
+    disk: guest.type === 'lxc' && running ? Math.floor(bootDiskBytes(guest) * guest.diskUsed) : 0,
     netin: counters?.netin ?? 0,
     netout: counters?.netout ?? 0,
     // If QEMU does not answer, PVE reports zero for its disks.
@@ -143,9 +149,9 @@ export function guestFigures(world: World, guest: Guest, now: number): GuestFigu
 const shownState = (guest: Guest): string =>
   guest.type === 'lxc' || (guest.state === 'prelaunch' && guest.failedWrites > 0) ? 'running' : guest.state
 
-export const heardOf = (world: World, viewer: Node, name: string): Published | undefined => {
+export const metricsReceivedFrom = (world: World, viewer: Node, name: string): PublishedMetrics | undefined => {
   const record = viewer.heard.get(name)
-  return record && isFresh(world, record.at) ? record : undefined
+  return record && areMetricsFresh(world, record.at) ? record : undefined
 }
 
-export const isFresh = (world: World, at: number): boolean => world.now() - at < keptFor * 1000
+export const areMetricsFresh = (world: World, at: number): boolean => world.now() - at < keptFor * 1000

@@ -1,13 +1,13 @@
 import { noise } from '../sim/random.ts'
 import type { Scheduler, Timer } from '../sim/scheduler.ts'
 import type { Flock, FlockMode } from './flock.ts'
-import { Interrupt, type Task, type Worker } from './task.ts'
+import { TaskInterrupt, type Task, type TaskWorker } from './task.ts'
 
 /**
  * A worker process. `kill` interrupts it so that it can clean up; `vanish` stops it without a clean-up, as SIGKILL
  * does.
  */
-export class Process implements Worker {
+export class WorkerProcess implements TaskWorker {
   readonly task: Task
   warnings = 0
   readonly #scheduler: Scheduler
@@ -110,4 +110,4 @@ export class Process implements Worker {
 /** Process ids grow by irregular steps. */
 export const nextPid = (before: number): number => before + 1 + Math.floor(noise(before, 7) * 30)
 
-export const isInterrupt = (error: unknown): boolean => error instanceof Interrupt
+export const isInterrupt = (error: unknown): boolean => error instanceof TaskInterrupt

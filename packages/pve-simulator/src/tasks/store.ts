@@ -1,6 +1,6 @@
 import type { Scheduler } from '../sim/scheduler.ts'
-import { isInterrupt, nextPid, Process } from './process.ts'
-import { Interrupt, type Task, type TaskBody, type TaskRequest } from './task.ts'
+import { isInterrupt, nextPid, WorkerProcess } from './process.ts'
+import { TaskInterrupt, type Task, type TaskBody, type TaskRequest } from './task.ts'
 import { formatUpid } from './upid.ts'
 
 /** A row of /cluster/tasks as a node has sent it to the others. */
@@ -36,7 +36,7 @@ export class TaskStore {
 
   start(request: TaskRequest, body: TaskBody): string {
     const task = this.#make(request, this.#scheduler.seconds())
-    const worker = new Process(task, this.#scheduler)
+    const worker = new WorkerProcess(task, this.#scheduler)
     task.worker = worker
     this.onStart(task)
     this.onChange(task.node, task)
@@ -52,7 +52,7 @@ export class TaskStore {
   }
 
   resume(task: Task, body: TaskBody): void {
-    const worker = new Process(task, this.#scheduler)
+    const worker = new WorkerProcess(task, this.#scheduler)
     task.worker = worker
     void this.#run(worker, body)
   }
@@ -60,17 +60,17 @@ export class TaskStore {
   /** Stops a task. The worker cleans up unless `hard` is set, in which case the log does not show the end either. */
   stop(task: Task, hard = false, text = task.interruptText): void {
     const worker = task.worker
-    if (!(worker instanceof Process)) return
+    if (!(worker instanceof WorkerProcess)) return
     if (hard) {
       worker.vanish()
       this.finish(task, 'unexpected status', false)
-    } else worker.kill(new Interrupt(text))
+    } else worker.kill(new TaskInterrupt(text))
   }
 
   /** The node has lost power. Its tasks stay unchanged until it boots and finds no process for them. */
   losePower(node: string): void {
     for (const task of this.running(node)) {
-      if (task.worker instanceof Process) task.worker.vanish()
+      if (task.worker instanceof WorkerProcess) task.worker.vanish()
       task.worker = undefined
       task.orphaned = true
     }
@@ -108,7 +108,7 @@ export class TaskStore {
     this.onChange(task.node, task)
   }
 
-  async #run(worker: Process, body: TaskBody): Promise<void> {
+  async #run(worker: WorkerProcess, body: TaskBody): Promise<void> {
     let status = 'OK'
     try {
       await body(worker)

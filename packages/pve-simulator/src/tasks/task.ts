@@ -2,7 +2,7 @@ import type { Flock, FlockMode } from './flock.ts'
 import type { UpidParts } from './upid.ts'
 
 /** Thrown inside a task that a signal has stopped. After SIGTERM the task cleans up; after SIGKILL it does not. */
-export class Interrupt extends Error {}
+export class TaskInterrupt extends Error {}
 
 export interface Task extends UpidParts {
   readonly upid: string
@@ -10,7 +10,7 @@ export interface Task extends UpidParts {
   endtime: number | undefined
   status: string | undefined
   /** The worker process, until the task ends or its node loses power. */
-  worker: Worker | undefined
+  worker: TaskWorker | undefined
   /** The error after an interrupt. */
   interruptText: string
   /** Whether the task died with its node. It has no end time until the node boots. */
@@ -20,7 +20,7 @@ export interface Task extends UpidParts {
 /**
  * The operations available to a task's body. Everything that takes time must use them, so that it can be interrupted.
  */
-export interface Worker {
+export interface TaskWorker {
   readonly task: Task
   log(line: string): void
   warn(line: string): void
@@ -34,7 +34,7 @@ export interface Worker {
   forever(): Promise<never>
 }
 
-export type TaskBody = (worker: Worker) => Promise<void>
+export type TaskBody = (worker: TaskWorker) => Promise<void>
 
 export interface TaskRequest {
   readonly node: string

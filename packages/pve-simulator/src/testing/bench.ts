@@ -1,5 +1,5 @@
 import { request } from 'node:https'
-import { fieldsOf, textOf, type Fields } from '../control/input.ts'
+import { jsonFieldsOf, stringField, type JsonFields } from '../control/input.ts'
 import { Simulator } from '../simulator.ts'
 import type { PveVersion, WorldDescription } from '../world/description.ts'
 import type { World } from '../world/world.ts'
@@ -11,7 +11,7 @@ export interface Reply {
   readonly text: string
   /** The `data` of the reply. */
   readonly data: unknown
-  readonly body: Fields
+  readonly body: JsonFields
 }
 
 export interface Question {
@@ -67,9 +67,9 @@ export class TestBench {
   }
 
   async #ticket(userid: string): Promise<{ ticket: string; csrf: string }> {
-    const data = fieldsOf((await this.login(userid)).data)
-    const ticket = textOf(data, 'ticket') ?? ''
-    const csrf = textOf(data, 'CSRFPreventionToken') ?? ''
+    const data = jsonFieldsOf((await this.login(userid)).data)
+    const ticket = stringField(data, 'ticket') ?? ''
+    const csrf = stringField(data, 'CSRFPreventionToken') ?? ''
     this.#tickets.set(userid, { ticket, csrf })
     return { ticket, csrf }
   }
@@ -97,7 +97,7 @@ export class TestBench {
           response.on('data', (chunk: Buffer) => chunks.push(chunk))
           response.on('end', () => {
             const text = Buffer.concat(chunks).toString('utf8')
-            const body = fieldsOf(text === '' ? {} : JSON.parse(text))
+            const body = jsonFieldsOf(text === '' ? {} : JSON.parse(text))
             const { statusCode: status = 0, statusMessage: reason = '' } = response
             resolve({ status, reason, headers: response.headers, text, data: body.data ?? null, body })
           })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { World } from '../world/world.ts'
-import type { VendorTrouble } from './troubles.ts'
+import type { VendorFault } from './troubles.ts'
 
 /** An image that a distribution publishes. */
 export interface VendorFile {
@@ -129,7 +129,7 @@ const files: readonly VendorFile[] = [
 ]
 
 /** Small files with a vendor's newest version. */
-export const versionTexts: Readonly<Record<string, string>> = {
+export const vendorVersionFiles: Readonly<Record<string, string>> = {
   'https://stable.release.flatcar-linux.net/amd64-usr/current/version.txt':
     'FLATCAR_BUILD=4459\nFLATCAR_VERSION=4459.2.1\n',
   'https://version.home-assistant.io/stable.json':
@@ -142,18 +142,18 @@ const addressesOf = ({ url, moving }: VendorFile): string[] => (moving === undef
 const tail = (url: string): string => url.split('/').slice(-2).join('/')
 const isMirror = (url: string): boolean => /^https:\/\/mirrors?\./.test(url)
 
-export const findFile = (url: string): VendorFile | undefined =>
+export const findVendorFile = (url: string): VendorFile | undefined =>
   files.find((one) =>
     isMirror(url) ? tail(one.url) === tail(url) : addressesOf(one).some((address) => address === url),
   )
 
 /** Lists the file names in a directory, without subdirectories. */
-export function listFolder(folder: string): string[] {
+export function listVendorDirectory(folder: string): string[] {
   const below = files.flatMap(addressesOf).flatMap((url) => (url.startsWith(folder) ? [url.slice(folder.length)] : []))
   return [...new Set(below.map((name) => (name.includes('/') ? `${name.split('/')[0] ?? ''}/` : name)))]
 }
 
-export const troubleAt = (world: World, url: string): VendorTrouble | undefined =>
+export const vendorFaultAt = (world: World, url: string): VendorFault | undefined =>
   [...world.vendorTroubles].find(([part]) => url.includes(part))?.[1]
 
 type Algorithm = 'sha256' | 'sha512'
@@ -162,11 +162,11 @@ const digest = (algorithm: string, text: string): string => createHash(algorithm
 /**
  * The checksum in the vendor's list. It only differs from that of the download if a vendor fault is being simulated.
  */
-export function sumOf(world: World, { url }: VendorFile, algorithm: Algorithm): string {
+export function publishedChecksum(world: World, { url }: VendorFile, algorithm: Algorithm): string {
   return digest(algorithm, `${url} ${world.published.has(url) ? 'new' : ''}`)
 }
-export function downloadedSum(world: World, one: VendorFile, algorithm: string): string {
-  const trouble = troubleAt(world, one.url)
+export function downloadedChecksum(world: World, one: VendorFile, algorithm: string): string {
+  const trouble = vendorFaultAt(world, one.url)
   if (trouble === 'other-file') return digest(algorithm, `${one.url} of somebody else`)
   if (trouble === 'published') world.published.add(one.url)
   return digest(algorithm, `${one.url} ${world.published.has(one.url) ? 'new' : ''}`)

@@ -2,18 +2,18 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { isBooted, isRunning } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
-import { answerWeb } from './web.ts'
+import { simulateWebResponse } from './web.ts'
 
 /**
  * Whether a request is for the simulated internet, for which the control port acts as an HTTP proxy. Proxy requests
  * contain an absolute URL.
  */
-export const isOutside = ({ url }: IncomingMessage): boolean => /^https?:\/\//.test(url ?? '')
+export const isProxyRequest = ({ url }: IncomingMessage): boolean => /^https?:\/\//.test(url ?? '')
 
-export function serveOutside(world: World, request: IncomingMessage, response: ServerResponse): void {
+export function serveProxyRequest(world: World, request: IncomingMessage, response: ServerResponse): void {
   // Accepts and discards messages to notification services.
   if (request.method === 'POST') return void response.writeHead(200).end('ok')
-  const answer = answerWeb(world, request.url ?? '')
+  const answer = simulateWebResponse(world, request.url ?? '')
   if (answer === 'slow') return
   if (answer === 'broken') return void response.destroy()
   if (answer.start && request.headers.range !== undefined)
@@ -23,7 +23,7 @@ export function serveOutside(world: World, request: IncomingMessage, response: S
 }
 
 /** A guest that has booted sends an SSH greeting on port 22. Other addresses do not answer. */
-export function connectOutside(world: World, { url = '' }: IncomingMessage, socket: Duplex): void {
+export function serveProxyConnect(world: World, { url = '' }: IncomingMessage, socket: Duplex): void {
   const [, address, port] = /^\[?(.+?)\]?:(\d+)$/.exec(url) ?? []
   // Every host in the network that is not a node runs a qnetd, which waits for the client to speak first.
   if (port === '5403' && ![...world.nodes.values()].some(({ ip }) => ip === address))

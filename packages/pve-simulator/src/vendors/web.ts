@@ -1,8 +1,15 @@
-import { hash, hex } from '../sim/random.ts'
+import { hash, seededHex } from '../sim/random.ts'
 import type { World } from '../world/world.ts'
-import { findFile, listFolder, sumOf, troubleAt, versionTexts, type VendorFile } from './files.ts'
+import {
+  findVendorFile,
+  listVendorDirectory,
+  publishedChecksum,
+  vendorFaultAt,
+  vendorVersionFiles,
+  type VendorFile,
+} from './files.ts'
 
-export interface Page {
+export interface WebResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
@@ -10,11 +17,11 @@ export interface Page {
   readonly start?: Buffer
 }
 
-const page = (body: string): Page => ({ status: 200, headers: { 'Content-Type': 'text/plain' }, body })
-const missing: Page = { status: 404, headers: {}, body: 'Not Found' }
+const page = (body: string): WebResponse => ({ status: 200, headers: { 'Content-Type': 'text/plain' }, body })
+const missing: WebResponse = { status: 404, headers: {}, body: 'Not Found' }
 
 /** A file of which only the size and the beginning matter. */
-const file = (bytes: number, url: string): Page => ({
+const file = (bytes: number, url: string): WebResponse => ({
   status: 200,
   headers: { 'Content-Length': String(bytes) },
   body: '',
@@ -48,8 +55,8 @@ function startOf(url: string): Buffer {
  * Responds to a URL in the simulated internet. URLs that contain `redirect` redirect, those with `nope` are not found,
  * and those with `sign-in` return a web page whatever the file is called.
  */
-export function answerWeb(world: World, url: string): Page | 'broken' | 'slow' {
-  const trouble = troubleAt(world, url)
+export function simulateWebResponse(world: World, url: string): WebResponse | 'broken' | 'slow' {
+  const trouble = vendorFaultAt(world, url)
   if (trouble === 'slow' || trouble === 'broken') return trouble
   if (trouble === 'away') return { status: 503, headers: {}, body: 'Service Unavailable' }
   const { hostname, pathname } = new URL(url)
@@ -58,9 +65,9 @@ export function answerWeb(world: World, url: string): Page | 'broken' | 'slow' {
   if (hostname === 'hc-ping.com') return page('OK')
   // The file that apt reads first, and by which the speed of mirrors is measured.
   if (pathname.endsWith('/InRelease')) return page('Origin: Debian\n'.repeat(4096))
-  const found = findFile(url)
+  const found = findVendorFile(url)
   if (found) return file(found.bytes, url)
-  const text = versionTexts[url]
+  const text = vendorVersionFiles[url]
   if (text !== undefined) return page(text)
   const list = sumsAt(world, url) ?? folderAt(url)
   if (list) return list
@@ -72,8 +79,8 @@ export function answerWeb(world: World, url: string): Page | 'broken' | 'slow' {
   return file(345_000_000, url)
 }
 
-function folderAt(url: string): Page | null {
-  const names = url.endsWith('/') ? listFolder(url) : []
+function folderAt(url: string): WebResponse | null {
+  const names = url.endsWith('/') ? listVendorDirectory(url) : []
   return names.length === 0 ? null : page(names.map((name) => `<a href="${name}">${name}</a>`).join('\n'))
 }
 
@@ -81,39 +88,39 @@ const named = (one: VendorFile, name: string, sum: string): string =>
   `SHA256 (${name}) = ${sum}\n# ${name}: ${one.bytes} bytes`
 
 /** Each vendor has its own format of checksums. */
-function sumsAt(world: World, url: string): Page | null {
+function sumsAt(world: World, url: string): WebResponse | null {
   const [, image, ending] = /^(.*)\.(sha256|SHA256|sha512|CHECKSUM|SHA256SUM|DIGESTS)$/.exec(url) ?? []
-  const own = image === undefined ? undefined : findFile(image)
+  const own = image === undefined ? undefined : findVendorFile(image)
   if (own && image !== undefined) {
     const name = image.split('/').at(-1) ?? ''
     if (ending === 'DIGESTS')
       return page(
-        `# MD5 HASH\n${hex(hash(name), 32)}  ${name}\n# SHA512 HASH\n${sumOf(world, own, 'sha512')}  ${name}\n`,
+        `# MD5 HASH\n${seededHex(hash(name), 32)}  ${name}\n# SHA512 HASH\n${publishedChecksum(world, own, 'sha512')}  ${name}\n`,
       )
-    if (ending === 'sha512') return page(`${sumOf(world, own, 'sha512')}\n`)
-    const sum = sumOf(world, own, 'sha256')
+    if (ending === 'sha512') return page(`${publishedChecksum(world, own, 'sha512')}\n`)
+    const sum = publishedChecksum(world, own, 'sha256')
     return page(ending === 'CHECKSUM' || ending === 'SHA256SUM' ? named(own, name, sum) : `${sum}  ${name}\n`)
   }
   const [, folder, list] = /^(.*\/)([^/]*(?:SUMS|CHECKSUM))$/.exec(url) ?? []
   if (folder === undefined || list === undefined) return null
-  const inside = listFolder(folder).flatMap((name) => {
-    const one = findFile(folder + name)
+  const inside = listVendorDirectory(folder).flatMap((name) => {
+    const one = findVendorFile(folder + name)
     return one ? [{ one, name }] : []
   })
   if (inside.length === 0) return null
   if (list === 'SHA512SUMS')
-    return page(inside.map(({ one, name }) => `${sumOf(world, one, 'sha512')}  ${name}`).join('\n'))
+    return page(inside.map(({ one, name }) => `${publishedChecksum(world, one, 'sha512')}  ${name}`).join('\n'))
   if (list === 'SHA256SUMS')
-    return page(inside.map(({ one, name }) => `${sumOf(world, one, 'sha256')} *${name}`).join('\n'))
-  const lines = inside.map(({ one, name }) => named(one, name, sumOf(world, one, 'sha256')))
+    return page(inside.map(({ one, name }) => `${publishedChecksum(world, one, 'sha256')} *${name}`).join('\n'))
+  const lines = inside.map(({ one, name }) => named(one, name, publishedChecksum(world, one, 'sha256')))
   return page(
     ['-----BEGIN PGP SIGNED MESSAGE-----', 'Hash: SHA256', '', ...lines, '-----BEGIN PGP SIGNATURE-----'].join('\n'),
   )
 }
 
 /** The user `nobody` has no account. */
-function keysOf(account: string): Page {
+function keysOf(account: string): WebResponse {
   if (account === 'nobody') return missing
-  const key = Buffer.from(`\0\0\0\x0bssh-ed25519\0\0\0 ${hex(hash(account), 32)}`, 'latin1').toString('base64')
+  const key = Buffer.from(`\0\0\0\x0bssh-ed25519\0\0\0 ${seededHex(hash(account), 32)}`, 'latin1').toString('base64')
   return page(`ssh-ed25519 ${key}\n`)
 }

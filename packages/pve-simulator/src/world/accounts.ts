@@ -2,8 +2,8 @@ import type { AclDescription, UserDescription } from './description.ts'
 
 /** The password of every scenario's users. It is public on purpose, because it protects nothing. */
 export const demoPassword = 'steward-demo'
-export const ottoSecret = 'JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP'
-export const ottoCodes = ['c0de-0000-1111-2222', 'c0de-3333-4444-5555', 'c0de-6666-7777-8888']
+export const demoTotpSecret = 'JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP'
+export const demoRecoveryCodes = ['c0de-0000-1111-2222', 'c0de-3333-4444-5555', 'c0de-6666-7777-8888']
 export const readingToken = { id: 'steward@pve!reading', value: '3b6b5cf2-6a3d-4f0e-9d57-2f8a61d0c4be' }
 
 export const accountNotes: Readonly<Record<string, string>> = {
@@ -25,7 +25,7 @@ export const demoUsers = (poorToken: boolean): UserDescription[] => [
   user('root@pam'),
   user('lena@pve', { comment: 'Lena' }),
   user('mia@pve', { comment: 'Mia' }),
-  user('otto@pve', { comment: 'Otto', totpSecret: ottoSecret, recoveryCodes: ottoCodes }),
+  user('otto@pve', { comment: 'Otto', totpSecret: demoTotpSecret, recoveryCodes: demoRecoveryCodes }),
   user('nobody@pve'),
   user('auditor@pve'),
   {

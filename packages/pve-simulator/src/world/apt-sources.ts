@@ -3,7 +3,7 @@ import type { PveVersion, RepositoriesDescription } from './description.ts'
 type Row = Record<string, unknown>
 
 /** The text of each list of package sources, by path. */
-export function sourcesOf(
+export function aptSourceFilesOf(
   given: RepositoriesDescription = { noSubscription: true },
   pve: PveVersion,
 ): Map<string, string> {
@@ -27,11 +27,11 @@ export function sourcesOf(
 }
 
 /** Enables or disables an entry of a file. */
-export function switched(path: string, text: string, index: number, enabled: boolean): string {
+export function withRepositoryEnabled(path: string, text: string, index: number, enabled: boolean): string {
   const isList = path.endsWith('.list')
   const gap = isList ? '\n' : '\n\n'
   const parts = text.split(isList ? '\n' : /\n\s*\n/)
-  const places = parts.flatMap((part, at) => (repositoriesIn(path, part).length > 0 ? [at] : []))
+  const places = parts.flatMap((part, at) => (parseRepositories(path, part).length > 0 ? [at] : []))
   return parts
     .map((part, at) => {
       if (at !== places[index]) return part
@@ -42,7 +42,7 @@ export function switched(path: string, text: string, index: number, enabled: boo
 }
 
 /** The repositories of a file, as PVE lists them. */
-export const repositoriesIn = (path: string, text: string): Row[] =>
+export const parseRepositories = (path: string, text: string): Row[] =>
   path.endsWith('.list') ? text.split('\n').flatMap(fromLine) : text.split(/\n\s*\n/).flatMap(fromStanza)
 
 function fromLine(line: string): Row[] {

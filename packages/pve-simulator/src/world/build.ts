@@ -1,12 +1,12 @@
-import { settleMembership, votesChange } from '../cluster/membership.ts'
-import { privileges } from '../protocol/formats.ts'
-import { publish, publishTasks, startStatistics } from '../stats/publish.ts'
+import { updateMembershipNow, applyVoteChange } from '../cluster/membership.ts'
+import { privilegeRegistry } from '../protocol/formats.ts'
+import { publishNodeMetrics, publishTasks, startStatistics } from '../stats/publish.ts'
 import { demoAcl, demoUsers } from './accounts.ts'
 import { makeCeph } from './ceph.ts'
 import type { GuestDescription, PveVersion, TaskDescription, WorldDescription } from './description.ts'
+import { startStorageGrowth } from './growth.ts'
 import { isTemplate, makeGuest } from './guest.ts'
 import { isUp, makeNode } from './node.ts'
-import { startGrowth } from './growth.ts'
 import { makeStorage } from './storage.ts'
 import { World } from './world.ts'
 
@@ -18,7 +18,7 @@ export interface WorldOptions {
 
 export function buildWorld(description: WorldDescription, options: WorldOptions): World {
   const world = new World(options.scenario, options.pve, options.speed, description.beginsAt)
-  privileges.isKnown = (name) => world.access.isPrivilege(name)
+  privilegeRegistry.isKnown = (name) => world.access.isPrivilege(name)
   addCluster(world, description)
   addStorages(world, description)
   for (const guest of description.guests ?? []) addGuest(world, guest)
@@ -43,7 +43,7 @@ export function buildWorld(description: WorldDescription, options: WorldOptions)
   }
   settleFirst(world, description)
   startStatistics(world)
-  startGrowth(world, description.storages ?? [])
+  startStorageGrowth(world, description.storages ?? [])
   return world
 }
 
@@ -169,10 +169,10 @@ function settleFirst(world: World, description: WorldDescription): void {
     for (const name of group) world.networkGroup.set(name, index + 1)
   })
   for (const node of world.nodes.values()) if (isUp(node)) node.members = new Set([node.name])
-  settleMembership(world)
+  updateMembershipNow(world)
   for (const node of world.nodes.values()) node.shownQuorate = node.quorate
   expectVotes(world, description.cluster?.expected)
-  for (const node of world.nodes.values()) publish(world, node)
+  for (const node of world.nodes.values()) publishNodeMetrics(world, node)
   for (const node of world.nodes.values()) publishTasks(world, node.name)
   for (const given of description.storages ?? [])
     hangStorage(world, given.hangsOn ?? [], given.id, given.hangingFor ?? 0)
@@ -182,7 +182,7 @@ function settleFirst(world: World, description: WorldDescription): void {
 function expectVotes(world: World, expected: number | undefined): void {
   if (expected === undefined) return
   for (const node of world.members()) if (isUp(node)) node.expected = expected
-  votesChange(world)
+  applyVoteChange(world)
 }
 
 function hangStorage(world: World, nodes: readonly string[], id: string, since: number): void {

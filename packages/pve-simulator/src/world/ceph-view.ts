@@ -10,7 +10,7 @@ export interface CephView {
   readonly degradedHosts: ReadonlySet<string>
 }
 
-export function viewOf(world: World, ceph: Ceph, viewer: Node): CephView {
+export function cephViewOf(world: World, ceph: Ceph, viewer: Node): CephView {
   const isReached = (name: string): boolean => {
     const node = world.nodes.get(name)
     return node !== undefined && world.linked(viewer, node)
@@ -24,5 +24,5 @@ export function viewOf(world: World, ceph: Ceph, viewer: Node): CephView {
   }
 }
 
-export const isMajority = (ceph: Ceph, monitors: number): boolean =>
+export const hasMonitorMajority = (ceph: Ceph, monitors: number): boolean =>
   ceph.monitors.length === 0 || monitors * 2 > ceph.monitors.length

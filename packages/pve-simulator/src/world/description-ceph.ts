@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { amount, type Given } from './description-node.ts'
+import { nonNegativeNumber, type ReadonlyInferred } from './description-node.ts'
 
 export const Ceph = z.strictObject({
   /** The base health, before stopped nodes, stopped OSDs and flags are taken into account. */
@@ -9,15 +9,15 @@ export const Ceph = z.strictObject({
   /** Checks that fail but do not count for the health, as after `ceph health mute`. */
   muted: z.array(z.string()).exactOptional(),
   /** Without `hosts`, these OSDs are spread over all nodes, and the first three nodes have a monitor. */
-  osds: amount.exactOptional(),
-  osdsUp: amount.exactOptional(),
+  osds: nonNegativeNumber.exactOptional(),
+  osdsUp: nonNegativeNumber.exactOptional(),
   /** The nodes on which Ceph is installed. OSDs are numbered in this order; a host's last ones are those that are down. */
   hosts: z
     .array(
       z.strictObject({
         node: z.string(),
-        osds: amount.exactOptional(),
-        osdsDown: amount.exactOptional(),
+        osds: nonNegativeNumber.exactOptional(),
+        osdsDown: nonNegativeNumber.exactOptional(),
         monitor: z.boolean().exactOptional(),
         metadataServer: z.boolean().exactOptional(),
       }),
@@ -26,6 +26,6 @@ export const Ceph = z.strictObject({
   /** OSD flags, such as `noout`. */
   flags: z.array(z.string()).exactOptional(),
   /** Seconds for which placement groups stay degraded after a node with OSDs has booted. The default is 90. */
-  recovery: amount.exactOptional(),
+  recovery: nonNegativeNumber.exactOptional(),
 })
-export type CephDescription = Given<typeof Ceph>
+export type CephDescription = ReadonlyInferred<typeof Ceph>

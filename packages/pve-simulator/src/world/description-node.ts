@@ -1,17 +1,17 @@
 import { z } from 'zod'
 
 /** The type that a schema accepts, read-only: the world never changes a description. */
-export type Given<Schema extends z.ZodType> = Frozen<z.infer<Schema>>
+export type ReadonlyInferred<Schema extends z.ZodType> = Frozen<z.infer<Schema>>
 type Frozen<T> = T extends readonly (infer One)[]
   ? readonly Frozen<One>[]
   : T extends object
     ? { readonly [Key in keyof T]: Frozen<T[Key]> }
     : T
 
-export const amount = z.number().min(0)
+export const nonNegativeNumber = z.number().min(0)
 
 /** Option values in PVE's format, such as `onboot: 1` or `memory: "2048"`. */
-export const values = z.record(z.string(), z.union([z.string(), z.number()]))
+export const optionValuesSchema = z.record(z.string(), z.union([z.string(), z.number()]))
 
 /** PVE's own repositories: true if enabled, false if disabled, and omitted if not configured. */
 const Repositories = z.strictObject({
@@ -32,11 +32,11 @@ const Repositories = z.strictObject({
     )
     .exactOptional(),
 })
-export type RepositoriesDescription = Given<typeof Repositories>
+export type RepositoriesDescription = ReadonlyInferred<typeof Repositories>
 
 const Disk = z.strictObject({
   devpath: z.string(),
-  size: amount,
+  size: nonNegativeNumber,
   model: z.string().exactOptional(),
   serial: z.string().exactOptional(),
   type: z.enum(['ssd', 'hdd', 'nvme', 'usb', 'unknown']).exactOptional(),
@@ -44,16 +44,16 @@ const Disk = z.strictObject({
   health: z.enum(['PASSED', 'OK', 'FAILED', 'UNKNOWN']).exactOptional(),
   wearout: z.union([z.number(), z.literal('N/A')]).exactOptional(),
   /** The id of the SMART attribute `Media_Wearout_Indicator`, if `wearout` is its value. */
-  wearoutAttribute: amount.exactOptional(),
+  wearoutAttribute: nonNegativeNumber.exactOptional(),
 })
-export type DiskDescription = Given<typeof Disk>
+export type DiskDescription = ReadonlyInferred<typeof Disk>
 
 const Zfs = z.strictObject({
   name: z.string(),
-  size: amount,
-  alloc: amount,
+  size: nonNegativeNumber,
+  alloc: nonNegativeNumber,
   /** Fragmentation in percent. */
-  frag: amount.exactOptional(),
+  frag: nonNegativeNumber.exactOptional(),
   health: z.string().exactOptional(),
   status: z.string().exactOptional(),
   action: z.string().exactOptional(),
@@ -65,22 +65,22 @@ const Zfs = z.strictObject({
         state: z.string(),
         msg: z.string().exactOptional(),
         /** The error counters of `zpool status`. */
-        read: amount.exactOptional(),
-        write: amount.exactOptional(),
-        cksum: amount.exactOptional(),
+        read: nonNegativeNumber.exactOptional(),
+        write: nonNegativeNumber.exactOptional(),
+        cksum: nonNegativeNumber.exactOptional(),
       }),
     )
     .exactOptional(),
 })
-export type ZfsDescription = Given<typeof Zfs>
+export type ZfsDescription = ReadonlyInferred<typeof Zfs>
 
 const ThinPool = z.strictObject({
   lv: z.string(),
   vg: z.string(),
-  size: amount,
-  used: amount,
-  metadataSize: amount,
-  metadataUsed: amount,
+  size: nonNegativeNumber,
+  used: nonNegativeNumber,
+  metadataSize: nonNegativeNumber,
+  metadataUsed: nonNegativeNumber,
 })
 
 const Package = z.strictObject({
@@ -95,47 +95,47 @@ const Package = z.strictObject({
   /** A configuration file of the package that was changed on the node. */
   changed: z.string().exactOptional(),
 })
-export type PackageDescription = Given<typeof Package>
+export type PackageDescription = ReadonlyInferred<typeof Package>
 
 /** A node's name, which is also used in certificates and addresses. */
 const nodeName = z.string().regex(/^[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$/, 'a host name without dots')
 
 export const Node = z.strictObject({
   name: nodeName,
-  id: amount.exactOptional(),
+  id: nonNegativeNumber.exactOptional(),
   ip: z.string().exactOptional(),
   /** The address in a second network for corosync. */
   secondIp: z.string().exactOptional(),
   /** The MAC address in the node's configuration, for wake on LAN. */
   wakeOnLan: z.string().exactOptional(),
-  votes: amount.exactOptional(),
+  votes: nonNegativeNumber.exactOptional(),
   /** Seconds since the node booted. */
-  uptime: amount.exactOptional(),
+  uptime: nonNegativeNumber.exactOptional(),
   /** Seconds since the loss of power. */
-  offFor: amount.exactOptional(),
+  offFor: nonNegativeNumber.exactOptional(),
   /**
    * False for a node that was removed from corosync.conf (a ghost if guests are still listed on it), or that has yet to
    * join.
    */
   member: z.boolean().exactOptional(),
-  cpus: amount.exactOptional(),
+  cpus: nonNegativeNumber.exactOptional(),
   model: z.string().exactOptional(),
   /** The CPU flags, as in /proc/cpuinfo. */
   cpuFlags: z.string().exactOptional(),
-  memory: amount.exactOptional(),
+  memory: nonNegativeNumber.exactOptional(),
   /** The memory that the node uses apart from its guests. */
-  ownMemory: amount.exactOptional(),
+  ownMemory: nonNegativeNumber.exactOptional(),
   /** The size of ZFS's cache, which Linux counts as used memory. */
-  arc: amount.exactOptional(),
-  swap: amount.exactOptional(),
-  swapUsed: amount.exactOptional(),
-  root: amount.exactOptional(),
-  rootUsed: amount.exactOptional(),
+  arc: nonNegativeNumber.exactOptional(),
+  swap: nonNegativeNumber.exactOptional(),
+  swapUsed: nonNegativeNumber.exactOptional(),
+  root: nonNegativeNumber.exactOptional(),
+  rootUsed: nonNegativeNumber.exactOptional(),
   /**
    * The node's CPU usage apart from its guests, as a fraction: `load` is the daily mean, and `cpu` the initial value.
    */
-  load: amount.exactOptional(),
-  cpu: amount.exactOptional(),
+  load: nonNegativeNumber.exactOptional(),
+  cpu: nonNegativeNumber.exactOptional(),
   bootMode: z.enum(['efi', 'legacy-bios']).exactOptional(),
   /** The running kernel. */
   kernel: z.string().exactOptional(),
@@ -149,11 +149,11 @@ export const Node = z.strictObject({
   mounts: z.array(z.string()).exactOptional(),
   thinPools: z.array(ThinPool).exactOptional(),
   /** Rows of PVE's list. One with `families: ''` is an `iface` line without `inet`. */
-  network: z.array(values).exactOptional(),
+  network: z.array(optionValuesSchema).exactOptional(),
   networkChanges: z.string().exactOptional(),
   updates: z.array(Package).exactOptional(),
   repositories: Repositories.exactOptional(),
-  subscription: values.exactOptional(),
+  subscription: optionValuesSchema.exactOptional(),
   /** The name in a certificate from ACME, which pveproxy uses in place of its own. */
   acmeDomain: z.string().exactOptional(),
   /** Days until pveproxy's certificate expires. */
@@ -161,10 +161,10 @@ export const Node = z.strictObject({
   timezone: z.string().exactOptional(),
   dns: z.record(z.string(), z.string()).exactOptional(),
   /** Seconds since the beginning of the maintenance. */
-  maintenanceFor: amount.exactOptional(),
+  maintenanceFor: nonNegativeNumber.exactOptional(),
   /** Seconds by which this node's clock is ahead. */
   clockAhead: z.number().exactOptional(),
-  pci: z.array(values).exactOptional(),
-  usb: z.array(values).exactOptional(),
+  pci: z.array(optionValuesSchema).exactOptional(),
+  usb: z.array(optionValuesSchema).exactOptional(),
 })
-export type NodeDescription = Given<typeof Node>
+export type NodeDescription = ReadonlyInferred<typeof Node>

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { Ceph } from './description-ceph.ts'
-import { amount, Node, values, type Given } from './description-node.ts'
+import { nonNegativeNumber, Node, optionValuesSchema, type ReadonlyInferred } from './description-node.ts'
 import type { pveVersions } from './pve-versions.ts'
 
 /**
@@ -32,7 +32,7 @@ const vmid = z.int().min(100).max(999_999_999)
 
 const Cluster = z.strictObject({
   name: z.string(),
-  version: amount.exactOptional(),
+  version: nonNegativeNumber.exactOptional(),
   /** corosync.conf has `ringnumber` for `linknumber`, as in clusters that were created before PVE 6. */
   ringnumbers: z.boolean().exactOptional(),
   qdevice: z
@@ -42,20 +42,20 @@ const Cluster = z.strictObject({
     })
     .exactOptional(),
   /** The value of `pvecm expected`, if it was set on an online node since the last change of members. */
-  expected: amount.exactOptional(),
+  expected: nonNegativeNumber.exactOptional(),
 })
 
 /** An SDN VNet that has been applied. */
 const Vnet = z.strictObject({
   vnet: z.string(),
   zone: z.string(),
-  tag: amount.exactOptional(),
+  tag: nonNegativeNumber.exactOptional(),
   alias: z.string().exactOptional(),
   vlanaware: z.boolean().exactOptional(),
   /** The nodes of its zone; by default all. */
   nodes: z.array(z.string()).exactOptional(),
 })
-export type VnetDescription = Given<typeof Vnet>
+export type VnetDescription = ReadonlyInferred<typeof Vnet>
 
 const Mappings = z.record(
   z.enum(['usb', 'pci']),
@@ -66,23 +66,23 @@ const Mappings = z.record(
     }),
   ),
 )
-export type MappingsDescription = Given<typeof Mappings>
+export type MappingsDescription = ReadonlyInferred<typeof Mappings>
 
 const Volume = z.strictObject({
   name: z.string(),
   node: z.string().exactOptional(),
   content: z.string(),
   format: z.string(),
-  size: amount,
-  used: amount.exactOptional(),
+  size: nonNegativeNumber,
+  used: nonNegativeNumber.exactOptional(),
   vmid: vmid.exactOptional(),
   /** Seconds since the volume was created. */
-  age: amount.exactOptional(),
+  age: nonNegativeNumber.exactOptional(),
   parent: z.string().exactOptional(),
   notes: z.string().exactOptional(),
   protected: z.boolean().exactOptional(),
   /** The guest's configuration in a backup; by default the current configuration of the guest with the same id. */
-  archived: values.exactOptional(),
+  archived: optionValuesSchema.exactOptional(),
   /** For Proxmox Backup Server: the fingerprint of the key, and the result of the last verification. */
   encrypted: z.string().exactOptional(),
   verification: z
@@ -94,7 +94,7 @@ const Volume = z.strictObject({
   /** The content of a snippet. */
   text: z.string().exactOptional(),
 })
-export type VolumeDescription = Given<typeof Volume>
+export type VolumeDescription = ReadonlyInferred<typeof Volume>
 
 const Storage = z.strictObject({
   id: z.string(),
@@ -103,27 +103,27 @@ const Storage = z.strictObject({
   shared: z.boolean().exactOptional(),
   nodes: z.array(z.string()).exactOptional(),
   disabled: z.boolean().exactOptional(),
-  total: amount,
+  total: nonNegativeNumber,
   /** The bytes used: in total for a shared storage, and otherwise on each node. */
-  used: amount.exactOptional(),
+  used: nonNegativeNumber.exactOptional(),
   /** The size by node, if a local storage differs between nodes. */
-  totalOn: z.record(z.string(), amount).exactOptional(),
-  usedOn: z.record(z.string(), amount).exactOptional(),
+  totalOn: z.record(z.string(), nonNegativeNumber).exactOptional(),
+  usedOn: z.record(z.string(), nonNegativeNumber).exactOptional(),
   /** Bytes by which the used space grows per day. */
-  growth: amount.exactOptional(),
+  growth: nonNegativeNumber.exactOptional(),
   path: z.string().exactOptional(),
   /** Options of storage.cfg, such as `pool`, `sparse` or `snapshot-as-volume-chain`. */
-  config: values.exactOptional(),
+  config: optionValuesSchema.exactOptional(),
   /** Seconds between the ZFS snapshots that another tool, such as sanoid, takes of every volume. PVE does not list them. */
   foreignSnapshotsEvery: z.number().positive().exactOptional(),
   /** Calls to the storage hang on these nodes. */
   hangsOn: z.array(z.string()).exactOptional(),
   /** Seconds since the storage began to hang. */
-  hangingFor: amount.exactOptional(),
+  hangingFor: nonNegativeNumber.exactOptional(),
   offlineOn: z.array(z.string()).exactOptional(),
   volumes: z.array(Volume).exactOptional(),
 })
-export type StorageDescription = Given<typeof Storage>
+export type StorageDescription = ReadonlyInferred<typeof Storage>
 
 const RunState = z.enum([
   'stopped',
@@ -137,7 +137,7 @@ const RunState = z.enum([
   'shutdown',
   'postmigrate',
 ])
-export type RunState = Given<typeof RunState>
+export type RunState = ReadonlyInferred<typeof RunState>
 export const runStates: readonly RunState[] = RunState.options
 
 /**
@@ -148,13 +148,13 @@ export const runStates: readonly RunState[] = RunState.options
  * - `writes-to-dead-storage`: only SIGKILL ends it.
  * - `powers-off`: shuts itself down soon after every start.
  */
-const Behaviour = z.enum(['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'])
-export type Behaviour = Given<typeof Behaviour>
+const GuestPowerBehaviour = z.enum(['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'])
+export type GuestPowerBehaviour = ReadonlyInferred<typeof GuestPowerBehaviour>
 
 const Snapshot = z.strictObject({
   name: z.string(),
   description: z.string().exactOptional(),
-  age: amount.exactOptional(),
+  age: nonNegativeNumber.exactOptional(),
   vmstate: z.boolean().exactOptional(),
   parent: z.string().exactOptional(),
   snapstate: z.string().exactOptional(),
@@ -167,41 +167,41 @@ const Guest = z.strictObject({
   /** The node with the guest's local volumes, if the configuration was moved without them. */
   disksOn: z.string().exactOptional(),
   name: z.string().exactOptional(),
-  config: values.exactOptional(),
+  config: optionValuesSchema.exactOptional(),
   /** A container's raw lines, such as `lxc.cgroup2.devices.allow: c 10:200 rwm`. */
   lxc: z.array(z.string().regex(/^lxc\.[\w.-]+\s*[:=].*$/, 'a line such as "lxc.cap.drop: sys_time"')).exactOptional(),
   /** If true, `config` is complete, and the default options of new guests are not added. */
   complete: z.boolean().exactOptional(),
   /** Default options of new guests that this guest does not have. */
   without: z.array(z.string()).exactOptional(),
-  pending: values.exactOptional(),
+  pending: optionValuesSchema.exactOptional(),
   /** Options that are removed at the next start. */
   pendingDelete: z.array(z.string()).exactOptional(),
   run: RunState.exactOptional(),
-  uptime: amount.exactOptional(),
+  uptime: nonNegativeNumber.exactOptional(),
   lock: z.string().exactOptional(),
   snapshots: z.array(Snapshot).exactOptional(),
-  behaviour: Behaviour.exactOptional(),
+  behaviour: GuestPowerBehaviour.exactOptional(),
   /** Seconds from the start until the guest reacts to the power button and the agent answers. */
-  bootTime: amount.exactOptional(),
+  bootTime: nonNegativeNumber.exactOptional(),
   /** Whether the guest agent responds, responds but runs no commands, or is absent. */
   agent: z.enum(['alive', 'refuses', 'dead']).exactOptional(),
   /** The guest's CPU usage as a fraction: `load` is the daily mean, and `cpu` the initial value. */
-  load: amount.exactOptional(),
-  cpu: amount.exactOptional(),
-  memoryUse: amount.exactOptional(),
+  load: nonNegativeNumber.exactOptional(),
+  cpu: nonNegativeNumber.exactOptional(),
+  memoryUse: nonNegativeNumber.exactOptional(),
   /** The share of each disk that is used. A value above 1 is the used bytes of the boot disk. */
-  diskUsed: amount.exactOptional(),
-  netRate: amount.exactOptional(),
-  diskRate: amount.exactOptional(),
+  diskUsed: nonNegativeNumber.exactOptional(),
+  netRate: nonNegativeNumber.exactOptional(),
+  diskRate: nonNegativeNumber.exactOptional(),
   /** Seconds since the guest was created. */
-  age: amount.exactOptional(),
-  fsinfo: z.array(values).exactOptional(),
+  age: nonNegativeNumber.exactOptional(),
+  fsinfo: z.array(optionValuesSchema).exactOptional(),
   /** The agent's `kernel-release`. */
   kernel: z.string().exactOptional(),
   addresses: z.array(z.string()).exactOptional(),
 })
-export type GuestDescription = Given<typeof Guest>
+export type GuestDescription = ReadonlyInferred<typeof Guest>
 
 const Pool = z.strictObject({
   poolid: z.string(),
@@ -214,7 +214,7 @@ const Token = z.strictObject({
   tokenid: z.string(),
   value: z.string(),
   privsep: z.boolean().exactOptional(),
-  expire: amount.exactOptional(),
+  expire: nonNegativeNumber.exactOptional(),
   comment: z.string().exactOptional(),
 })
 
@@ -222,7 +222,7 @@ const User = z.strictObject({
   userid: z.string(),
   password: z.string().exactOptional(),
   enable: z.boolean().exactOptional(),
-  expire: amount.exactOptional(),
+  expire: nonNegativeNumber.exactOptional(),
   comment: z.string().exactOptional(),
   email: z.string().exactOptional(),
   groups: z.array(z.string()).exactOptional(),
@@ -230,7 +230,7 @@ const User = z.strictObject({
   recoveryCodes: z.array(z.string()).exactOptional(),
   tokens: z.array(Token).exactOptional(),
 })
-export type UserDescription = Given<typeof User>
+export type UserDescription = ReadonlyInferred<typeof User>
 
 const Acl = z.strictObject({
   path: z.string(),
@@ -239,7 +239,7 @@ const Acl = z.strictObject({
   type: z.enum(['user', 'group', 'token']).exactOptional(),
   propagate: z.boolean().exactOptional(),
 })
-export type AclDescription = Given<typeof Acl>
+export type AclDescription = ReadonlyInferred<typeof Acl>
 
 const Access = z.strictObject({
   /** If true, only these accounts and root@pam exist, without the demo accounts and the read token. */
@@ -277,24 +277,24 @@ const Access = z.strictObject({
   poorReadingToken: z.boolean().exactOptional(),
 })
 
-export type DirectoryDescription = NonNullable<Given<typeof Access>['directories']>[number]
+export type DirectoryDescription = NonNullable<ReadonlyInferred<typeof Access>['directories']>[number]
 
 const HaResource = z.strictObject({
   sid: z.string(),
   state: z.string().exactOptional(),
   crm: z.string().exactOptional(),
   comment: z.string().exactOptional(),
-  max_restart: amount.exactOptional(),
-  max_relocate: amount.exactOptional(),
+  max_restart: nonNegativeNumber.exactOptional(),
+  max_relocate: nonNegativeNumber.exactOptional(),
 })
 
 const Ha = z.strictObject({
   /** HA is disabled for the whole cluster, as by `ha-manager crm-command disarm-ha freeze`. */
   disarmed: z.boolean().exactOptional(),
   /** Seconds since the last manager was active, if there is none. */
-  masterGoneFor: amount.exactOptional(),
+  masterGoneFor: nonNegativeNumber.exactOptional(),
   resources: z.array(HaResource).exactOptional(),
-  rules: z.array(values).exactOptional(),
+  rules: z.array(optionValuesSchema).exactOptional(),
 })
 
 const BackupJob = z.strictObject({
@@ -307,9 +307,9 @@ const BackupJob = z.strictObject({
   exclude: z.string().exactOptional(),
   mode: z.string().exactOptional(),
   comment: z.string().exactOptional(),
-  more: values.exactOptional(),
+  more: optionValuesSchema.exactOptional(),
 })
-export type BackupJobDescription = Given<typeof BackupJob>
+export type BackupJobDescription = ReadonlyInferred<typeof BackupJob>
 
 const Replication = z.strictObject({
   id: z.string(),
@@ -319,14 +319,14 @@ const Replication = z.strictObject({
   // The interval in minutes. Other schedules count as 15 minutes.
   schedule: z.string().exactOptional(),
   disable: z.boolean().exactOptional(),
-  fail_count: amount.exactOptional(),
+  fail_count: nonNegativeNumber.exactOptional(),
   error: z.string().exactOptional(),
   /** Seconds since the last success. */
-  lastSyncAge: amount.exactOptional(),
+  lastSyncAge: nonNegativeNumber.exactOptional(),
   /** Seconds since the last attempt. */
-  lastTryAge: amount.exactOptional(),
+  lastTryAge: nonNegativeNumber.exactOptional(),
 })
-export type ReplicationDescription = Given<typeof Replication>
+export type ReplicationDescription = ReadonlyInferred<typeof Replication>
 
 const Task = z.strictObject({
   node: z.string(),
@@ -334,18 +334,18 @@ const Task = z.strictObject({
   id: z.string().exactOptional(),
   user: z.string().exactOptional(),
   /** Seconds since the task began. */
-  age: amount,
+  age: nonNegativeNumber,
   /** The duration in seconds; left out if the task is still running. */
-  duration: amount.exactOptional(),
+  duration: nonNegativeNumber.exactOptional(),
   status: z.string().exactOptional(),
   log: z.array(z.string()).exactOptional(),
   /** Seconds until a running task ends; by default it never does. */
-  remaining: amount.exactOptional(),
+  remaining: nonNegativeNumber.exactOptional(),
   endsAs: z.string().exactOptional(),
   /** Whether the running task holds the guest's lock, as a waiting shutdown does. */
   holdsLock: z.boolean().exactOptional(),
 })
-export type TaskDescription = Given<typeof Task>
+export type TaskDescription = ReadonlyInferred<typeof Task>
 
 /**
  * Background activity in a world:
@@ -356,13 +356,13 @@ export type TaskDescription = Given<typeof Task>
  */
 const Life = z.strictObject({
   kind: z.enum(['backup', 'restart', 'update', 'chore']),
-  every: amount,
-  first: amount.exactOptional(),
+  every: nonNegativeNumber,
+  first: nonNegativeNumber.exactOptional(),
   vmids: z.array(vmid).exactOptional(),
   node: z.string().exactOptional(),
   storage: z.string().exactOptional(),
 })
-export type LifeDescription = Given<typeof Life>
+export type BackgroundActivityDescription = ReadonlyInferred<typeof Life>
 
 export const World = z.strictObject({
   /** Omitted if the nodes are not a cluster, which normally means that there is only one. */
@@ -399,4 +399,4 @@ export const World = z.strictObject({
   /** Tasks that come and go by themselves while the world runs. */
   life: z.array(Life).exactOptional(),
 })
-export type WorldDescription = Given<typeof World>
+export type WorldDescription = ReadonlyInferred<typeof World>

@@ -1,8 +1,8 @@
-import { bootsInside } from '../guests/identity.ts'
-import { hash, noise } from '../sim/random.ts'
+import { simulateGuestBoot } from '../guests/identity.ts'
 import { meanLoad } from '../sim/activity.ts'
+import { hash, noise } from '../sim/random.ts'
 import { Flock } from '../tasks/flock.ts'
-import type { Behaviour, GuestDescription, RunState } from './description.ts'
+import type { GuestPowerBehaviour, GuestDescription, RunState } from './description.ts'
 
 export type ConfigValue = string | number
 export type Config = Record<string, ConfigValue>
@@ -33,7 +33,7 @@ export interface Guest {
   /** The time of the start in milliseconds. */
   startedAt: number
   pid: number
-  behaviour: Behaviour
+  behaviour: GuestPowerBehaviour
   bootTime: number
   agent: 'alive' | 'refuses' | 'dead'
   /** The agent's device exists only if the option was set when the guest started. */
@@ -129,8 +129,8 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     busy: false,
     frozen: false,
   }
-  if (guest.diskUsed > 1) guest.diskUsed = Math.min(1, guest.diskUsed / Math.max(1, maxDisk(guest)))
-  bootsInside(guest)
+  if (guest.diskUsed > 1) guest.diskUsed = Math.min(1, guest.diskUsed / Math.max(1, bootDiskBytes(guest)))
+  simulateGuestBoot(guest)
   return guest
 }
 
@@ -180,7 +180,7 @@ function hexUuid(seed: number): string {
  * A container's raw lines are kept as one value, `lxc`, so that snapshots, clones and backups copy them with the rest.
  * The API sends them as pairs.
  */
-export function withRawPairs(config: Config): Record<string, unknown> {
+export function withRawLxcPairs(config: Config): Record<string, unknown> {
   const { lxc, ...rest } = config
   if (lxc === undefined) return rest
   const lines = String(lxc).split('\n')
@@ -217,13 +217,13 @@ export const isBooted = (guest: Guest, now: number, speed: number): boolean =>
 const units: Record<string, number> = { K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 }
 
 /** Parses a size such as `32G` into bytes. */
-export function bytesOf(size: string): number {
+export function parsePveSize(size: string): number {
   const [, number, unit] = /^(\d+(?:\.\d+)?)([KMGT]?)$/.exec(size) ?? []
   return number === undefined ? 0 : Math.round(Number(number) * (units[unit ?? ''] ?? 1))
 }
 
 /** Formats bytes as PVE does, such as `32G`, with the largest unit that divides evenly. */
-export function sizeText(bytes: number): string {
+export function formatPveSize(bytes: number): string {
   const unit = ['T', 'G', 'M', 'K'].find((one) => bytes >= (units[one] ?? 1) && bytes % (units[one] ?? 1) === 0)
   return unit === undefined ? String(bytes) : `${bytes / (units[unit] ?? 1)}${unit}`
 }
@@ -247,7 +247,7 @@ export function parseDrive(key: string, value: ConfigValue): Drive {
     key,
     volid,
     storage: volid.includes(':') ? volid.split(':')[0] : undefined,
-    size: bytesOf(size),
+    size: parsePveSize(size),
     cdrom: rest.includes('media=cdrom'),
     options: rest.join(','),
   }
@@ -268,7 +268,7 @@ export const allocatedDrives = ({ config, pending }: Guest): Drive[] => {
   return [...present, ...drivesOf(pending).filter(({ volid }) => !present.some((one) => one.volid === volid))]
 }
 
-export function maxDisk(guest: Guest): number {
+export function bootDiskBytes(guest: Guest): number {
   const drives = drivesOf(guest.config).filter(
     (drive) => !drive.cdrom && !/^(?:unused|efidisk|tpmstate)/.test(drive.key),
   )

@@ -39,16 +39,16 @@ export function liveInterfaces(node: Node): Interface[] {
 /**
  * The interfaces that the API shows: those in interfaces.new if it exists (pve-common: src/PVE/INotify.pm, read_file).
  */
-export const shownInterfaces = (node: Node): Interface[] =>
+export const interfacesShownByApi = (node: Node): Interface[] =>
   node.stagedNetwork.length > 0 ? node.stagedNetwork : liveInterfaces(node)
 
-export const listIn = (value: Interface[string] | undefined): string[] =>
+export const splitInterfaceList = (value: Interface[string] | undefined): string[] =>
   String(value ?? '')
     .split(/[,;\s]+/)
     .filter((one) => one !== '' && one !== 'none')
 
 export const portKeys = ['bridge_ports', 'ovs_ports', 'slaves', 'ovs_bonds'] as const
-export const portsOf = (row: Interface): string[] => portKeys.flatMap((key) => listIn(row[key]))
+export const portsOf = (row: Interface): string[] => portKeys.flatMap((key) => splitInterfaceList(row[key]))
 
 /**
  * The position in the file: network cards first, then bonds, bridges and VLANs (pve-common:
@@ -62,7 +62,7 @@ function placeOf(row: Interface, rows: readonly Interface[]): number {
 }
 
 /** Sorts interfaces as in the file. A new network card is not in the file, so it has no `priority`. */
-export function inFileOrder(rows: readonly Interface[]): Interface[] {
+export function sortInFileOrder(rows: readonly Interface[]): Interface[] {
   const at = new Map(rows.map((row) => [row, placeOf(row, rows)]))
   return rows.toSorted((a, b) => (at.get(a) ?? 0) - (at.get(b) ?? 0) || (String(a.iface) < String(b.iface) ? -1 : 1))
 }
@@ -94,7 +94,7 @@ function stanza(row: Interface): string[] {
   const options =
     type === 'bridge'
       ? [
-          `\tbridge-ports ${listIn(row.bridge_ports).join(' ') || 'none'}`,
+          `\tbridge-ports ${splitInterfaceList(row.bridge_ports).join(' ') || 'none'}`,
           '\tbridge-stp off',
           '\tbridge-fd 0',
           ...(row.bridge_vlan_aware === undefined
@@ -123,12 +123,12 @@ function stanza(row: Interface): string[] {
 }
 
 /** Renders the interfaces file. PVE begins it with a notice, which the installer does not. */
-export const fileText = (rows: readonly Interface[], byPve: boolean): string[] => [
+export const renderInterfacesFile = (rows: readonly Interface[], byPve: boolean): string[] => [
   ...(byPve ? notice.split('\n') : []),
   'auto lo',
   'iface lo inet loopback',
   '',
-  ...inFileOrder(rows).flatMap(stanza),
+  ...sortInFileOrder(rows).flatMap(stanza),
 ]
 
 const around = 3
@@ -186,7 +186,7 @@ function compare(a: readonly string[], b: readonly string[]): Line[] {
 }
 
 /** The physical network cards under the interface that has the node's own address. */
-export function cardsToNode(node: Node): string[] {
+export function managementNetworkCards(node: Node): string[] {
   const rows = liveInterfaces(node)
   const below = (name: string, above: readonly string[]): string[] => {
     const row = rows.find(({ iface }) => iface === name)

@@ -1,16 +1,20 @@
-import { backupBody } from '../guests/backup.ts'
-import { shutDownContainer, shutDownMachine } from '../guests/power.ts'
+import { runBackupTask } from '../guests/backup.ts'
 import { takeFlock } from '../guests/files.ts'
-import { start } from '../guests/start.ts'
+import { shutDownContainer, shutDownVm } from '../guests/power.ts'
+import { startGuest } from '../guests/start.ts'
 import { noise } from '../sim/random.ts'
-import type { Worker } from '../tasks/task.ts'
-import type { LifeDescription, WorldDescription } from './description.ts'
+import type { TaskWorker } from '../tasks/task.ts'
+import type { BackgroundActivityDescription, WorldDescription } from './description.ts'
 import { isRunning, lockOf } from './guest.ts'
 import { isUp, type Node } from './node.ts'
 import type { World } from './world.ts'
 
 /** The default background activity of a world: guests are backed up in turn, and nodes check for updates. */
-export function usualLife({ nodes, storages = [], guests = [] }: WorldDescription): LifeDescription[] {
+export function defaultBackgroundActivity({
+  nodes,
+  storages = [],
+  guests = [],
+}: WorldDescription): BackgroundActivityDescription[] {
   const minute = 60
   const backups = storages.find(({ content, disabled }) => disabled !== true && content.split(',').includes('backup'))
   const vmids = guests.filter(({ run = 'running' }) => run === 'running').map(({ vmid }) => vmid)
@@ -28,14 +32,14 @@ export function usualLife({ nodes, storages = [], guests = [] }: WorldDescriptio
 }
 
 /** Starts the background tasks that any cluster in use has. */
-export function startLife(world: World, life: readonly LifeDescription[]): void {
+export function startBackgroundActivity(world: World, life: readonly BackgroundActivityDescription[]): void {
   for (const one of life) {
     let turn = 0
     world.scheduler.every(one.every, () => happen(world, one, (turn += 1)), one.first ?? one.every)
   }
 }
 
-function happen(world: World, life: LifeDescription, turn: number): void {
+function happen(world: World, life: BackgroundActivityDescription, turn: number): void {
   const vmids = life.vmids ?? []
   const guest = world.guests.get(vmids[turn % Math.max(1, vmids.length)] ?? 0)
   const node = world.nodes.get(life.node ?? guest?.node ?? '')
@@ -62,7 +66,7 @@ function happen(world: World, life: LifeDescription, turn: number): void {
       authid: 'root@pam',
       interruptText: 'interrupted by signal',
     }
-    world.tasks.start(request, (worker) => backupBody(world, node, worker, wish))
+    world.tasks.start(request, (worker) => runBackupTask(world, node, worker, wish))
   } else if (isRunning(guest)) restart(world, node, guest.vmid)
 }
 
@@ -74,9 +78,9 @@ function restart(world: World, node: Node, vmid: number): void {
     { node: node.name, type: lxc ? 'vzreboot' : 'qmreboot', id: String(vmid), authid: 'lena@pve' },
     async (worker) => {
       await takeFlock(worker, guest)
-      await (lxc ? shutDownContainer : shutDownMachine)(world, guest, worker, { seconds: 60, force: true })
+      await (lxc ? shutDownContainer : shutDownVm)(world, guest, worker, { seconds: 60, force: true })
       worker.unlock(guest.flock)
-      await start(world, guest, worker)
+      await startGuest(world, guest, worker)
     },
   )
 }
@@ -98,7 +102,7 @@ function chore(world: World, node: Node, turn: number, vmid: number): void {
   world.tasks.start(request, (worker) => downloadBody(worker, name, seconds))
 }
 
-async function downloadBody(worker: Worker, name: string, seconds: number): Promise<void> {
+async function downloadBody(worker: TaskWorker, name: string, seconds: number): Promise<void> {
   const url = `https://cloud.debian.org/images/cloud/trixie/latest/${name}`
   worker.log(`downloading ${url} to /mnt/pve/nas/import/${name}`)
   worker.log('HTTP request sent, awaiting response... 200 OK')

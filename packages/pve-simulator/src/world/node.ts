@@ -1,7 +1,7 @@
-import { hash, noise } from '../sim/random.ts'
 import { meanLoad } from '../sim/activity.ts'
+import { hash, noise } from '../sim/random.ts'
 import type { TaskRow } from '../tasks/store.ts'
-import { sourcesOf } from './apt-sources.ts'
+import { aptSourceFilesOf } from './apt-sources.ts'
 import type { NodeDescription, PackageDescription, PveVersion, VnetDescription } from './description.ts'
 
 /** An interface as `/nodes/{node}/network` lists it, without its up state. */
@@ -9,7 +9,7 @@ export type Interface = Record<string, string | number | (string | null)[]>
 
 type ServiceState = 'running' | 'dead' | 'failed'
 
-export interface GuestFigures {
+export interface GuestMetrics {
   readonly status: string
   readonly uptime: number
   readonly cpu: number
@@ -22,7 +22,7 @@ export interface GuestFigures {
   readonly diskwrite: number
 }
 
-export interface StorageFigures {
+export interface StorageMetrics {
   readonly used: number
   readonly total: number
   readonly active: boolean
@@ -36,11 +36,11 @@ interface NodeFigures {
 }
 
 /** The last data that a node's pvestatd sent to the others. It is replaced, never changed. */
-export interface Published {
+export interface PublishedMetrics {
   readonly at: number
   readonly node: NodeFigures
-  readonly guests: ReadonlyMap<number, GuestFigures>
-  readonly storages: ReadonlyMap<string, StorageFigures>
+  readonly guests: ReadonlyMap<number, GuestMetrics>
+  readonly storages: ReadonlyMap<string, StorageMetrics>
   /** pvestatd asks the storages last, and a hanging storage blocks it there. */
   readonly storagesAt: number
 }
@@ -76,7 +76,7 @@ export interface Node {
   lostAt: number
   readonly services: Map<string, ServiceState>
   /** The data that this node has received, by node. */
-  readonly heard: Map<string, Published>
+  readonly heard: Map<string, PublishedMetrics>
   readonly heardTasks: Map<string, readonly TaskRow[]>
   /** Corosync's members in this node's view. */
   members: Set<string>
@@ -185,14 +185,14 @@ export const serviceNames = [
 
 const gib = 1024 ** 3
 
-export interface NodePlace {
+export interface NodePlacement {
   readonly index: number
   readonly clustered: boolean
   readonly now: number
   readonly pve: PveVersion
 }
 
-export function makeNode(given: NodeDescription, place: NodePlace): Node {
+export function makeNode(given: NodeDescription, place: NodePlacement): Node {
   const seed = hash(`node ${given.name}`)
   const member = place.clustered && (given.member ?? true)
   const off = given.offFor !== undefined
@@ -252,7 +252,7 @@ export function makeNode(given: NodeDescription, place: NodePlace): Node {
     root: given.root ?? 96 * gib,
     rootUsed: given.rootUsed ?? 22 * gib,
     load: meanLoad(given.cpu, seed, place.now) ?? given.load ?? 0.04 + noise(seed, 2) * 0.06,
-    sources: sourcesOf(given.repositories, place.pve),
+    sources: aptSourceFilesOf(given.repositories, place.pve),
     updates: given.updates ?? [],
     installed: new Map(),
     upgrade: undefined,
@@ -271,18 +271,19 @@ function usual(name: string, clustered: boolean): ServiceState {
 
 export const isUp = (node: Node): boolean => node.power === 'on' && !node.hung
 
-export const runs = (node: Node, service: string): boolean => isUp(node) && node.services.get(service) === 'running'
+export const isServiceRunning = (node: Node, service: string): boolean =>
+  isUp(node) && node.services.get(service) === 'running'
 
 /**
  * Whether the cluster file systems of both nodes are connected. Without pmxcfs a node is shown as offline, although its
  * vote counts.
  */
-export const isSeen = (viewer: Node, node: Node): boolean =>
-  viewer.members.has(node.name) && (node.power !== 'on' || node.hung || runs(node, 'pve-cluster'))
+export const isNodeVisibleTo = (viewer: Node, node: Node): boolean =>
+  viewer.members.has(node.name) && (node.power !== 'on' || node.hung || isServiceRunning(node, 'pve-cluster'))
 
 /** x86-64-v3, like most CPUs of the last ten years. */
 const modern =
   'fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pge mca cmov pat pse36 clflush mmx fxsr sse sse2 vmx pni ssse3 fma cx16 sse4_1 sse4_2 movbe popcnt aes xsave avx f16c lahf_lm abm bmi1 avx2 bmi2'
 
-export const flagsOf = ({ description }: Node): string => description.cpuFlags ?? modern
-export const hasKvm = (node: Node): boolean => /\b(?:vmx|svm)\b/.test(flagsOf(node))
+export const cpuFlagsOf = ({ description }: Node): string => description.cpuFlags ?? modern
+export const hasKvm = (node: Node): boolean => /\b(?:vmx|svm)\b/.test(cpuFlagsOf(node))

@@ -58,26 +58,26 @@ export function makeStorage(given: StorageDescription, now: number): Storage {
 
 export const isOnNode = (storage: Storage, node: string): boolean => storage.nodes?.includes(node) ?? true
 
-export const sizeOn = (storage: Storage, node: string): number => storage.totalOn.get(node) ?? storage.total
+export const totalBytesOn = (storage: Storage, node: string): number => storage.totalOn.get(node) ?? storage.total
 
-export const usedOn = (storage: Storage, node: string): number =>
+export const usedBytesOn = (storage: Storage, node: string): number =>
   storage.used.get(storage.shared ? '' : node) ?? storage.used.get('') ?? 0
 
 /**
  * The bytes available on a storage. A directory's file system reserves 5 % of its blocks for root (`mkfs.ext4`), so
  * less is available than is free.
  */
-export const availOn = (storage: Storage, node: string): number =>
+export const availableBytesOn = (storage: Storage, node: string): number =>
   Math.max(
     0,
-    sizeOn(storage, node) -
-      usedOn(storage, node) -
-      (storage.type === 'dir' ? Math.floor(sizeOn(storage, node) / 20) : 0),
+    totalBytesOn(storage, node) -
+      usedBytesOn(storage, node) -
+      (storage.type === 'dir' ? Math.floor(totalBytesOn(storage, node) / 20) : 0),
   )
 
-export function addUsed(storage: Storage, node: string, bytes: number): void {
+export function addUsedBytes(storage: Storage, node: string, bytes: number): void {
   const key = storage.shared ? '' : node
-  storage.used.set(key, Math.min(sizeOn(storage, node), Math.max(0, usedOn(storage, node) + bytes)))
+  storage.used.set(key, Math.min(totalBytesOn(storage, node), Math.max(0, usedBytesOn(storage, node) + bytes)))
 }
 
 export const volumesOn = (storage: Storage, node: string): Volume[] =>

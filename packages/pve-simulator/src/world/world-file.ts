@@ -4,10 +4,17 @@ import { z } from 'zod'
 import { UsageError } from '../usage-error.ts'
 import { World, type PveVersion, type WorldDescription } from './description.ts'
 import { pveVersions } from './pve-versions.ts'
-import { fromIssue, harmless, quoted, sayProblem, wrongReferences, type Problem } from './world-problems.ts'
+import {
+  errorFromSchemaIssue,
+  stripControlCharacters,
+  quoted,
+  formatWorldFileError,
+  findBrokenReferences,
+  type WorldFileError,
+} from './world-problems.ts'
 
 /** A world loaded from a file. It can be chosen by name, like a built-in scenario. */
-export interface GivenWorld {
+export interface LoadedWorld {
   readonly name: string
   readonly pve: PveVersion
   readonly description: WorldDescription
@@ -35,10 +42,10 @@ const Envelope = z.strictObject({
 export function readWorldFile(
   path: string,
   { pve, taken = [], warn }: { pve?: PveVersion | undefined; taken?: readonly string[]; warn: (text: string) => void },
-): GivenWorld {
+): LoadedWorld {
   const file = quoted(path)
   const whole = parse(readText(path), file)
-  const tell = (problem: Problem) => warn(`${file}: ${sayProblem(problem)}`)
+  const tell = (problem: WorldFileError) => warn(`${file}: ${formatWorldFileError(problem)}`)
   const envelope = check(Envelope, whole, file, tell)
   const [major] = envelope.version.split('.')
   if (Number(major) !== format.major)
@@ -57,9 +64,9 @@ export function readWorldFile(
 }
 
 /** Validates a world, and throws a UsageError that lists all errors. */
-export function checkWorld(world: unknown, file: string, tell: (problem: Problem) => void): WorldDescription {
+export function checkWorld(world: unknown, file: string, tell: (problem: WorldFileError) => void): WorldDescription {
   const description = check(World, world, file, tell)
-  complain(file, wrongReferences(description))
+  complain(file, findBrokenReferences(description))
   return description
 }
 
@@ -80,7 +87,7 @@ function parse(text: string, file: string): unknown {
     return JSON.parse(text)
   } catch (error) {
     // The parser's error gives the location by line or content.
-    const why = error instanceof Error ? harmless(error.message) : ''
+    const why = error instanceof Error ? stripControlCharacters(error.message) : ''
     throw new UsageError(`${file} is not valid JSON: ${why}`)
   }
 }
@@ -90,7 +97,7 @@ function check<Schema extends z.ZodType>(
   schema: Schema,
   value: unknown,
   file: string,
-  tell: (problem: Problem) => void,
+  tell: (problem: WorldFileError) => void,
 ): z.infer<Schema> {
   const first = schema.safeParse(value)
   if (first.success) return first.data
@@ -105,7 +112,7 @@ function check<Schema extends z.ZodType>(
   if (second.success) return second.data
   throw complaint(
     file,
-    second.error.issues.map((issue) => fromIssue(issue, value)),
+    second.error.issues.map((issue) => errorFromSchemaIssue(issue, value)),
   )
 }
 
@@ -115,15 +122,15 @@ function remove(whole: unknown, path: readonly PropertyKey[]): void {
   if (typeof at === 'object' && at !== null) Reflect.deleteProperty(at, path.at(-1) ?? '')
 }
 
-function complain(file: string, problems: readonly Problem[]): void {
+function complain(file: string, problems: readonly WorldFileError[]): void {
   if (problems.length > 0) throw complaint(file, problems)
 }
 
 const shown = 20
 
-function complaint(file: string, problems: readonly Problem[]): UsageError {
+function complaint(file: string, problems: readonly WorldFileError[]): UsageError {
   const more = problems.length - shown
-  const lines = problems.slice(0, shown).map((problem) => `  ${sayProblem(problem)}`)
+  const lines = problems.slice(0, shown).map((problem) => `  ${formatWorldFileError(problem)}`)
   return new UsageError([`${file} cannot be loaded:`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join('\n'))
 }
 

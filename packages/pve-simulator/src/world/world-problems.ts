@@ -3,12 +3,13 @@ import type { WorldDescription } from './description.ts'
 import { drivesOf } from './guest.ts'
 
 /** An error in a world file and its location, such as `guests[3].node`. */
-export interface Problem {
+export interface WorldFileError {
   readonly path: readonly PropertyKey[]
   readonly text: string
 }
 
-export const sayProblem = ({ path, text }: Problem): string => (path.length === 0 ? text : `${placeOf(path)}: ${text}`)
+export const formatWorldFileError = ({ path, text }: WorldFileError): string =>
+  path.length === 0 ? text : `${placeOf(path)}: ${text}`
 
 const placeOf = (path: readonly PropertyKey[]): string =>
   path
@@ -21,13 +22,13 @@ const placeOf = (path: readonly PropertyKey[]): string =>
     .join('')
 
 /** Removes control characters from a file's text before it is printed. */
-export const harmless = (text: string): string =>
+export const stripControlCharacters = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '?')
 
 export function quoted(value: unknown): string {
   if (Array.isArray(value)) return 'a list'
   if (typeof value === 'object' && value !== null) return 'an object'
-  const line = harmless(JSON.stringify(value) ?? 'nothing')
+  const line = stripControlCharacters(JSON.stringify(value) ?? 'nothing')
   return line.length > 80 ? `${line.slice(0, 78)}…"` : line
 }
 
@@ -44,7 +45,7 @@ const expectations: Readonly<Record<string, string>> = {
 type Issue = z.core.$ZodIssue
 
 /** Explains a schema's error to the author of the file. */
-export function fromIssue(issue: Issue, whole: unknown): Problem {
+export function errorFromSchemaIssue(issue: Issue, whole: unknown): WorldFileError {
   const { path } = issue
   const value = valueAt(whole, path)
   if (value === undefined) return { path, text: 'is missing' }
@@ -78,8 +79,8 @@ function valueAt(whole: unknown, path: readonly PropertyKey[]): unknown {
 }
 
 /** Finds references to missing objects, and duplicates. */
-export function wrongReferences(world: WorldDescription): Problem[] {
-  const found: Problem[] = []
+export function findBrokenReferences(world: WorldDescription): WorldFileError[] {
+  const found: WorldFileError[] = []
   const { nodes, guests = [], storages = [], jobs = [], replications = [], tasks = [], life = [] } = world
   const here = new Set<unknown>(nodes.map(({ name }) => name))
   const known = {
@@ -136,7 +137,7 @@ export function wrongReferences(world: WorldDescription): Problem[] {
   return found
 }
 
-function twice<Row>(list: string, key: keyof Row & string, rows: readonly Row[]): Problem[] {
+function twice<Row>(list: string, key: keyof Row & string, rows: readonly Row[]): WorldFileError[] {
   const first = new Map<unknown, number>()
   return rows.flatMap((row, index) => {
     const value = row[key]

@@ -1,10 +1,10 @@
 import { Permissions } from '../access/permissions.ts'
 import { AccessStore } from '../access/store.ts'
 import type { Matcher, Webhook } from '../notifications/matcher.ts'
-import { failure } from '../protocol/errors.ts'
+import { serverError } from '../protocol/errors.ts'
 import { Scheduler } from '../sim/scheduler.ts'
 import { TaskStore } from '../tasks/store.ts'
-import type { VendorTrouble } from '../vendors/troubles.ts'
+import type { VendorFault } from '../vendors/troubles.ts'
 import type { Ceph } from './ceph.ts'
 import type {
   BackupJobDescription,
@@ -14,7 +14,7 @@ import type {
   VnetDescription,
 } from './description.ts'
 import { isRunning, type Guest } from './guest.ts'
-import { isUp, runs, type Node } from './node.ts'
+import { isUp, isServiceRunning, type Node } from './node.ts'
 import type { Storage } from './storage.ts'
 
 interface Qdevice {
@@ -114,7 +114,7 @@ export class World {
   /** Undefined if Ceph is installed on no node. */
   cephCluster: Ceph | undefined
   /** Simulated faults at distributions' hosts, keyed by a substring of the URL. */
-  readonly vendorTroubles = new Map<string, VendorTrouble>()
+  readonly vendorTroubles = new Map<string, VendorFault>()
   /** Images with a new build under the same name. */
   readonly published = new Set<string>()
   /** Increases with each change in the cluster file system. Caches use it for invalidation. */
@@ -162,7 +162,7 @@ export class World {
 
   node(name: string): Node {
     const node = this.nodes.get(name)
-    if (!node) throw failure(`no such cluster node '${name}'`)
+    if (!node) throw serverError(`no such cluster node '${name}'`)
     return node
   }
 
@@ -171,14 +171,14 @@ export class World {
     const guest = this.guests.get(vmid)
     if (guest?.node !== node || guest.type !== type) {
       const folder = type === 'qemu' ? 'qemu-server' : 'lxc'
-      throw failure(`Configuration file 'nodes/${node}/${folder}/${vmid}.conf' does not exist`)
+      throw serverError(`Configuration file 'nodes/${node}/${folder}/${vmid}.conf' does not exist`)
     }
     return guest
   }
 
   storage(id: string): Storage {
     const storage = this.storages.get(id)
-    if (!storage) throw failure(`storage '${id}' does not exist`)
+    if (!storage) throw serverError(`storage '${id}' does not exist`)
     return storage
   }
 
@@ -210,12 +210,14 @@ export class World {
   /** Whether one node's broadcasts reach the other. */
   hears(a: Node, b: Node): boolean {
     if (a === b) return isUp(a)
-    return this.linked(a, b) && a.member && b.member && runs(a, 'corosync') && runs(b, 'corosync')
+    return (
+      this.linked(a, b) && a.member && b.member && isServiceRunning(a, 'corosync') && isServiceRunning(b, 'corosync')
+    )
   }
 
   /** Whether this node can write to /etc/pve. */
   isWritable(node: Node): boolean {
-    return node.quorate && runs(node, 'pve-cluster')
+    return node.quorate && isServiceRunning(node, 'pve-cluster')
   }
 
   haManaged(guest: Guest): HaService | undefined {

@@ -2,14 +2,14 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { byName, chosen } from '../form/suggest.ts'
-import { leftOutChecks, leftOutIn, type LeftOutDisks } from '../guest/backup/excluded-volumes.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { refinementError } from '../form/form.ts'
+import { compareNames, fieldValueOf } from '../form/suggest.ts'
+import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { BackupJobNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { call } from '../template/calls.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
 
 const Input = z
@@ -24,7 +24,7 @@ const Input = z
     guests: guests({
       label: 'job.some',
       max: 500,
-      shown: (about) => chosen(about, 'which') === 'some',
+      shown: (about) => fieldValueOf(about, 'which') === 'some',
       fits: ({ template }) => !template,
     }).optional(),
     storage: storage({
@@ -33,7 +33,8 @@ const Input = z
       suggest: ({ storages }) =>
         storages
           .filter(({ content, state }) => state === 'available' && content.includes('backup'))
-          .toSorted((a, b) => Number(b.shared) - Number(a.shared) || byName(a.storage, b.storage))[0]?.storage ?? null,
+          .toSorted((a, b) => Number(b.shared) - Number(a.shared) || compareNames(a.storage, b.storage))[0]?.storage ??
+        null,
     }),
     days: choice(
       [
@@ -54,7 +55,10 @@ const Input = z
     weekly: number({ label: 'job.keep-weekly', min: 0, max: 104 }).default(4),
     monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, rare: true }).default(0),
   })
-  .refine(({ which, guests: some }) => which === 'all' || some !== undefined, wrong(say('rule.choose'), 'guests'))
+  .refine(
+    ({ which, guests: some }) => which === 'all' || some !== undefined,
+    refinementError(say('rule.choose'), 'guests'),
+  )
 type Input = z.infer<typeof Input>
 type Readings = {
   quorate: boolean | null
@@ -65,7 +69,7 @@ type Readings = {
   without: readonly string[]
   same: string | null
   /** Guests whose backups will lack disks. */
-  partial: readonly (LeftOutDisks & { vmid: number })[]
+  partial: readonly (ExcludedDisks & { vmid: number })[]
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
@@ -92,7 +96,7 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       partial: partialOf(input, pve),
     }
   },
-  stored: withDefaults(2, { partial: [] }),
+  stored: upgradeWithDefaults(2, { partial: [] }),
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: checksOf,
   steps(input, { id }) {
@@ -105,12 +109,12 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       {
         id: 'create',
         title: say('job.step', { storage: input.storage }),
-        act: call('POST', path`/cluster/backup`, { node: null, parameters: { id, ...settingsOf(input) } }),
+        act: pveshAct('POST', path`/cluster/backup`, { node: null, parameters: { id, ...settingsOf(input) } }),
         isAlreadyDone: isMade,
         verify: async (pve) => ((await isMade(pve)) ? null : say('job.missing')),
         undo: {
           says: say('job.undo'),
-          act: () => call('DELETE', path`/cluster/backup/${id}`, { node: null }),
+          act: () => pveshAct('DELETE', path`/cluster/backup/${id}`, { node: null }),
           verify: async (pve) => ((await found(pve)) ? say('job.still') : null),
           overwrites: {
             now: async (pve) => ({ ...(await found(pve))?.settings }),
@@ -176,8 +180,8 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
   return pve.safety
     .knownConfigs()
     .filter(({ vmid }) => which === 'all' || some.includes(vmid))
-    .map(({ vmid, kind, values }) => ({ vmid, ...leftOutIn({ kind }, values) }))
-    .filter((one) => leftOutChecks(one).length > 0)
+    .map(({ vmid, kind, values }) => ({ vmid, ...excludedDisksIn({ kind }, values) }))
+    .filter((one) => excludedDiskChecks(one).length > 0)
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
@@ -187,7 +191,7 @@ const mostNamed = 30
 function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
   const { content, without, same, partial } = readings
   return [
-    quorum(readings),
+    quorateCheck(readings),
     content?.includes('backup')
       ? ok('storage', say('job.storage-ok', { storage: name }))
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),
@@ -197,7 +201,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
     ...(same === null ? [] : [warn('same', say('job.same', { id: same }))]),
     ...partial
       .slice(0, mostNamed)
-      .flatMap((one) => leftOutChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),
+      .flatMap((one) => excludedDiskChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),
     ...(partial.length > mostNamed ? [warn('partial', say('job.more-partial', { count: partial.length }))] : []),
   ]
 }

@@ -9,7 +9,7 @@ export type PackageChange = {
 }
 
 /** Parses `packages-preview`. `packages-upgrade` needs the digest, which is null if the output is incomplete. */
-export function packagesIn(output: string): { changes: PackageChange[]; digest: string | null } {
+export function parsePackagePreview(output: string): { changes: PackageChange[]; digest: string | null } {
   const changes = output.split('\n').flatMap((line) => {
     // `Inst pve-manager [9.0.3] (9.0.6 Proxmox:13/stable [all])`, `Remv old-lib [1.0]` (apt: cmdline/apt-get.cc, simulation)
     const [, does, name, from, to] = /^(Inst|Remv) (\S+)(?: \[([^\]]+)\])?(?: \((\S+))?/.exec(line) ?? []
@@ -32,7 +32,7 @@ export type UpgradeState = {
 }
 
 /** Parses `packages-state`; null if the output is not valid. */
-export function upgradeIn(output: string): UpgradeState | null {
+export function parseUpgradeState(output: string): UpgradeState | null {
   const [first = '', reboot = '', digest = '', ...log] = output.trimEnd().split('\n')
   const [, state, status] = /^state (none|running|ended|cut-off)(?: (\d+))?$/.exec(first) ?? []
   if (state !== 'none' && state !== 'running' && state !== 'ended' && state !== 'cut-off') return null
@@ -54,7 +54,7 @@ export type Temperature = {
 }
 
 /** Parses `temperatures`: lines such as `/sys/class/hwmon/hwmon0/temp1_input:45000`. */
-export function temperaturesIn(output: string): Temperature[] {
+export function parseTemperatures(output: string): Temperature[] {
   const values = new Map(
     output.split('\n').flatMap((line): [string, string][] => {
       const [, file, value] = /\/(hwmon\d+\/(?:name|temp\d+_(?:input|label))):(.*)$/.exec(line) ?? []
@@ -72,7 +72,7 @@ export function temperaturesIn(output: string): Temperature[] {
 }
 
 /** The state of the timer on a node that rolls back a network change unless the user confirms it. */
-export type HeldNetwork = {
+export type NetworkRollbackState = {
   /** `waiting`: the timer runs. `returned`: it has restored the former files. `kept`: the user confirmed in time. */
   state: 'none' | 'waiting' | 'returning' | 'returned' | 'kept'
   /** SHA-256 of the former file; null if there is none. */
@@ -86,7 +86,7 @@ export type HeldNetwork = {
 }
 
 /** Parses `interfaces-held`; null if the output is not valid. */
-export function heldNetworkIn(output: string): HeldNetwork | null {
+export function parseNetworkRollbackState(output: string): NetworkRollbackState | null {
   const [, state, digest = null, number] =
     /^state (none|waiting|returning|returned|kept)(?: ([0-9a-f]{64}))?(?: (\d+))?$/m.exec(output) ?? []
   const file = /^file ([0-9a-f]{64})$/m.exec(output)?.[1]
@@ -106,7 +106,7 @@ const pathTypes = ['directory', 'device', 'other', 'missing'] as const
 export type PathType = (typeof pathTypes)[number]
 
 /** Parses `path-types`. The list ends before the first path that did not answer, such as a mount that hangs. */
-export function pathTypesIn(output: string): PathType[] {
+export function parsePathTypes(output: string): PathType[] {
   const found = output.split('\n').map((line) => pathTypes.find((type) => type === line))
   return found.slice(0, [...found, undefined].indexOf(undefined)).filter((type) => type !== undefined)
 }

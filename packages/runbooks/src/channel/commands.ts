@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { shellLine } from '../shell-words.ts'
-import { later } from '../text.ts'
+import { outputOrValue } from '../text.ts'
 import { pveServices } from './services.ts'
-import { aptText, corosyncText, interfacesText, snippetText } from './texts.ts'
+import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './texts.ts'
 
 export type PveService = (typeof pveServices)[number]
 
@@ -17,7 +17,7 @@ const Address = z.union([z.ipv4(), z.ipv6()])
 const Digest = z.string().regex(/^[0-9a-f]{64}$/)
 /** A file's digest, or `none` if the file does not exist yet. */
 const DigestOrNone = z.union([Digest, z.literal('none')])
-const CorosyncText = z.string().refine(corosyncText, 'holds a line that has no place in corosync.conf here')
+const CorosyncText = z.string().refine(isSafeCorosyncText, 'holds a line that has no place in corosync.conf here')
 /** A storage id as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */
 const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
 /** Only Steward's own snippets are ever written, replaced or removed. */
@@ -56,7 +56,7 @@ const Command = z.discriminatedUnion('name', [
    */
   z.object({ name: z.literal('guest-config-move'), kind: Kind, vmid: Vmid, from: NodeName, to: NodeName }),
   /**
-   * The type of each path in `content`, one per line, for `pathTypesIn`. PVE's API cannot tell whether a path exists.
+   * The type of each path in `content`, one per line, for `parsePathTypes`. PVE's API cannot tell whether a path exists.
    */
   z.object({ name: z.literal('path-types'), content: PathList }),
   /** Lists one `dataset@snapshot` per line, the oldest first. PVE's API lists only its own snapshots. */
@@ -117,7 +117,7 @@ const Command = z.discriminatedUnion('name', [
   z.object({
     name: z.literal('interfaces-append'),
     digest: Digest,
-    content: z.string().refine(interfacesText, 'holds a line that has no place in /etc/network/interfaces here'),
+    content: z.string().refine(isSafeInterfacesText, 'holds a line that has no place in /etc/network/interfaces here'),
   }),
   /**
    * Saves the network's configuration files and starts a timer on the node that restores them, unless `interfaces-keep`
@@ -129,7 +129,7 @@ const Command = z.discriminatedUnion('name', [
   z.object({ name: z.literal('interfaces-keep'), digest: Digest }),
   /** Restores the former network files at once, as the rollback timer would. */
   z.object({ name: z.literal('interfaces-return'), digest: Digest }),
-  /** The state of the network's rollback timer and the digest of the current file, for `heldNetworkIn`. */
+  /** The state of the network's rollback timer and the digest of the current file, for `parseNetworkRollbackState`. */
   z.object({ name: z.literal('interfaces-held') }),
   /** Fingerprint of the node's own SSH key. */
   z.object({ name: z.literal('host-key'), type: z.enum(['ed25519', 'rsa', 'ecdsa']) }),
@@ -142,15 +142,18 @@ const Command = z.discriminatedUnion('name', [
   z.object({ name: z.literal('apt-sources-read'), file: AptFile }),
   z
     .object({ name: z.literal('apt-sources-replace'), file: AptFile, digest: DigestOrNone, content: z.string() })
-    .refine(({ file, content }) => aptText(file, content), 'holds a line that has no place in a list of sources here'),
-  /** Refreshes the package lists and prints what an upgrade would do, for `packagesIn`. */
+    .refine(
+      ({ file, content }) => isSafeAptSources(file, content),
+      'holds a line that has no place in a list of sources here',
+    ),
+  /** Refreshes the package lists and prints what an upgrade would do, for `parsePackagePreview`. */
   z.object({ name: z.literal('packages-preview') }),
   /**
    * Carries out exactly the upgrade with this digest, or nothing. It continues on the node without a connection;
    * `packages-state` reports the progress. Changed configuration files are kept. Refused if it would remove proxmox-ve.
    */
-  z.object({ name: z.literal('packages-upgrade'), digest: later('digest', Digest) }),
-  /** The state of the last upgrade that Steward has started, for `upgradeIn`. */
+  z.object({ name: z.literal('packages-upgrade'), digest: outputOrValue('digest', Digest) }),
+  /** The state of the last upgrade that Steward has started, for `parseUpgradeState`. */
   z.object({ name: z.literal('packages-state') }),
   z.object({ name: z.literal('snippet-read'), storage: StorageId, file: SnippetName }),
   /** A cloud-init snippet, which PVE's API cannot write (pve-storage: src/PVE/API2/Storage/Status.pm, upload). */
@@ -159,10 +162,10 @@ const Command = z.discriminatedUnion('name', [
     storage: StorageId,
     file: SnippetName,
     digest: DigestOrNone,
-    content: z.string().refine(snippetText, 'is no text for cloud-init'),
+    content: z.string().refine(isSafeSnippet, 'is no text for cloud-init'),
   }),
   z.object({ name: z.literal('snippet-remove'), storage: StorageId, file: SnippetName, digest: Digest }),
-  /** All sensors that the kernel knows, for `temperaturesIn`. */
+  /** All sensors that the kernel knows, for `parseTemperatures`. */
   z.object({ name: z.literal('temperatures') }),
   /** The digest of the dispatcher on the node, to compare it with the one of this release. */
   z.object({ name: z.literal('dispatcher-digest') }),
@@ -187,7 +190,7 @@ const lockFileOf = (kind: 'qemu' | 'lxc', vmid: number): string =>
  * The arguments that the dispatcher script on the node reads. By default they are also the command for a root shell.
  * Throws on an invalid argument, which would be a bug: all arguments come from a run's validated readings.
  */
-export function commandWords(given: ShellCommand): readonly string[] {
+export function dispatcherArguments(given: ShellCommand): readonly string[] {
   const command = Command.parse(given)
   switch (command.name) {
     case 'guest-unlock':
@@ -293,7 +296,7 @@ const bytesOf = (text: string) => String(encodeURIComponent(text).replaceAll(/%.
 
 /** The command for a root shell of the node, ready to be copied; may have several lines. */
 export function commandText(command: ShellCommand): string {
-  const words = commandWords(command)
+  const words = dispatcherArguments(command)
   switch (command.name) {
     case 'lock-holders':
       return `lslocks | grep ${/[^/]+$/.exec(lockFileOf(command.kind, command.vmid))?.[0]}`
@@ -363,11 +366,11 @@ const slow: Partial<Record<ShellCommand['name'], number>> = {
   'packages-upgrade': 150,
 }
 /** How long to wait for the command's response, in seconds: longer than the dispatcher lets the command run. */
-export const timeoutSecOf = (command: ShellCommand): number => slow[command.name] ?? 90
+export const commandTimeoutSec = (command: ShellCommand): number => slow[command.name] ?? 90
 
 const whole = new Set<ShellCommand['name']>(['guest-unlock', 'container-unmount', 'pvecm-expected'])
 /** Whether the command is atomic, so that an error means that nothing was changed. */
-export const failsWhole = (command: ShellCommand): boolean => whole.has(command.name)
+export const isAtomicCommand = (command: ShellCommand): boolean => whole.has(command.name)
 
 const risky = new Set<ShellCommand['name']>([
   'pvecm-expected',
@@ -402,7 +405,7 @@ export const isPathList = (text: string): boolean => PathList.safeParse(text).su
 export const isDataset = (text: string): boolean => Dataset.safeParse(text).success
 
 /** The damage that a mistake with this command can do. */
-export function riskOf(command: ShellCommand): ShellRisk {
+export function commandRisk(command: ShellCommand): ShellRisk {
   if (risky.has(command.name)) return 'risky'
   if (command.name === 'service-restart' && vital.has(command.service)) return 'risky'
   return writes.has(command.name) ? 'write' : 'read'

@@ -5,7 +5,7 @@ import { makePlan } from '../engine/plan.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { riskOf, type ShellCommand } from './commands.ts'
+import { commandRisk, type ShellCommand } from './commands.ts'
 
 // These runbooks read nothing.
 const pve = {} as PveReader
@@ -50,7 +50,7 @@ test('reads and plain writes need no typed confirmation', async () => {
 })
 
 test('the risk of a restart depends on the service', () => {
-  expect(riskOf({ name: 'service-restart', service: 'pvestatd' })).toBe('write')
-  expect(riskOf({ name: 'service-restart', service: 'corosync' })).toBe('risky')
-  expect(riskOf({ name: 'service-state', service: 'corosync' })).toBe('read')
+  expect(commandRisk({ name: 'service-restart', service: 'pvestatd' })).toBe('write')
+  expect(commandRisk({ name: 'service-restart', service: 'corosync' })).toBe('risky')
+  expect(commandRisk({ name: 'service-state', service: 'corosync' })).toBe('read')
 })

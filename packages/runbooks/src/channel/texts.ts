@@ -39,11 +39,11 @@ const linesFit = (text: string, line: RegExp): boolean =>
     .every((one) => line.test(one))
 
 /** Whether the text is a complete corosync.conf as PVE writes it, optionally with votequorum's options. */
-export const corosyncText = (text: string): boolean =>
+export const isSafeCorosyncText = (text: string): boolean =>
   linesFit(text, corosyncLine) && /^[ \t]*config_version: *[1-9][0-9]*[ \t]*$/m.test(text)
 
 /** Whether the text only has stanzas for /etc/network/interfaces that run no programs. */
-export const interfacesText = (text: string): boolean => linesFit(text, interfacesLine)
+export const isSafeInterfacesText = (text: string): boolean => linesFit(text, interfacesLine)
 
 const keyring = '/usr/share/keyrings/[A-Za-z0-9._-]+'
 const uri = 'https?://[A-Za-z0-9.-]+(?::[0-9]+)?(?:/[A-Za-z0-9._~/-]*)?'
@@ -58,12 +58,12 @@ const listLine = new RegExp(`^(?:#[^\\p{Cc}]*|deb(?:-src)? (?:\\[signed-by=${key
 /**
  * Whether the text is a list of package sources in the format that belongs to the file's name (apt: sources.list.5).
  */
-export const aptText = (file: string, text: string): boolean =>
+export const isSafeAptSources = (file: string, text: string): boolean =>
   linesFit(text, file.endsWith('.list') ? listLine : sourcesLine)
 
 /**
  * Whether the text is cloud-init data and not a script. The command that a user copies ends the text with the line
  * `STEWARD`.
  */
-export const snippetText = (text: string): boolean =>
+export const isSafeSnippet = (text: string): boolean =>
   linesFit(text, /^(?!STEWARD$)(?:\P{Cc}|\t)*$/u) && !text.startsWith('#!') && text.isWellFormed()

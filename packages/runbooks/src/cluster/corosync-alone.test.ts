@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PveReader } from '../pve-reader.ts'
-import { type Alone, aloneChecks, aloneSteps } from './corosync-alone.ts'
+import { type DirectEditReadings, directEditChecks, directEditSteps } from './corosync-alone.ts'
 
 const member = (name: string, id: number) => ({
   name,
@@ -11,9 +11,9 @@ const member = (name: string, id: number) => ({
   online: false,
 })
 const members = [member('pve1', 1), member('pve10', 10), member('pve3', 3)]
-const alone: Alone = { reached: ['pve1', 'pve10'], version: 8, addresses: [], files: null }
-const blocks = (wanted: Parameters<typeof aloneChecks>[0], now = alone) =>
-  aloneChecks(wanted, { members, alone: now }).flatMap(({ id, level }) => (level === 'block' ? [id] : []))
+const alone: DirectEditReadings = { reached: ['pve1', 'pve10'], version: 8, addresses: [], files: null }
+const blocks = (wanted: Parameters<typeof directEditChecks>[0], now = alone) =>
+  directEditChecks(wanted, { members, alone: now }).flatMap(({ id, level }) => (level === 'block' ? [id] : []))
 
 test('without quorum votes cannot be changed, and no part of the cluster is repaired on its own', () => {
   expect(blocks(members)).toEqual([])
@@ -27,7 +27,7 @@ test('without quorum votes cannot be changed, and no part of the cluster is repa
 test('once quorum is back, no further node gets the newer file and no corosync restarts with it', async () => {
   const text = 'totem {}'
   const files = { own: ['pve1', 'pve10'].map((node) => ({ node, digest: 'one' })), shared: 'two', text }
-  const steps = aloneSteps(members, { ...alone, files }, undefined)
+  const steps = directEditSteps(members, { ...alone, files }, undefined)
   const results = async (quorate: boolean) => {
     const pve = {
       cluster: { membership: async () => ({ quorate }) },

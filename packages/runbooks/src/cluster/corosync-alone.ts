@@ -2,18 +2,24 @@ import type { RunCheck } from '@steward/contracts'
 import type { ManualAct } from '../acts.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
-import { isGone } from '../repair/off.ts'
+import { seemsOff } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
-import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import {
+  editCorosync,
+  needsEditByHand,
+  memberLinkEntries,
+  corosyncConfigVersion,
+  type LinkedMember,
+} from './corosync-text.ts'
 
 /**
  * The readings for editing corosync.conf without quorum. The cluster file system is then read-only, but corosync reads
  * a local copy on each node: all reachable nodes get the same text there, and their corosync is restarted
  * (docs/pve-behaviour.md §6.8).
  */
-export type Alone = {
+export type DirectEditReadings = {
   /** Members that Steward can reach. */
   reached: readonly string[]
   /**
@@ -27,21 +33,25 @@ export type Alone = {
   files: { own: readonly { node: string; digest: string }[]; shared: string; text: string } | null
 }
 
-export const upgradeDirectEdit = (old: Before<Alone, 'addresses'>): Alone => ({ addresses: [], ...old })
+export const upgradeDirectEdit = (old: WithOptional<DirectEditReadings, 'addresses'>): DirectEditReadings => ({
+  addresses: [],
+  ...old,
+})
 
-export async function readAlone(
+export async function readDirectEdit(
   wanted: readonly LinkedMember[],
   members: readonly MemberNow[],
   pve: PveReader,
-): Promise<Alone> {
+): Promise<DirectEditReadings> {
   const lives = await Promise.all(members.map(async ({ name }) => ({ name, life: await pve.node.life(name) })))
-  const reached = lives.filter(({ life }) => !isGone(life)).map(({ name }) => name)
+  const reached = lives.filter(({ life }) => !seemsOff(life)).map(({ name }) => name)
   const running = await Promise.all(reached.map((node) => runningVersion(pve, node)))
   const [shared, ...own] = await Promise.all([
     pve.node.printed({ name: 'corosync-read' }, reached[0]),
     ...reached.map((node) => pve.node.printed({ name: 'corosync-read', local: true }, node)),
   ])
-  const version = 1 + Math.max(0, ...running, ...[shared, ...own].map((one) => versionOf(one?.output ?? '') || 0))
+  const version =
+    1 + Math.max(0, ...running, ...[shared, ...own].map((one) => corosyncConfigVersion(one?.output ?? '') || 0))
   const isWritable = shared?.status === 0 && !needsEditByHand(shared.output)
   const text = isWritable ? editCorosync(shared.output, wanted, version) : null
   const files = reached.flatMap((node, at) => {
@@ -58,9 +68,9 @@ async function runningVersion(pve: PveReader, node: string): Promise<number> {
   return (await (await pve.at({ node })).cluster.membership())?.version ?? 0
 }
 
-export function aloneChecks(
+export function directEditChecks(
   wanted: readonly LinkedMember[],
-  { members, alone }: { members: readonly MemberNow[]; alone: Alone },
+  { members, alone }: { members: readonly MemberNow[]; alone: DirectEditReadings },
 ): RunCheck[] {
   const total = members.reduce((sum, { votes }) => sum + votes, 0)
   const needed = Math.floor(total / 2) + 1
@@ -78,30 +88,34 @@ export function aloneChecks(
 }
 const numbersOf = (member: LinkedMember | undefined) =>
   member
-    ? linksOf(member)
+    ? memberLinkEntries(member)
         .map(([link]) => link)
         .join()
     : ''
 
-export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change: Step['change']): Step[] {
+export function directEditSteps(
+  wanted: readonly LinkedMember[],
+  alone: DirectEditReadings,
+  change: Step['change'],
+): Step[] {
   const { files } = alone
   const changed = change === undefined ? {} : { change }
-  if (!files) return [{ ...handStep(wanted, alone), ...changed }, quorateStep(alone), shareStep(shareByHand, alone)]
+  if (!files) return [{ ...handStep(wanted, alone), ...changed }, awaitQuorumStep(alone), shareStep(shareByHand, alone)]
   const { own, text } = files
   return [
     ...own.map((file, at): Step => ({
-      ...localStep(file, text),
+      ...writeLocalCorosyncStep(file, text),
       ...(at === 0 ? changed : {}),
       guard: (pve) => stillAlone(pve, own.slice(0, at)),
     })),
     ...own.map(({ node }, at): Step => ({
-      ...restartStep(node, alone),
+      ...restartCorosyncStep(node, alone),
       // The lack of quorum is only checked before the first restart, because each restart may bring quorum back.
       guard: async (pve) =>
         (at === 0 ? await stillAlone(pve, own) : null) ??
         ((await hasCorosyncText(pve, node, text)) ? null : say('corosync.changed')),
     })),
-    quorateStep(alone),
+    awaitQuorumStep(alone),
     shareStep(
       {
         kind: 'shell',
@@ -117,7 +131,7 @@ export const hasCorosyncText = async (pve: PveReader, node: string, text: string
   (await pve.node.printed({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
 
 /** Writes the file that corosync reads on this node. */
-export const localStep = ({ node, digest }: { node: string; digest: string }, text: string): Step => ({
+export const writeLocalCorosyncStep = ({ node, digest }: { node: string; digest: string }, text: string): Step => ({
   id: `write-${node}`,
   title: say('corosync-alone.write', { node }),
   act: { kind: 'shell', node, command: { name: 'corosync-replace-local', digest, content: text } },
@@ -126,12 +140,13 @@ export const localStep = ({ node, digest }: { node: string; digest: string }, te
   undo: { notPossible: say('corosync-alone.undo') },
 })
 
-export const restartStep = (node: string, wanted: Pick<Alone, 'version'>): Step => ({
+export const restartCorosyncStep = (node: string, wanted: Pick<DirectEditReadings, 'version'>): Step => ({
   id: `restart-${node}`,
   title: say('corosync-alone.restart', { node }),
   act: { kind: 'shell', node, command: { name: 'service-restart', service: 'corosync' } },
-  isAlreadyDone: (pve) => runsIt(pve, node, wanted),
-  verify: async (pve) => ((await runsIt(pve, node, wanted)) ? null : say('corosync-alone.not-running', { node })),
+  isAlreadyDone: (pve) => runsCorosyncVersion(pve, node, wanted),
+  verify: async (pve) =>
+    (await runsCorosyncVersion(pve, node, wanted)) ? null : say('corosync-alone.not-running', { node }),
   waitSec: 60,
   undo: 'nothing-to-undo',
 })
@@ -146,10 +161,13 @@ async function stillAlone(pve: PveReader, written: readonly { node: string }[]) 
   return nodes === '' ? say('corosync-alone.back') : say('corosync-alone.back-late', { nodes })
 }
 
-export const runsIt = async (pve: PveReader, node: string, { version }: Pick<Alone, 'version'>): Promise<boolean> =>
-  (await runningVersion(pve, node)) >= version
+export const runsCorosyncVersion = async (
+  pve: PveReader,
+  node: string,
+  { version }: Pick<DirectEditReadings, 'version'>,
+): Promise<boolean> => (await runningVersion(pve, node)) >= version
 
-export const quorateStep = ({ reached }: Pick<Alone, 'reached'>): Step => ({
+export const awaitQuorumStep = ({ reached }: Pick<DirectEditReadings, 'reached'>): Step => ({
   id: 'quorate',
   title: say('corosync-alone.heard'),
   act: null,
@@ -167,7 +185,7 @@ export const quorateStep = ({ reached }: Pick<Alone, 'reached'>): Step => ({
  * Writes the cluster's file too. Otherwise the next change would start from the old text, with a version that corosync
  * has already passed.
  */
-const shareStep = (act: Step['act'], { version }: Alone): Step => {
+const shareStep = (act: Step['act'], { version }: DirectEditReadings): Step => {
   const isShared = async (pve: PveReader) => ((await pve.cluster.sharedVersion()) ?? 0) >= version
   return {
     id: 'share',
@@ -193,7 +211,7 @@ const shareByHand: ManualAct = {
  * The manual edit starts from the cluster's file, which is still readable, so all nodes get the same text even if a
  * local copy is broken.
  */
-const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
+const handStep = (wanted: readonly LinkedMember[], alone: DirectEditReadings): Step => ({
   id: 'write',
   title: say('corosync-alone.write', { node: alone.reached.join(', ') }),
   act: {
@@ -204,7 +222,7 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
         on: alone.reached.join(', '),
         lines: [
           `cp -p ${own} ${own}.bak`,
-          `sed ${editsFor(wanted, alone)} ${shared} > ${own}`,
+          `sed ${corosyncEditCommands(wanted, alone)} ${shared} > ${own}`,
           'systemctl restart corosync',
         ],
       },
@@ -212,7 +230,7 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
   },
   async verify(pve) {
     for (const node of alone.reached)
-      if (!(await runsIt(pve, node, alone))) return say('corosync-alone.not-running', { node })
+      if (!(await runsCorosyncVersion(pve, node, alone))) return say('corosync-alone.not-running', { node })
     return null
   },
   undo: { notPossible: say('corosync-alone.undo') },
@@ -222,12 +240,15 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
  * The shell edits that give corosync.conf the requested values. They find a node by its address, because in a
  * handwritten file the address may come before the name.
  */
-export const editsFor = (wanted: readonly LinkedMember[], { version, addresses }: Alone): string =>
+export const corosyncEditCommands = (
+  wanted: readonly LinkedMember[],
+  { version, addresses }: DirectEditReadings,
+): string =>
   [
     `s/^\\([[:space:]]*config_version:\\).*/\\1 ${version}/`,
     ...wanted.flatMap((member) => {
       const before = addresses.find(({ name }) => name === member.name)?.links ?? {}
-      return linksOf(member).flatMap(([link, address]) =>
+      return memberLinkEntries(member).flatMap(([link, address]) =>
         before[link] === undefined || before[link] === address
           ? []
           : [

@@ -4,59 +4,59 @@ import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import {
-  editsFor,
+  corosyncEditCommands,
   hasCorosyncText,
-  localStep,
-  quorateStep,
-  readAlone,
-  restartStep,
-  runsIt,
-  type Alone,
+  writeLocalCorosyncStep,
+  awaitQuorumStep,
+  readDirectEdit,
+  restartCorosyncStep,
+  runsCorosyncVersion,
+  type DirectEditReadings,
 } from './corosync-alone.ts'
-import { linksOf, type LinkedMember } from './corosync-text.ts'
+import { memberLinkEntries, type LinkedMember } from './corosync-text.ts'
 
 /**
  * A running corosync refuses a file in which a link has another address, so it has to be restarted on every node
  * (docs/pve-behaviour.md §6.14).
  */
-export type Restart = Alone & {
+export type CorosyncRestartReadings = DirectEditReadings & {
   /** Nodes that are on but without quorum: the cluster file system does not replicate the new file to them. */
   cutOff: readonly string[]
   /** Nodes that HA resets after a minute without quorum; null if that could not be read. */
   watched: readonly string[] | null
 }
 
-export const movesAddress = (wanted: readonly LinkedMember[], members: readonly MemberNow[]): boolean =>
+export const changesLinkAddress = (wanted: readonly LinkedMember[], members: readonly MemberNow[]): boolean =>
   wanted.some((member) => {
     const before = members.find(({ name }) => name === member.name)?.links ?? {}
-    return linksOf(member).some(([link, address]) => (before[link] ?? address) !== address)
+    return memberLinkEntries(member).some(([link, address]) => (before[link] ?? address) !== address)
   })
 
-export async function readRestart(
+export async function readCorosyncRestart(
   wanted: readonly LinkedMember[],
   members: readonly MemberNow[],
   pve: PveReader,
-): Promise<Restart> {
+): Promise<CorosyncRestartReadings> {
   // The cluster's file is read from the first member, and those without quorum may have an older one.
   const inOrder = members.toSorted((a, b) => Number(b.online) - Number(a.online))
-  const [alone, ha] = await Promise.all([readAlone(wanted, inOrder, pve), pve.safety.ha()])
+  const [alone, ha] = await Promise.all([readDirectEdit(wanted, inOrder, pve), pve.safety.ha()])
   const cutOff = alone.reached.filter((node) => !members.some(({ name, online }) => name === node && online))
   return { ...alone, cutOff, watched: ha && ha.watched }
 }
 
-export const restartChecks = ({ reached, watched }: Restart): RunCheck[] => [
+export const corosyncRestartChecks = ({ reached, watched }: CorosyncRestartReadings): RunCheck[] => [
   warn('restart', say('corosync.restarts', { nodes: reached.join(', ') })),
   ...(watched === null ? [warn('ha', say('corosync.ha-unknown'))] : []),
   ...(watched?.length ? [block('ha', say('corosync.ha-resets', { nodes: watched.join(', ') }))] : []),
 ]
 
 /** The steps after the cluster's file has been written. */
-export function restartSteps(wanted: readonly LinkedMember[], restart: Restart): Step[] {
+export function corosyncRestartSteps(wanted: readonly LinkedMember[], restart: CorosyncRestartReadings): Step[] {
   const { files, cutOff } = restart
-  if (!files) return [byHandStep(wanted, restart), quorateStep(restart)]
+  if (!files) return [byHandStep(wanted, restart), awaitQuorumStep(restart)]
   const { own, text } = files
   return [
-    ...own.filter(({ node }) => cutOff.includes(node)).map((file) => localStep(file, text)),
+    ...own.filter(({ node }) => cutOff.includes(node)).map((file) => writeLocalCorosyncStep(file, text)),
     {
       id: 'copied',
       title: say('corosync.copied'),
@@ -68,14 +68,14 @@ export function restartSteps(wanted: readonly LinkedMember[], restart: Restart):
       },
       undo: 'nothing-to-undo',
     },
-    ...own.map(({ node }) => restartStep(node, restart)),
-    quorateStep(restart),
+    ...own.map(({ node }) => restartCorosyncStep(node, restart)),
+    awaitQuorumStep(restart),
   ]
 }
 
-function byHandStep(wanted: readonly LinkedMember[], restart: Restart): Step {
+function byHandStep(wanted: readonly LinkedMember[], restart: CorosyncRestartReadings): Step {
   const { reached, cutOff } = restart
-  const edit = `sed -i.bak ${editsFor(wanted, restart)} /etc/corosync/corosync.conf`
+  const edit = `sed -i.bak ${corosyncEditCommands(wanted, restart)} /etc/corosync/corosync.conf`
   return {
     id: 'restart',
     title: say('corosync-alone.restart', { node: reached.join(', ') }),
@@ -89,7 +89,7 @@ function byHandStep(wanted: readonly LinkedMember[], restart: Restart): Step {
     },
     async verify(pve) {
       for (const node of reached)
-        if (!(await runsIt(pve, node, restart))) return say('corosync-alone.not-running', { node })
+        if (!(await runsCorosyncVersion(pve, node, restart))) return say('corosync-alone.not-running', { node })
       return null
     },
     undo: 'nothing-to-undo',

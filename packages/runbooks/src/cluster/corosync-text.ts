@@ -1,4 +1,4 @@
-import { corosyncText } from '../channel/texts.ts'
+import { isSafeCorosyncText } from '../channel/texts.ts'
 
 /** A member as requested for corosync.conf: its votes, and its address on each link by the link's number. */
 export type LinkedMember = { name: string; votes: number; links: Readonly<Record<string, string>> }
@@ -44,7 +44,8 @@ const findSection = ({ lines }: Section, name: string): Section | null =>
 /** Files from before corosync 3 have `ringnumber`, which PVE still reads (pve-cluster: src/PVE/Corosync.pm). */
 const linkOf = (section: Section): string => valueOf(section, 'linknumber') ?? valueOf(section, 'ringnumber') ?? '0'
 
-export const versionOf = (text: string): number => Number(/^\s*config_version:\s*(\d+)\s*$/m.exec(text)?.[1])
+export const corosyncConfigVersion = (text: string): number =>
+  Number(/^\s*config_version:\s*(\d+)\s*$/m.exec(text)?.[1])
 
 /**
  * Returns corosync.conf with these addresses and votes and the next version; everything else is kept. null if it cannot
@@ -53,21 +54,21 @@ export const versionOf = (text: string): number => Number(/^\s*config_version:\s
 export function editCorosync(
   text: string,
   members: readonly LinkedMember[],
-  version = versionOf(text) + 1,
+  version = corosyncConfigVersion(text) + 1,
 ): string | null {
   const root = parse(text)
   const list = root && findSection(root, 'nodelist')
   const totem = root && findSection(root, 'totem')
-  if (!list || !totem || !(versionOf(text) > 0)) return null
+  if (!list || !totem || !(corosyncConfigVersion(text) > 0)) return null
   const nodes = list.lines.filter(isSection)
   for (const member of members) {
     const node = nodes.find((one) => valueOf(one, 'name') === member.name)
     if (!node) return null
     const own = node.lines.filter((line) => typeof line !== 'string' || !/^(quorum_votes|ring\d_addr):/.test(line))
-    const addresses = linksOf(member).map(([link, address]) => `ring${link}_addr: ${address}`)
+    const addresses = memberLinkEntries(member).map(([link, address]) => `ring${link}_addr: ${address}`)
     node.lines = [...own, `quorum_votes: ${member.votes}`, ...addresses]
   }
-  const used = new Set(members.flatMap((member) => linksOf(member).map(([link]) => link)))
+  const used = new Set(members.flatMap((member) => memberLinkEntries(member).map(([link]) => link)))
   const isGone = (line: string | Section) => isSection(line) && line.name === 'interface' && !used.has(linkOf(line))
   totem.lines = totem.lines
     .filter((line) => !isGone(line))
@@ -85,10 +86,10 @@ export function editCorosync(
  */
 export function needsEditByHand(text: string): boolean {
   const root = parse(text)
-  return root !== null && versionOf(text) > 0 && !corosyncText(print(root))
+  return root !== null && corosyncConfigVersion(text) > 0 && !isSafeCorosyncText(print(root))
 }
 
-export const linksOf = ({ links }: LinkedMember): [string, string][] =>
+export const memberLinkEntries = ({ links }: LinkedMember): [string, string][] =>
   Object.entries(links)
     .filter(([, address]) => address !== '')
     .toSorted(([a], [b]) => Number(a) - Number(b))

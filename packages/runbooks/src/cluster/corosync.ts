@@ -1,16 +1,34 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
-import { aloneChecks, aloneSteps, readAlone, upgradeDirectEdit, type Alone } from './corosync-alone.ts'
-import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
-import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import {
+  directEditChecks,
+  directEditSteps,
+  readDirectEdit,
+  upgradeDirectEdit,
+  type DirectEditReadings,
+} from './corosync-alone.ts'
+import {
+  changesLinkAddress,
+  readCorosyncRestart,
+  corosyncRestartChecks,
+  corosyncRestartSteps,
+  type CorosyncRestartReadings,
+} from './corosync-restart.ts'
+import {
+  editCorosync,
+  needsEditByHand,
+  memberLinkEntries,
+  corosyncConfigVersion,
+  type LinkedMember,
+} from './corosync-text.ts'
 import { membershipLock } from './create.ts'
 
 const Input = z.object({
@@ -38,9 +56,9 @@ type Readings = {
   /** Requested addresses that the node itself does not report as its own. */
   foreign: readonly { node: string; address: string }[]
   /** Without quorum: the nodes that can be written to one by one. */
-  alone: Alone | null
+  alone: DirectEditReadings | null
   /** Only set if the cluster has quorum and a link gets another address. */
-  restart?: Restart
+  restart?: CorosyncRestartReadings
   /** The file has lines that SSH access may not write. */
   hasOtherLines: boolean | null
 }
@@ -61,10 +79,10 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
     const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
     const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
     // A running corosync may have an older version, and refuses a configuration that is older than the file.
-    const version = file ? versionOf(file.text) : membership && Math.max(membership.version, shared ?? 0)
-    const alone = members && quorate === false ? await readAlone(input.members, members, pve) : null
-    const isMoved = members !== null && !alone && movesAddress(input.members, members)
-    const restart = isMoved ? await readRestart(input.members, members, pve) : null
+    const version = file ? corosyncConfigVersion(file.text) : membership && Math.max(membership.version, shared ?? 0)
+    const alone = members && quorate === false ? await readDirectEdit(input.members, members, pve) : null
+    const isMoved = members !== null && !alone && changesLinkAddress(input.members, members)
+    const restart = isMoved ? await readCorosyncRestart(input.members, members, pve) : null
     const there = members?.filter(({ name, online }) => (alone ?? restart)?.reached.includes(name) ?? online) ?? []
     const foreign = await findForeign(input, there, pve)
     const hasOtherLines = printed?.status === 0 && !isWritable
@@ -72,7 +90,7 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'hasOtherLines'>) => ({
+    upgrade: (old: WithOptional<Readings, 'hasOtherLines'>) => ({
       hasOtherLines: null,
       ...old,
       alone: old.alone && upgradeDirectEdit(old.alone),
@@ -83,10 +101,10 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
   checks: checksFor,
   steps: (input, readings) =>
     readings.alone
-      ? aloneSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
+      ? directEditSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
       : [
           writeStep(input, readings),
-          ...(readings.restart ? restartSteps(input.members, readings.restart) : [onlineStep(readings)]),
+          ...(readings.restart ? corosyncRestartSteps(input.members, readings.restart) : [onlineStep(readings)]),
         ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
   // No node can revert by itself: all need the former text with a higher version, even without quorum.
@@ -109,7 +127,9 @@ async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: 
     .filter(({ name }) => now.some((one) => one.name === name))
     .map(async (member) => {
       const before = now.find(({ name }) => name === member.name)?.links ?? {}
-      const fresh = linksOf(member).filter(([link, address]) => before[link] !== address && /^[\d.]+$|:/.test(address))
+      const fresh = memberLinkEntries(member).filter(
+        ([link, address]) => before[link] !== address && /^[\d.]+$|:/.test(address),
+      )
       if (fresh.length === 0) return []
       const own = new Set((await pve.node.addresses(member.name)).map(({ address }) => address))
       return fresh.flatMap(([, address]) => (own.has(address) ? [] : [{ node: member.name, address }]))
@@ -126,25 +146,25 @@ function checksFor(
   if (!members) return [block('member', say('corosync.single'))]
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name).toSorted()
   if (names(wanted).join() !== names(members).join()) return [block('members', say('corosync.members'))]
-  const addresses = wanted.flatMap((member) => linksOf(member).map(([, address]) => address))
+  const addresses = wanted.flatMap((member) => memberLinkEntries(member).map(([, address]) => address))
   const twice = addresses.find((address, at) => addresses.indexOf(address) !== at)
   const bare = wanted.find(({ links }) => !links['0'])
-  const links = new Set(wanted.map((member) => linksOf(member).length))
+  const links = new Set(wanted.map((member) => memberLinkEntries(member).length))
   const present = totalOf(wanted.filter(({ name }) => members.some((one) => one.name === name && one.online)))
   const needed = Math.floor(totalOf(wanted) / 2) + 1
   const away = members.filter(({ name, online }) => !((alone ?? restart)?.reached.includes(name) ?? online))
   return [
     // A node's local file may be wrong although the cluster's file is right.
     ...(alone
-      ? aloneChecks(wanted, { members, alone })
+      ? directEditChecks(wanted, { members, alone })
       : [
-          quorum({ quorate }),
+          quorateCheck({ quorate }),
           ...(changesIn(wanted, members).length === 0 ? [block('same', say('corosync.same'))] : []),
           present >= needed
             ? ok('votes', say('corosync.votes', { present, needed }))
             : block('votes', say('corosync.votes-lost', { present, needed })),
         ]),
-    ...(restart ? restartChecks(restart) : []),
+    ...(restart ? corosyncRestartChecks(restart) : []),
     ...(twice === undefined ? [] : [block('twice', say('corosync.twice', { address: twice }))]),
     ...(bare ? [block('bare', say('corosync.bare', { node: bare.name }))] : []),
     ...foreign.map(({ node, address }) => block(`address-${address}`, say('corosync.foreign', { node, address }))),
@@ -226,7 +246,7 @@ async function sideWithQuorum(pve: PveReader): Promise<{ quorate: boolean | null
   return { quorate }
 }
 
-async function unchanged(pve: PveReader, file: File | null): Promise<Said | null> {
+async function unchanged(pve: PveReader, file: File | null): Promise<TranslatableMessage | null> {
   const quorate = file ? await pve.cluster.quorate(file.at) : (await sideWithQuorum(pve)).quorate
   if (quorate !== true) return say('check.quorum-lost')
   if (!file) return null

@@ -1,14 +1,14 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { ownAddress, text, type About } from '../form/fields.ts'
+import { ownAddress, text, type FormContext } from '../form/fields.ts'
 import type { AddressNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { isBeside } from './links.ts'
+import { isInSameSubnet } from './links.ts'
 
-const own = ({ nodes }: About) => nodes[0]?.name ?? null
+const own = ({ nodes }: FormContext) => nodes[0]?.name ?? null
 
 const Input = z.object({
   /** pve-cluster: src/PVE/API2/ClusterConfig.pm, clustername. */
@@ -85,7 +85,7 @@ function redundancy(addresses: readonly AddressNow[], link0: string, link1: stri
   if (link1 === undefined) return [warn('redundant', say('cluster.one-link'))]
   if (link0 === link1) return [block('redundant', say('cluster.link-twice'))]
   const first = addresses.find(({ address }) => address === link0)
-  return first && isBeside(first, link1) ? [warn('redundant', say('cluster.same-network'))] : []
+  return first && isInSameSubnet(first, link1) ? [warn('redundant', say('cluster.same-network'))] : []
 }
 
 const createStep = ({ name, link0, link1 }: Wanted, node: string): Step => ({
@@ -109,7 +109,7 @@ const createStep = ({ name, link0, link1 }: Wanted, node: string): Step => ({
   undo: { notPossible: say('cluster.create-undo') },
 })
 
-async function isMade(pve: PveReader, name: string): Promise<Said | null> {
+async function isMade(pve: PveReader, name: string): Promise<TranslatableMessage | null> {
   const now = await pve.cluster.membership()
   if (now?.name !== name) return say('cluster.not-made', { name })
   return now.quorate ? null : say('cluster.no-quorum-yet', { name })

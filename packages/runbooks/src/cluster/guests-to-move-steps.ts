@@ -1,22 +1,28 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { isSameGuest } from '@steward/pve-format'
-import type { Target } from '../acts.ts'
+import type { CallTarget } from '../acts.ts'
 import { takesSpace } from '../effects/effect.ts'
-import { backupAct, newBackup, newestBackup } from '../guest/backup/backup.ts'
+import { backupAct, newBackupVerification, newestBackup } from '../guest/backup/backup.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
 import { destroyStep } from '../guest/delete.ts'
 import { powerStep } from '../guest/power/power.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step, Undo } from '../step.ts'
-import { type Known, output, text } from '../text.ts'
-import { backupMode, type GuestsToMove, type MovingGuest, refusedBy, usableOn } from './guests-to-move.ts'
+import { type OutputLookup, output, text } from '../text.ts'
+import {
+  joinBackupMode,
+  type GuestsToMove,
+  type JoiningNodeGuest,
+  storagesRefusingDisks,
+  storagesUsableOn,
+} from './guests-to-move.ts'
 
 /** `hasJoined`: whether the run has recorded that the node joined. */
-type MoveOut = { node: string; at: Target; known: Known; hasJoined: boolean }
+type MoveOut = { node: string; at: CallTarget; known: OutputLookup; hasJoined: boolean }
 
 /** Shuts all guests down, backs them up, and removes them only when every one has a backup. */
-export function moveOutSteps({ passengers: movingGuests, storage }: GuestsToMove, moveOut: MoveOut): Step[] {
+export function backUpAndRemoveSteps({ passengers: movingGuests, storage }: GuestsToMove, moveOut: MoveOut): Step[] {
   if (storage === null) return []
   const { node, at } = moveOut
   return [
@@ -70,18 +76,22 @@ function beforeJoining(step: Step, { node, at }: MoveOut): Step {
 }
 
 /** Storages and pools of the cluster may have changed since the plan was made. */
-async function refusedNow(pve: PveReader, { guest, storages, pool }: MovingGuest, node: string): Promise<Said | null> {
+async function refusedNow(
+  pve: PveReader,
+  { guest, storages, pool }: JoiningNodeGuest,
+  node: string,
+): Promise<TranslatableMessage | null> {
   // PVE refuses to restore into a pool that does not exist.
   if (pool?.isKept && !(await pve.cluster.pools()).includes(pool.name))
     return say('bring.pool-gone', { name: guest.name, pool: pool.name })
-  const refused = refusedBy(usableOn(await pve.storage.settings(), node), guest.kind, storages)
+  const refused = storagesRefusingDisks(storagesUsableOn(await pve.storage.settings(), node), guest.kind, storages)
   return refused.length === 0
     ? null
     : say(`bring.refused-${guest.kind}`, { name: guest.name, storages: refused.join(', ') })
 }
 
 /** Restores the guests on the same node, which is now a member. */
-export const moveInSteps = ({ passengers: movingGuests, storage }: GuestsToMove): Step[] =>
+export const restoreAfterJoinSteps = ({ passengers: movingGuests, storage }: GuestsToMove): Step[] =>
   movingGuests.flatMap((moving) => {
     const { guest } = moving
     const branch = idOf('guest', guest)
@@ -108,12 +118,12 @@ export const moveInSteps = ({ passengers: movingGuests, storage }: GuestsToMove)
 
 const refusesDisks = /does not support container directories|Content type 'images' is not available/
 
-const restoreInCluster = (moving: MovingGuest): Step =>
+const restoreInCluster = (moving: JoiningNodeGuest): Step =>
   restoreStep(placed(moving), archiveOf(moving.guest), {
     contents: contentsOf(moving, moving.pool?.isKept === true),
   })
 
-const contentsOf = ({ places, hasFolders, pool, storages }: MovingGuest, hasPool: boolean) => ({
+const contentsOf = ({ places, hasFolders, pool, storages }: JoiningNodeGuest, hasPool: boolean) => ({
   storages,
   places: { ...places, ...(pool && hasPool && { pool: pool.name }) },
   hasFolders: hasFolders === true,
@@ -129,16 +139,16 @@ function backupStep(guest: GuestNow, storage: string): Step {
   return {
     id: idOf('backup', guest),
     title: say('bring.backup', { name, storage }),
-    act: backupAct(guest, { storage, mode: backupMode, compress: 'zstd', ...keep }),
+    act: backupAct(guest, { storage, mode: joinBackupMode, compress: 'zstd', ...keep }),
     effects: [takesSpace({ node, storage }, 'backup', null)],
-    ...newBackup({ vmid, node, storage }),
+    ...newBackupVerification({ vmid, node, storage }),
     outputs: { volume: async (pve) => (await newestBackup(pve, { vmid, node, storage })) ?? '' },
     undo: 'nothing-to-undo',
   }
 }
 
 /** Checks the backup that was made for the guest before the guest is removed. */
-function removeStep({ guest }: MovingGuest, storage: string, { known }: MoveOut): Step {
+function removeStep({ guest }: JoiningNodeGuest, storage: string, { known }: MoveOut): Step {
   const { node, name } = guest
   const destroy = destroyStep({ ...guest, status: 'stopped' })
   const destroyGuard = async (pve: PveReader) => (await destroy.guard?.(pve)) ?? null
@@ -170,7 +180,11 @@ async function isNewer(pve: PveReader, { vmid, node }: GuestNow, volid: string):
  * Undoes the removal of a guest. If the node has already joined, the guest is restored in the cluster, with its VMID
  * there.
  */
-function bringBack(moving: MovingGuest, storage: string, { at, hasJoined }: MoveOut): Extract<Undo, { act: unknown }> {
+function bringBack(
+  moving: JoiningNodeGuest,
+  storage: string,
+  { at, hasJoined }: MoveOut,
+): Extract<Undo, { act: unknown }> {
   const { guest } = moving
   const { vmid, name } = guest
   const notBack = say('bring.not-back', { name, storage })
@@ -191,7 +205,7 @@ function bringBack(moving: MovingGuest, storage: string, { at, hasJoined }: Move
 }
 
 /** The location of each guest after its node has joined, before it is started. */
-const placed = ({ guest, vmid }: MovingGuest): GuestNow => ({
+const placed = ({ guest, vmid }: JoiningNodeGuest): GuestNow => ({
   ...guest,
   vmid,
   status: 'stopped',
@@ -203,7 +217,7 @@ const placed = ({ guest, vmid }: MovingGuest): GuestNow => ({
 const volumeOf = (guest: GuestNow) => output(idOf('backup', guest), 'volume')
 const archiveOf = (guest: GuestNow) => text`${volumeOf(guest)}`
 
-const isBack = async (pve: PveReader, moving: MovingGuest): Promise<boolean> => {
+const isBack = async (pve: PveReader, moving: JoiningNodeGuest): Promise<boolean> => {
   const { vmid, node, name } = placed(moving)
   const now = await pve.guest.find(vmid)
   if (now?.lock === null && now.node === node && (now.name === name || unnamed.test(name))) return true
@@ -217,10 +231,10 @@ const isBack = async (pve: PveReader, moving: MovingGuest): Promise<boolean> => 
 
 /** PVE's default name of a guest without one. It contains the VMID, which may have changed. */
 const unnamed = /^(VM |CT)\d+$/
-const moved = (act: Step['act'], at: Target): Step['act'] => (act?.kind === 'pve' ? { ...act, at } : act)
+const moved = (act: Step['act'], at: CallTarget): Step['act'] => (act?.kind === 'pve' ? { ...act, at } : act)
 
 /** Redirects a step to another PVE, with everything that it reads and sends. */
-function elsewhere(step: Step, at: Target): Step {
+function elsewhere(step: Step, at: CallTarget): Step {
   const { outputs, undo, targetState: stake, leavesGuest: leaves } = step
   return {
     ...step,

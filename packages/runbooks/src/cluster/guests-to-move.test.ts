@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { GuestNow, StorageSettings } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
-import type { Known } from '../text.ts'
+import type { OutputLookup } from '../text.ts'
 import { guestsToMoveChecks, readGuestsToMove } from './guests-to-move.ts'
-import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
+import { restoreAfterJoinSteps, backUpAndRemoveSteps } from './guests-to-move-steps.ts'
 
 const guest = (vmid: number, more: Partial<GuestNow> = {}): GuestNow => ({
   vmid,
@@ -77,7 +77,7 @@ async function look({ guests, configs, own = [settings('local', 'dir|/var/lib/vz
   }
   return readGuestsToMove({ joining: readerWith(joining), cluster: readerWith(cluster), node: 'pve2', taken: [] })
 }
-const nothingKnown: Known = () => {
+const nothingKnown: OutputLookup = () => {
   throw new Error('nothing is known yet')
 }
 const blocks = async (world: World) =>
@@ -114,7 +114,7 @@ test('guests are removed only after all backups are made, templates last, and VM
   const guests = [guest(100, { status: 'stopped', template: true }), guest(101)]
   const toMove = await look({ guests, configs: {}, taken: [100] })
   const moveOut = { node: 'pve2', at: { node: 'pve2' }, known: nothingKnown, hasJoined: false }
-  expect(moveOutSteps(toMove, moveOut).map(({ id }) => id)).toEqual([
+  expect(backUpAndRemoveSteps(toMove, moveOut).map(({ id }) => id)).toEqual([
     'backup-pve2-100',
     'off-pve2-101',
     'backup-pve2-101',
@@ -122,13 +122,17 @@ test('guests are removed only after all backups are made, templates last, and VM
     'remove-pve2-100',
   ])
   expect(toMove.passengers.map(({ vmid }) => vmid)).toEqual([102, 101])
-  expect(moveInSteps(toMove).map(({ id }) => id)).toEqual(['restore-pve2-100', 'restore-pve2-101', 'start-pve2-101'])
+  expect(restoreAfterJoinSteps(toMove).map(({ id }) => id)).toEqual([
+    'restore-pve2-100',
+    'restore-pve2-101',
+    'start-pve2-101',
+  ])
 })
 
 test('a guest returns to the pool of the same name, because permissions depend on it', async () => {
   const restoredInto = async (pool: string) => {
     const toMove = await look({ guests: [guest(100)], configs: {}, pool })
-    const [restore] = moveInSteps(toMove)
+    const [restore] = restoreAfterJoinSteps(toMove)
     const warned = guestsToMoveChecks(toMove, 'pve2').filter(({ id }) => id === 'pool-100')
     return [restore?.act?.kind === 'pve' && restore.act.parameters['pool'], warned.map(({ says }) => says.params)]
   }

@@ -1,14 +1,19 @@
 import type { RunCheck } from '@steward/contracts'
-import { isEnabled, type ConfigValues, identityIn, isDataDisk, parseDisks } from '@steward/pve-format'
+import { isSettingEnabled, type ConfigValues, guestIdentitySettings, isDataDisk, parseDisks } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { diskContent, isUnsaved, placesFor, storagesOf } from '../guest/backup/backup-contents.ts'
+import {
+  diskContentType,
+  isExcludedFromBackup,
+  restoreStorageParameters,
+  diskStoragesOf,
+} from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 
 /** A guest of a node that joins: PVE accepts only a node without guests, so each is backed up, removed and restored. */
-export type MovingGuest = {
+export type JoiningNodeGuest = {
   guest: GuestNow
   /** The guest's VMID in the cluster: the same as before, unless the cluster already uses it. */
   vmid: number
@@ -36,7 +41,7 @@ export type MovingGuest = {
 }
 
 export type GuestsToMove = {
-  passengers: MovingGuest[]
+  passengers: JoiningNodeGuest[]
   /**
    * The storage for the backups, available both before and after the node joins. null: both sides have no storage in
    * common.
@@ -55,12 +60,12 @@ const unread = {
   pool: null,
   folders: [],
   hinders: [],
-} satisfies Partial<MovingGuest>
+} satisfies Partial<JoiningNodeGuest>
 
-export const upgradeGuestsToMove = (old: Before<GuestsToMove, 'room'>): GuestsToMove => ({
+export const upgradeGuestsToMove = (old: WithOptional<GuestsToMove, 'room'>): GuestsToMove => ({
   room: null,
   ...old,
-  passengers: old.passengers.map((moving: Before<MovingGuest, 'identity' | keyof typeof unread>) => ({
+  passengers: old.passengers.map((moving: WithOptional<JoiningNodeGuest, 'identity' | keyof typeof unread>) => ({
     ...unread,
     // Before its identity was read, a guest was recognized by its name.
     identity: { name: moving.guest.name },
@@ -69,17 +74,17 @@ export const upgradeGuestsToMove = (old: Before<GuestsToMove, 'room'>): GuestsTo
 })
 
 /** The backup mode for guests that move with their node. They are already off by then. */
-export const backupMode = 'stop'
+export const joinBackupMode = 'stop'
 
 /** `taken`: VMIDs that are already assigned. */
 type Sides = { joining: PveReader; cluster: PveReader; node: string; taken: readonly number[] }
 
 export async function readGuestsToMove({ joining, cluster, node, taken }: Sides): Promise<GuestsToMove> {
   const guests = await joining.node.guests(node)
-  const movingGuests: MovingGuest[] = []
+  const movingGuests: JoiningNodeGuest[] = []
   const free = await freeFor(guests, cluster, taken)
   const [there, here] = [await joining.storage.settings(), await cluster.storage.settings()]
-  const usable = usableOn(here, node)
+  const usable = storagesUsableOn(here, node)
   const pools = guests.length > 0 ? await cluster.cluster.pools() : []
   let needed = 0
   for (const guest of guests) {
@@ -90,17 +95,17 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
     movingGuests.push({
       guest: { ...guest },
       vmid: free.get(guest.vmid) ?? guest.vmid,
-      storages: storagesOf(values),
-      refused: refusedBy(usable, guest.kind, storagesOf(values)),
-      places: placesFor(guest.kind, values),
+      storages: diskStoragesOf(values),
+      refused: storagesRefusingDisks(usable, guest.kind, diskStoragesOf(values)),
+      places: restoreStorageParameters(guest.kind, values),
       hasFolders: guest.kind === 'lxc' && folders.length > 0,
       folders: guest.kind === 'lxc' ? folders : [],
       pool: pool === null ? null : { name: pool, isKept: pools.includes(pool) },
-      identity: identityIn(values),
-      unsaved: disks.filter(isUnsaved(guest.kind)).map(({ key }) => key),
+      identity: guestIdentitySettings(values),
+      unsaved: disks.filter(isExcludedFromBackup(guest.kind)).map(({ key }) => key),
       snapshots: (await joining.guest.snapshots(guest)).length,
-      isProtected: isEnabled(values, 'protection'),
-      hinders: (await readBackupProblems(guest, backupMode, joining)).flatMap(({ part, isSure }) =>
+      isProtected: isSettingEnabled(values, 'protection'),
+      hinders: (await readBackupProblems(guest, joinBackupMode, joining)).flatMap(({ part, isSure }) =>
         isSure ? [part] : [],
       ),
     })
@@ -108,7 +113,7 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
   }
   const takesBackups = new Set(usable.flatMap(({ storage, content }) => (content.includes('backup') ? [storage] : [])))
   const room = new Map((await joining.storage.on(node)).map((row) => [row.storage, row.active ? (row.free ?? 0) : -1]))
-  const kept = there.filter((own) => usable.some((other) => isSame(own, other)))
+  const kept = there.filter((own) => usable.some((other) => isSameStorage(own, other)))
   const freeOn = ({ storage }: StorageSettings) => room.get(storage) ?? -1
   // Does not choose the storage with the most free space: two storages on one disk may swap places between plan and
   // start.
@@ -123,19 +128,21 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
   }
 }
 
-export const usableOn = (settings: readonly StorageSettings[], node: string) =>
+export const storagesUsableOn = (settings: readonly StorageSettings[], node: string) =>
   settings.filter(({ nodes }) => nodes === null || nodes.includes(node))
 
 /** Storages that cannot hold a restored guest's disks, because of their settings in the cluster. */
-export const refusedBy = (
+export const storagesRefusingDisks = (
   usable: readonly StorageSettings[],
   kind: GuestNow['kind'],
   storages: readonly string[],
 ): string[] =>
-  storages.filter((id) => !usable.some(({ storage, content }) => storage === id && content.includes(diskContent(kind))))
+  storages.filter(
+    (id) => !usable.some(({ storage, content }) => storage === id && content.includes(diskContentType(kind))),
+  )
 
 /** Whether two storage definitions have the same name and location, so that both see the same files. */
-export const isSame = (own: StorageSettings, other: StorageSettings): boolean =>
+export const isSameStorage = (own: StorageSettings, other: StorageSettings): boolean =>
   own.storage === other.storage && own.place === other.place
 
 async function freeFor(
@@ -200,7 +207,7 @@ export function guestsToMoveChecks(
 
 const toGib = (bytes: number): number => Math.round(bytes / 1024 ** 3)
 
-export const namesOf = (guests: readonly Pick<GuestNow, 'vmid' | 'name'>[]): string =>
+export const formatGuestList = (guests: readonly Pick<GuestNow, 'vmid' | 'name'>[]): string =>
   guests
     .slice(0, 8)
     .map(({ vmid, name }) => `${name} (${vmid})`)

@@ -1,12 +1,12 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
-import { ownValue } from '@steward/pve-format'
+import { getOwnProperty } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { guestsToMoveChecks, namesOf } from './guests-to-move.ts'
+import { guestsToMoveChecks, formatGuestList } from './guests-to-move.ts'
 import type { JoinInput } from './join-input.ts'
-import { type JoinReadings, type Joining, linksFor, settingsKinds } from './join-readings.ts'
+import { type JoinReadings, type JoiningNodeReadings, chooseJoinLinks, ownSettingsKinds } from './join-readings.ts'
 
-export function clusterChecks({ cluster, quorate, peer, qdevice, password, members }: JoinReadings): RunCheck[] {
+export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, members }: JoinReadings): RunCheck[] {
   if (cluster === null) return [block('cluster', say('join.no-cluster'))]
   if (!quorate || peer === null) return [block('cluster', say('join.no-quorum', { cluster }))]
   const silent = members.filter(({ online }) => !online).map(({ name }) => name)
@@ -29,7 +29,7 @@ export function clusterChecks({ cluster, quorate, peer, qdevice, password, membe
   ]
 }
 
-export function arrivalChecks({ address }: JoinInput, readings: JoinReadings): RunCheck[] {
+export function joiningNodeChecks({ address }: JoinInput, readings: JoinReadings): RunCheck[] {
   const { joining, away } = readings
   if (!joining) return [block('node', say('join.away', { address, words: away ?? '' }))]
   const { name: node, member, former } = joining
@@ -39,7 +39,7 @@ export function arrivalChecks({ address }: JoinInput, readings: JoinReadings): R
   return [...nameChecks(joining, readings), ...nodeChecks(joining, readings), ...linkChecks(joining, readings)]
 }
 
-function nameChecks({ name }: Joining, { members, left }: JoinReadings): RunCheck[] {
+function nameChecks({ name }: JoiningNodeReadings, { members, left }: JoinReadings): RunCheck[] {
   const same = members.find((member) => member.name.toLowerCase() === name.toLowerCase())
   if (same) return [block('name', say('join.name-taken', { node: name, member: same.name }))]
   if (left.length > 0) return [block('name', say('join.name-left', { node: name, names: left.join(', ') }))]
@@ -55,7 +55,7 @@ function nameChecks({ name }: Joining, { members, left }: JoinReadings): RunChec
 const clockBlocksSec = 60
 const clockWarnsSec = 5
 
-function nodeChecks(joining: Joining, { peer, versions }: JoinReadings): RunCheck[] {
+function nodeChecks(joining: JoiningNodeReadings, { peer, versions }: JoinReadings): RunCheck[] {
   const { name: node, corosync, ahead, storages, restricted, settings } = joining
   const seconds = Math.abs(ahead)
   return [
@@ -74,7 +74,7 @@ function nodeChecks(joining: Joining, { peer, versions }: JoinReadings): RunChec
     ...(restricted.length > 0
       ? [warn('restricted', say('join.restricted', { node, names: restricted.join(', ') }))]
       : []),
-    ...settingsKinds.flatMap((kind) => {
+    ...ownSettingsKinds.flatMap((kind) => {
       const names = settings[kind]
       return names ? [warn(kind, say(`join.lost-${kind}`, { node, names: names.join(', ') }))] : []
     }),
@@ -89,10 +89,10 @@ const listOf = (vmids: readonly number[]): string =>
     .join(', ') + (vmids.length > 8 ? ' …' : '')
 
 /** PVE counts each configuration in /etc/pve/nodes (pve-cluster: src/PVE/Cluster/Setup.pm, assert_joinable). */
-function guestChecks({ name: node, guests, filed, luggage: guestsToMove }: Joining): RunCheck[] {
+function guestChecks({ name: node, guests, filed, luggage: guestsToMove }: JoiningNodeReadings): RunCheck[] {
   const former = filed.length === 0 ? [] : [block('filed', say('join.filed', { node, vmids: listOf(filed) }))]
   if (guests.length === 0) return former.length > 0 ? former : [ok('guests', say('join.no-guests', { node }))]
-  const params = { node, count: guests.length, names: namesOf(guests) }
+  const params = { node, count: guests.length, names: formatGuestList(guests) }
   return [
     ...former,
     ...(guestsToMove === null
@@ -102,10 +102,10 @@ function guestChecks({ name: node, guests, filed, luggage: guestsToMove }: Joini
 }
 
 function versionCheck(
-  { name: node, version }: Joining,
+  { name: node, version }: JoiningNodeReadings,
   { peer, versions }: Pick<JoinReadings, 'peer' | 'versions'>,
 ): RunCheck {
-  const member = peer === null ? null : (ownValue(versions, peer) ?? null)
+  const member = peer === null ? null : (getOwnProperty(versions, peer) ?? null)
   if (version === null || member === null) return warn('version', say('join.version-unread', { node }))
   const params = { node, version, peer: peer ?? '', member }
   if (version === member) return ok('version', say('join.version-same', params))
@@ -114,7 +114,7 @@ function versionCheck(
     : block('version', say('join.version-major', params))
 }
 
-function reachChecks({ name: node, reaches, reached }: Joining, peer: string): RunCheck[] {
+function reachChecks({ name: node, reaches, reached }: JoiningNodeReadings, peer: string): RunCheck[] {
   const ways = [
     { id: 'reaches', from: node, to: peer, is: reaches },
     { id: 'reached', from: peer, to: node, is: reached },
@@ -128,9 +128,9 @@ function reachChecks({ name: node, reaches, reached }: Joining, peer: string): R
   )
 }
 
-function linkChecks(joining: Joining, readings: JoinReadings): RunCheck[] {
+function linkChecks(joining: JoiningNodeReadings, readings: JoinReadings): RunCheck[] {
   const node = joining.name
-  return linksFor(joining, readings).map(({ number, own, member }) => {
+  return chooseJoinLinks(joining, readings).map(({ number, own, member }) => {
     const id = `link${number}`
     if (!own) return block(id, say('join.link-missing', { node, number, member }))
     const user = readings.members.find(({ links }) => Object.values(links).includes(own.address))

@@ -3,7 +3,7 @@ import type { UnconnectedPve } from '../acts.ts'
 import { certificate, moreNodes, number, secret, text, toggle } from '../form/fields.ts'
 import { say } from '../say.ts'
 
-export const Input = z.object({
+export const JoinSchema = z.object({
   address: text({
     min: 1,
     max: 253,
@@ -20,9 +20,9 @@ export const Input = z.object({
   clusterPassword: secret({ label: 'join.cluster-password', help: 'join.cluster-password-why' }),
 })
 
-export type JoinInput = z.infer<typeof Input>
+export type JoinInput = z.infer<typeof JoinSchema>
 
-export const unconnectedOf = ({ address, port, fingerprint, password }: JoinInput): UnconnectedPve => ({
+export const joiningNodeTarget = ({ address, port, fingerprint, password }: JoinInput): UnconnectedPve => ({
   address,
   port,
   fingerprint,
@@ -31,7 +31,7 @@ export const unconnectedOf = ({ address, port, fingerprint, password }: JoinInpu
 })
 
 /** Parses a line of the form's list of further nodes: address, port and fingerprint. */
-export function readOther(line: string): Pick<JoinInput, 'address' | 'port' | 'fingerprint'> {
+export function parseNodeLine(line: string): Pick<JoinInput, 'address' | 'port' | 'fingerprint'> {
   const [address = '', port = '', fingerprint = ''] = line.split(' ')
   return { address, port: Number(port), fingerprint }
 }

@@ -1,12 +1,25 @@
-import { PveAway, ReadRefused } from '../engine/ports.ts'
-import type { AddressNow, MemberNow, OwnSettings, OwnSettingsKind, PveReader, StorageSettings } from '../pve-reader.ts'
-import type { Before } from '../stored-readings.ts'
-import { isSame, readGuestsToMove, upgradeGuestsToMove, usableOn, type GuestsToMove } from './guests-to-move.ts'
-import { readOther, unconnectedOf, type JoinInput } from './join-input.ts'
-import { isAddress, isBeside } from './links.ts'
+import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
+import type {
+  AddressNow,
+  MemberNow,
+  LocalSettingNames,
+  OwnSettingsKind,
+  PveReader,
+  StorageSettings,
+} from '../pve-reader.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import {
+  isSameStorage,
+  readGuestsToMove,
+  upgradeGuestsToMove,
+  storagesUsableOn,
+  type GuestsToMove,
+} from './guests-to-move.ts'
+import { parseNodeLine, joiningNodeTarget, type JoinInput } from './join-input.ts'
+import { looksLikeIpAddress, isInSameSubnet } from './links.ts'
 import { qdeviceHost } from './qdevice.ts'
 
-export type Joining = {
+export type JoiningNodeReadings = {
   name: string
   version: string | null
   /** How many seconds the joining node's clock is ahead of the member's. */
@@ -48,7 +61,7 @@ export type JoinReadings = {
 } & Arrival
 
 type Arrival = {
-  joining: Joining | null
+  joining: JoiningNodeReadings | null
   /** Why the joining node could not be read. */
   away: string | null
   /** Guests whose configuration remains from a removed node of the same name. */
@@ -61,7 +74,9 @@ export const upgradeJoin = (old: JoinReadings): JoinReadings => ({
   others: old.others.map((other) => ({ ...other, joining: other.joining && upgradeJoining(other.joining) })),
 })
 
-const upgradeJoining = (old: Before<Joining, 'former' | 'filed' | 'restricted' | 'settings'>): Joining => ({
+const upgradeJoining = (
+  old: WithOptional<JoiningNodeReadings, 'former' | 'filed' | 'restricted' | 'settings'>,
+): JoiningNodeReadings => ({
   former: null,
   filed: [],
   restricted: [],
@@ -78,7 +93,7 @@ export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinRe
   const peer = reachable.find(({ fingerprint }) => fingerprint === pve.entry?.fingerprint) ?? reachable[0] ?? null
   const nodes = await pve.cluster.nodes()
   const arrivals: Arrival[] = []
-  for (const other of [input, ...input.others.map((line) => ({ ...input, ...readOther(line) }))]) {
+  for (const other of [input, ...input.others.map((line) => ({ ...input, ...parseNodeLine(line) }))]) {
     const taken = arrivals.flatMap(({ joining }) => joining?.luggage?.passengers.map(({ vmid }) => vmid) ?? [])
     const there = await withWords(async () => readJoining(other, { pve, peer, members, taken }))
     const name = typeof there === 'string' ? null : there.name
@@ -108,7 +123,7 @@ async function withWords<Answer>(read: () => Promise<Answer>): Promise<Answer | 
   try {
     return await read()
   } catch (error) {
-    if (error instanceof ReadRefused || error instanceof PveAway) return error.message
+    if (error instanceof ReadRefused || error instanceof PveUnreachable) return error.message
     throw error
   }
 }
@@ -116,8 +131,8 @@ async function withWords<Answer>(read: () => Promise<Answer>): Promise<Answer | 
 /** `taken`: VMIDs that are assigned to guests of other joining nodes. */
 type From = { pve: PveReader; peer: MemberNow | null; members: readonly MemberNow[]; taken: readonly number[] }
 
-async function readJoining(input: JoinInput, { pve, peer, members, taken }: From): Promise<Joining> {
-  const there = await pve.at({ stranger: unconnectedOf(input) })
+async function readJoining(input: JoinInput, { pve, peer, members, taken }: From): Promise<JoiningNodeReadings> {
+  const there = await pve.at({ stranger: joiningNodeTarget(input) })
   const member = await there.cluster.membership()
   const name = (await there.cluster.ownName()) ?? ''
   const addresses = (await there.node.addresses(name)).map((one) => ({ ...one }))
@@ -155,23 +170,23 @@ export function lostStorages(
   node: string,
   own: readonly StorageSettings[],
   cluster: readonly StorageSettings[],
-): Pick<Joining, 'storages' | 'restricted'> {
-  const usable = usableOn(cluster, node)
-  const lost = usableOn(own, node).filter((one) => !usable.some((other) => isSame(one, other)))
-  const isThere = (one: StorageSettings) => cluster.some((other) => isSame(one, other))
+): Pick<JoiningNodeReadings, 'storages' | 'restricted'> {
+  const usable = storagesUsableOn(cluster, node)
+  const lost = storagesUsableOn(own, node).filter((one) => !usable.some((other) => isSameStorage(one, other)))
+  const isThere = (one: StorageSettings) => cluster.some((other) => isSameStorage(one, other))
   const names = (some: readonly StorageSettings[]) => some.map(({ storage }) => storage)
   return { storages: names(lost.filter((one) => !isThere(one))), restricted: names(lost.filter(isThere)) }
 }
 
-export const settingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const
+export const ownSettingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const
 
 /**
  * The users, roles and other settings that a node loses by joining. The cluster's files replace all of the node's in
  * `/etc/pve` (pve-cluster: src/PVE/Cluster/Setup.pm, finish_join).
  */
-export const lostSettings = (own: OwnSettings, cluster: OwnSettings): Joining['settings'] =>
+export const lostSettings = (own: LocalSettingNames, cluster: LocalSettingNames): JoiningNodeReadings['settings'] =>
   Object.fromEntries(
-    settingsKinds.flatMap((kind) => {
+    ownSettingsKinds.flatMap((kind) => {
       const lost = own[kind].filter((name) => !cluster[kind].includes(name)).toSorted()
       return lost.length > 0 ? [[kind, lost]] : []
     }),
@@ -196,7 +211,7 @@ async function tryPassword(
 }
 
 const chooseAddress = (addresses: readonly AddressNow[], wanted: readonly string[]): AddressNow | null =>
-  addresses.find((own) => wanted.some((address) => isBeside(own, address))) ?? null
+  addresses.find((own) => wanted.some((address) => isInSameSubnet(own, address))) ?? null
 
 type Link = { number: string; own: AddressNow | null; member: string }
 
@@ -204,14 +219,17 @@ type Link = { number: string; own: AddressNow | null; member: string }
  * Chooses the joining node's address for each corosync link. PVE requires exactly one address for each link of the
  * cluster (pve-cluster: src/PVE/API2/ClusterConfig.pm).
  */
-export function linksFor({ addresses }: Pick<Joining, 'addresses'>, { members, peer }: JoinReadings): Link[] {
+export function chooseJoinLinks(
+  { addresses }: Pick<JoiningNodeReadings, 'addresses'>,
+  { members, peer }: JoinReadings,
+): Link[] {
   const { links = {}, address: known } = members.find(({ name }) => name === peer) ?? {}
   const taken = new Set<string>()
   return Object.entries(links).map(([number, member]) => {
     const own = chooseAddress(
       addresses.filter(({ address }) => !taken.has(address)),
       // Older clusters have names instead of addresses.
-      [isAddress(member) ? member : (known ?? member)],
+      [looksLikeIpAddress(member) ? member : (known ?? member)],
     )
     if (own) taken.add(own.address)
     return { number, own, member }

@@ -1,22 +1,22 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { defineRunbook, type NextRun } from '../define-runbook.ts'
-import { PveAway } from '../engine/ports.ts'
+import { PveUnreachable } from '../engine/ports.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { isKnown, type Known, output, text as filled } from '../text.ts'
+import { isOutputKnown, type OutputLookup, output, text as filled } from '../text.ts'
 import { membershipLock } from './create.ts'
-import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
-import { arrivalChecks, clusterChecks } from './join-checks.ts'
-import { Input, readOther, unconnectedOf, type JoinInput } from './join-input.ts'
-import { linksFor, readJoin, upgradeJoin, type Joining, type JoinReadings } from './join-readings.ts'
+import { restoreAfterJoinSteps, backUpAndRemoveSteps } from './guests-to-move-steps.ts'
+import { joiningNodeChecks, joinClusterChecks } from './join-checks.ts'
+import { JoinSchema, parseNodeLine, joiningNodeTarget, type JoinInput } from './join-input.ts'
+import { chooseJoinLinks, readJoin, upgradeJoin, type JoiningNodeReadings, type JoinReadings } from './join-readings.ts'
 
 /** Each joining node with the readings for its turn, in which the nodes before it are already members. */
 function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; readings: JoinReadings }[] {
   const members = [...readings.members]
-  const inputs = [input, ...input.others.map((other) => ({ ...input, ...readOther(other) }))]
+  const inputs = [input, ...input.others.map((other) => ({ ...input, ...parseNodeLine(other) }))]
   return [readings, ...readings.others].map((arrival, index) => {
     const own: JoinReadings = { ...readings, ...arrival, members: [...members] }
     const { joining } = arrival
@@ -29,11 +29,11 @@ function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInpu
  * A joining node as a member. It is marked as offline, so that it is not contacted until the run knows that it has
  * joined.
  */
-const memberOf = (joining: Joining, readings: JoinReadings): JoinReadings['members'][number] => ({
+const memberOf = (joining: JoiningNodeReadings, readings: JoinReadings): JoinReadings['members'][number] => ({
   name: joining.name,
   votes: 1,
   links: Object.fromEntries(
-    linksFor(joining, readings).flatMap(({ number, own }) => (own ? [[number, own.address]] : [])),
+    chooseJoinLinks(joining, readings).flatMap(({ number, own }) => (own ? [[number, own.address]] : [])),
   ),
   address: null,
   fingerprint: null,
@@ -44,7 +44,7 @@ const namesIn = ({ joining, others }: JoinReadings): string =>
   [joining, ...others.map((other) => other.joining)].flatMap((one) => one?.name ?? []).join(', ')
 
 /** Suggests new backups. Backups are found by VMID, so a guest with a new VMID has none. */
-const backupsAfter = (joining: Joining | null): NextRun[] =>
+const backupsAfter = (joining: JoiningNodeReadings | null): NextRun[] =>
   (joining?.luggage?.passengers ?? [])
     .filter(({ guest, vmid }) => guest.vmid !== vmid)
     .map(({ guest: { name }, vmid }) => ({
@@ -57,7 +57,7 @@ const backupsAfter = (joining: Joining | null): NextRun[] =>
 /** Joins standalone nodes to the cluster, one after the other. */
 export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   id: 'cluster-join',
-  input: Input,
+  input: JoinSchema,
   form: {
     title: 'join.form',
     steps: [
@@ -76,9 +76,9 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   title: ({ address }, readings) =>
     say('join.title', { node: namesIn(readings) || address, cluster: readings.cluster ?? '?' }),
   checks: (input, readings) => [
-    ...clusterChecks(readings),
+    ...joinClusterChecks(readings),
     ...arrivalsOf(input, readings).flatMap((arrival, index) =>
-      arrivalChecks(arrival.input, arrival.readings).map((check) =>
+      joiningNodeChecks(arrival.input, arrival.readings).map((check) =>
         index === 0 ? check : { ...check, id: `${check.id}-${index + 1}` },
       ),
     ),
@@ -119,11 +119,11 @@ const Joined = z.object({
 type JoinedNode = { node: string; host: string; port: number }
 
 /** The nodes that a run has joined to its cluster, with the addresses at which Steward reaches them. */
-export function joinedBy(run: unknown): JoinedNode[] {
+export function nodesJoinedByRun(run: unknown): JoinedNode[] {
   const { data } = Joined.safeParse(run)
   if (!data) return []
   const { input, facts: readings, steps } = data
-  const places = [input, ...input.others.map(readOther)]
+  const places = [input, ...input.others.map(parseNodeLine)]
   return [readings, ...readings.others].flatMap(({ joining }, index) => {
     const place = places[index]
     const isIn = steps.some(({ id, proven }) => proven && id === `join-${joining?.name}`)
@@ -131,25 +131,27 @@ export function joinedBy(run: unknown): JoinedNode[] {
   })
 }
 
-function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step[] {
+function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup): Step[] {
   const { joining, members, cluster } = readings
   const peer = members.find(({ name }) => name === readings.peer)
   if (!joining || !peer) return []
   const { name: node } = joining
-  const links = linksFor(joining, readings).flatMap(({ number, own }) => (own ? [[`link${number}`, own.address]] : []))
+  const links = chooseJoinLinks(joining, readings).flatMap(({ number, own }) =>
+    own ? [[`link${number}`, own.address]] : [],
+  )
   const { luggage: guestsToMove } = joining
   const seers = members.filter(({ online }) => online)
   const joinId = `join-${node}`
-  const hasJoined = isKnown(known, output(joinId, 'name'))
+  const hasJoined = isOutputKnown(known, output(joinId, 'name'))
   return [
     ...(guestsToMove
-      ? moveOutSteps(guestsToMove, { node, at: { stranger: unconnectedOf(input) }, known, hasJoined })
+      ? backUpAndRemoveSteps(guestsToMove, { node, at: { stranger: joiningNodeTarget(input) }, known, hasJoined })
       : []),
     {
       id: joinId,
       title: say('join.step', { node, cluster: cluster ?? '' }),
       act: pveAct('POST', '/cluster/config/join', {
-        at: { stranger: unconnectedOf(input) },
+        at: { stranger: joiningNodeTarget(input) },
         node,
         parameters: {
           hostname: peer.address ?? '',
@@ -185,11 +187,11 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step
       waitSec: 120,
       undo: 'nothing-to-undo',
     },
-    ...(guestsToMove ? moveInSteps(guestsToMove) : []),
+    ...(guestsToMove ? restoreAfterJoinSteps(guestsToMove) : []),
   ]
 }
 
-async function isMember(pve: PveReader, node: string): Promise<Said | null> {
+async function isMember(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   const now = await pve.cluster.membership()
   const member = now?.members.find(({ name }) => name === node)
   if (!member) return say('join.not-member', { node })
@@ -203,11 +205,11 @@ async function isMember(pve: PveReader, node: string): Promise<Said | null> {
 async function checkAllMembers(
   pve: PveReader,
   { node, members }: { node: string; members: readonly Pick<MemberNow, 'name'>[] },
-): Promise<Said | null> {
+): Promise<TranslatableMessage | null> {
   for (const { name } of members) {
     const against = await isMember(await pve.at({ node: name }), node).catch(async (error: unknown) => {
       // A member that has failed meanwhile must not keep the node's guests from being restored.
-      if (error instanceof PveAway && (await pve.node.life(name)) !== 'online') return null
+      if (error instanceof PveUnreachable && (await pve.node.life(name)) !== 'online') return null
       throw error
     })
     if (against) return say('join.not-seen', { node, member: name })

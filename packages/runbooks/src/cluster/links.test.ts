@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isBeside } from './links.ts'
+import { isInSameSubnet } from './links.ts'
 
 test.each([
   ['192.168.1.11', 24, '192.168.1.200', true],
@@ -11,5 +11,5 @@ test.each([
   ['fd00::1', 0, '10.0.0.1', false],
   ['10.0.0.1', 24, 'pve2.home.arpa', false],
 ])('%s/%i and %s in one network: %j', (address, prefix, other, beside) => {
-  expect(isBeside({ address, prefix }, other)).toBe(beside)
+  expect(isInSameSubnet({ address, prefix }, other)).toBe(beside)
 })

@@ -15,10 +15,10 @@ const bitsOf = (address: string): string | null => {
 }
 const binary = (value: number, width: number) => value.toString(2).padStart(width, '0')
 
-export const isAddress = (text: string): boolean => /^[\d.]+$|:/.test(text)
+export const looksLikeIpAddress = (text: string): boolean => /^[\d.]+$|:/.test(text)
 
 /** Whether another address is in the network of this one. */
-export function isBeside({ address, prefix }: Pick<AddressNow, 'address' | 'prefix'>, other: string): boolean {
+export function isInSameSubnet({ address, prefix }: Pick<AddressNow, 'address' | 'prefix'>, other: string): boolean {
   if (address.includes(':') !== other.includes(':')) return false
   const [a, b] = [bitsOf(address), bitsOf(other)]
   return a !== null && b !== null && a.slice(0, prefix) === b.slice(0, prefix)

@@ -1,4 +1,4 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
@@ -117,7 +117,7 @@ function memberChecks({ cluster, quorate, members }: Readings): RunCheck[] {
   ]
 }
 
-async function stillWhole(pve: PveReader): Promise<Said | null> {
+async function stillWhole(pve: PveReader): Promise<TranslatableMessage | null> {
   const now = await pve.cluster.membership()
   const away = (now?.members ?? []).filter(({ online }) => !online)
   if (!now?.quorate) return say('qdevice.no-quorum', { cluster: now?.name ?? '' })
@@ -162,14 +162,18 @@ function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
 const qnetdPort = 5403
 
 /** Steward itself tests whether the service is running: a test from a node would take minutes. */
-async function reachedByAll(pve: PveReader, names: readonly string[], address: string): Promise<Said | null> {
+async function reachedByAll(
+  pve: PveReader,
+  names: readonly string[],
+  address: string,
+): Promise<TranslatableMessage | null> {
   for (const node of names)
     if ((await pve.node.reaches(node, address, 'ssh')) !== true) return say('qdevice.unreached', { node, address })
   return (await pve.outside.refuses(address, qnetdPort)) ? say('qdevice.no-service', { address }) : null
 }
 
 /** Each node has its own connection to the QDevice, and only that node reports it. */
-async function votesOnAll(pve: PveReader, names: readonly string[]): Promise<Said | null> {
+async function votesOnAll(pve: PveReader, names: readonly string[]): Promise<TranslatableMessage | null> {
   for (const node of names) {
     const device = await (await pve.at({ node })).cluster.qdevice()
     if (device?.state !== 'Connected') return say('qdevice.not-connected', { node, state: device?.state ?? '–' })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { ConfigValues } from '@steward/pve-format'
-import { differenceOf, needsRestart } from './difference.ts'
-import { problemsOf, WantedGuests, type DesiredGuest } from './schema.ts'
-import { stateOf } from './state.ts'
+import { diffDesiredState, keysNeedingRestart } from './difference.ts'
+import { documentErrors, DesiredGuestsInput, type DesiredGuest } from './schema.ts'
+import { guestDocumentOf } from './state.ts'
 
 const vm: ConfigValues = {
   agent: '1,fstrim_cloned_disks=1',
@@ -48,20 +48,21 @@ const texts = (value: unknown): unknown =>
         )
       : String(value)
 const given = (wanted: unknown): DesiredGuest =>
-  WantedGuests.parse({ guests: { '101': texts(wanted) } }).guests['101'] ?? {}
-const edited = (change: object) => differenceOf(place, vm, given({ ...stateOf('qemu', vm, 'alder'), ...change }))
+  DesiredGuestsInput.parse({ guests: { '101': texts(wanted) } }).guests['101'] ?? {}
+const edited = (change: object) =>
+  diffDesiredState(place, vm, given({ ...guestDocumentOf('qemu', vm, 'alder'), ...change }))
 const nothing = { change: { set: {}, remove: [], drives: [], eject: [] }, grow: [], add: [], order: null, refused: [] }
 
 test('an exported document without edits makes no difference, and contains no secrets', () => {
-  const state = stateOf('qemu', vm, 'alder')
-  const again = differenceOf(place, vm, given(state))
+  const state = guestDocumentOf('qemu', vm, 'alder')
+  const again = diffDesiredState(place, vm, given(state))
   expect(again).toEqual({
     ...nothing,
     change: { ...nothing.change, set: { description: vm['description'] } },
   })
   expect(JSON.stringify(state)).not.toMatch(/cipassword|\*\*|ssh-ed25519/)
-  const inside = stateOf('lxc', container, 'alder')
-  expect(differenceOf(ofContainer, container, given(inside))).toMatchObject({
+  const inside = guestDocumentOf('lxc', container, 'alder')
+  expect(diffDesiredState(ofContainer, container, given(inside))).toMatchObject({
     ...nothing,
     change: { remove: [], drives: [] },
   })
@@ -78,7 +79,7 @@ test('every setting that PVE can have may be returned', () => {
     memory: 'current=2048',
     cpu: 'x86-64-v3,flags=+aes;-pcid',
   }
-  expect(differenceOf(place, odd, given(stateOf('qemu', odd, 'alder')))).toMatchObject({
+  expect(diffDesiredState(place, odd, given(guestDocumentOf('qemu', odd, 'alder')))).toMatchObject({
     grow: [],
     order: null,
     refused: [],
@@ -89,7 +90,7 @@ test('every setting that PVE can have may be returned', () => {
     mp1: '/srv/media,mp=/media',
     net0: 'name=eth0,ip6=auto',
   }
-  expect(differenceOf(ofContainer, inside, given(stateOf('lxc', inside, 'alder')))).toMatchObject({
+  expect(diffDesiredState(ofContainer, inside, given(guestDocumentOf('lxc', inside, 'alder')))).toMatchObject({
     grow: [],
     refused: [],
   })
@@ -134,18 +135,18 @@ test('disks can grow, be added and be detached; an impossible change is reported
   expect(refused({ disks: { scsi0, virtio0: scsi0 } })).toEqual(['disks.virtio0.volume wanted.other-slot'])
   expect(refused({ disks: { scsi0, ide0: { storage: 'nas', size: '1G' } } })).toEqual(['disks.ide0 wanted.slot'])
   expect(refused({ node: 'birch', boot: ['scsi9'] })).toEqual(['node wanted.node', 'boot.0 wanted.no-device'])
-  const root = differenceOf(ofContainer, container, given({ disks: {} }))
+  const root = diffDesiredState(ofContainer, container, given({ disks: {} }))
   expect(root).toMatchObject({ refused: [{ at: 'disks' }], change: { remove: ['mp0'] } })
 })
 
 test('settings that are left out do not change', () => {
-  expect(differenceOf(place, vm, given({ memory: '4096' }))).toEqual(nothing)
+  expect(diffDesiredState(place, vm, given({ memory: '4096' }))).toEqual(nothing)
 })
 
 test('a wrong value is reported with its place, also if YAML would read it as another type', () => {
   const wrong = (guest: object) => {
-    const { error } = WantedGuests.safeParse({ guests: { '101': guest } })
-    return error ? problemsOf(error).map(({ path, says }) => `${path.slice(2).join('.')} ${says.key}`) : []
+    const { error } = DesiredGuestsInput.safeParse({ guests: { '101': guest } })
+    return error ? documentErrors(error).map(({ path, says }) => `${path.slice(2).join('.')} ${says.key}`) : []
   }
   expect(wrong({ name: 'no', onboot: 'no', tags: 'a b' })).toEqual([])
   expect(wrong({ cores: '0x10', memory: '1e3' })).toEqual(['cores rule.number', 'memory rule.number'])
@@ -167,7 +168,7 @@ test('a wrong value is reported with its place, also if YAML would read it as an
 
 test('only settings that PVE cannot change in a running guest wait for its next start', () => {
   const waits = (kind: 'qemu' | 'lxc', wanted: Record<string, string | null>, config: ConfigValues = {}) =>
-    needsRestart(kind, { before: { scsi0: 'nas:1,ssd=1', ide2: 'nas:iso/a.iso,media=cdrom' }, wanted }, config)
+    keysNeedingRestart(kind, { before: { scsi0: 'nas:1,ssd=1', ide2: 'nas:iso/a.iso,media=cdrom' }, wanted }, config)
   expect(waits('qemu', { name: 'a', cores: '2', net0: 'virtio', memory: '64' })).toEqual(['cores', 'memory'])
   expect(waits('qemu', { memory: '64' }, { hotplug: 'disk,memory' })).toEqual([])
   expect(waits('qemu', { scsi0: 'nas:1,ssd=1,backup=0', ide2: 'none,media=cdrom' })).toEqual([])
@@ -183,7 +184,7 @@ test('a different spelling by PVE or a user does not count as a difference', () 
     ide2: 'nas:iso/Win 10.iso,media=cdrom',
     ide1: '/dev/sr0,media=cdrom',
   }
-  const again = differenceOf(place, odd, given(stateOf('qemu', odd, 'alder')))
+  const again = diffDesiredState(place, odd, given(guestDocumentOf('qemu', odd, 'alder')))
   expect(again).toMatchObject({ change: { remove: [], drives: [] }, add: [], refused: [] })
   expect(Object.keys(again.change.set)).toEqual(['description'])
 })
@@ -197,8 +198,8 @@ test.each([
   ['lxc', { mp0: 'local-lvm:vm-102-disk-1,mp=data,size=2G', net0: 'name=1lan,bridge=vmbr0' }],
 ] as const)('rare values that PVE accepts pass unedited: %s %j', (kind, rare) => {
   const config = { ...(kind === 'qemu' ? vm : container), ...rare }
-  const { description: _, ...state } = stateOf(kind, config, 'alder')
-  expect(differenceOf({ kind, node: 'alder' }, config, given(state))).toEqual(nothing)
+  const { description: _, ...state } = guestDocumentOf(kind, config, 'alder')
+  expect(diffDesiredState({ kind, node: 'alder' }, config, given(state))).toEqual(nothing)
 })
 
 test('a file of the node is not put into a CD drive', () => {

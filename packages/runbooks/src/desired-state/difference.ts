@@ -1,4 +1,4 @@
-import type { GuestKind, Said } from '@steward/contracts'
+import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import {
   parseBootOrder,
   parseNetwork,
@@ -8,37 +8,37 @@ import {
   withOption,
   type ConfigValues,
 } from '@steward/pve-format'
-import { noChange, type Change, type ChangeReadings } from '../guest/config/config-change.ts'
+import { noChange, type ConfigChange, type ChangeReadings } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
-import { withOptions } from '../guest/config/config-options.ts'
-import { isCdrom, optionOf } from '../guest/config/drive-line.ts'
+import { applyGuestOptions } from '../guest/config/config-options.ts'
+import { isCdrom, driveOptionOf } from '../guest/config/drive-line.ts'
 import { say } from '../say.ts'
-import type { DesiredGuest, WantedDisk, WantedNetwork } from './schema.ts'
-import { diskOptions, networkOptions, stateOf } from './state.ts'
+import type { DesiredGuest, DesiredDisk, DesiredNetwork } from './schema.ts'
+import { diskOptions, networkOptions, guestDocumentOf } from './state.ts'
 
 /** A setting of the document that cannot be applied. `at` is its path, with dots. */
-export type Refusal = { at: string; says: Said }
+export type RefusedSetting = { at: string; says: TranslatableMessage }
 export type NewDisk = { slot: string; storage: string; gib: number; line: string }
-export type Difference = {
-  change: Change
+export type DesiredStateDifference = {
+  change: ConfigChange
   grow: readonly { disk: string; gib: number }[]
   add: readonly NewDisk[]
   /** The new boot order in PVE's format; null if it does not change. */
   order: string | null
   /** Settings that are not in a configuration, or that this run cannot change. */
-  refused: readonly Refusal[]
+  refused: readonly RefusedSetting[]
 }
 
 const gibibyte = 1024 ** 3
 const isEqual = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
 
 /** The changes that bring a guest to the state in the document. Settings that the document leaves out do not change. */
-export function differenceOf(
+export function diffDesiredState(
   { kind, node }: { kind: GuestKind; node: string },
   config: ConfigValues,
   wanted: DesiredGuest,
-): Difference {
-  const now = stateOf(kind, config, node)
+): DesiredStateDifference {
+  const now = guestDocumentOf(kind, config, node)
   const disks = diskDifference(kind, config, now.disks ?? {}, wanted.disks)
   const networks = networkLines({ kind, config, now: now.networks ?? {} }, wanted.networks)
   const cds = cdLines(config, now.cdroms ?? {}, wanted.cdroms)
@@ -65,7 +65,7 @@ export function differenceOf(
   )
   const files = Object.keys(cds).filter((key) => isFileOfNode(wanted.cdroms?.[key] ?? ''))
   return {
-    change: withOptions(
+    change: applyGuestOptions(
       {
         ...noChange,
         ...changedOptions(now, wanted),
@@ -128,7 +128,7 @@ function networkLines(
   }
 }
 
-const sorted = (network: WantedNetwork | undefined) =>
+const sorted = (network: DesiredNetwork | undefined) =>
   Object.entries({ ...network, mac: network?.mac?.toUpperCase() })
     .filter(([, value]) => value !== undefined)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -137,7 +137,7 @@ const sorted = (network: WantedNetwork | undefined) =>
  * Options that the document does not contain stay in the line. Without a MAC address, the card keeps its own, or PVE
  * creates one.
  */
-function networkLine(kind: GuestKind, key: string, line: string | undefined, wanted: WantedNetwork): string {
+function networkLine(kind: GuestKind, key: string, line: string | undefined, wanted: DesiredNetwork): string {
   const now = line === undefined ? null : parseNetwork(key, line)
   const mac = wanted.mac?.toUpperCase() ?? now?.mac ?? null
   const base =
@@ -178,7 +178,10 @@ function cdLines(config: ConfigValues, now: Drives, wanted: Drives | undefined):
 }
 
 type Disks = NonNullable<DesiredGuest['disks']>
-type DiskDifference = Pick<Difference, 'grow' | 'add' | 'refused'> & { drives: Change['drives']; removed: string[] }
+type DiskDifference = Pick<DesiredStateDifference, 'grow' | 'add' | 'refused'> & {
+  drives: ConfigChange['drives']
+  removed: string[]
+}
 
 function diskDifference(kind: GuestKind, config: ConfigValues, now: Disks, wanted: Disks | undefined): DiskDifference {
   const found: DiskDifference = { grow: [], add: [], refused: [], drives: [], removed: [] }
@@ -200,8 +203,8 @@ function diskDifference(kind: GuestKind, config: ConfigValues, now: Disks, wante
   }
 }
 
-function changedDisk(key: string, now: WantedDisk, wanted: WantedDisk): Partial<DiskDifference> {
-  const refuse = (name: string, says: Said): Partial<DiskDifference> => ({
+function changedDisk(key: string, now: DesiredDisk, wanted: DesiredDisk): Partial<DiskDifference> {
+  const refuse = (name: string, says: TranslatableMessage): Partial<DiskDifference> => ({
     refused: [{ at: `disks.${key}.${name}`, says }],
   })
   const storage = now.volume?.split(':')[0] ?? ''
@@ -226,8 +229,8 @@ function changedDisk(key: string, now: WantedDisk, wanted: WantedDisk): Partial<
   }
 }
 
-function newDisk(kind: GuestKind, slot: string, config: ConfigValues, disk: WantedDisk): Partial<DiskDifference> {
-  const refuse = (name: string, says: Said): Partial<DiskDifference> => ({
+function newDisk(kind: GuestKind, slot: string, config: ConfigValues, disk: DesiredDisk): Partial<DiskDifference> {
+  const refuse = (name: string, says: TranslatableMessage): Partial<DiskDifference> => ({
     refused: [{ at: `disks.${slot}${name}`, says }],
   })
   const fits = kind === 'lxc' ? /^mp\d+$/ : /^(scsi|virtio|sata|ide)\d+$/
@@ -255,7 +258,7 @@ const atOnce: Readonly<Record<GuestKind, RegExp>> = {
  * The changed lines that a guest only applies when it starts (qemu-server: src/PVE/QemuServer.pm,
  * vmconfig_hotplug_pending).
  */
-export const needsRestart = (
+export const keysNeedingRestart = (
   kind: GuestKind,
   { before, wanted }: Pick<ChangeReadings, 'before' | 'wanted'>,
   config: ConfigValues,
@@ -270,5 +273,5 @@ export const needsRestart = (
 function driveWaits(key: string, from: string | null, to: string | null): boolean {
   if (from === null || to === null) return /^(ide|sata)/.test(key)
   const fixed = ['discard', 'iothread', 'cache', 'ssd']
-  return !isCdrom(to) && fixed.some((option) => optionOf(from, option) !== optionOf(to, option))
+  return !isCdrom(to) && fixed.some((option) => driveOptionOf(from, option) !== driveOptionOf(to, option))
 }

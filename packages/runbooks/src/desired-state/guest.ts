@@ -1,39 +1,39 @@
 import type { RunCheck } from '@steward/contracts'
-import { isOn, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, warn, type Permission } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
-import { orderStep } from '../guest/config/boot-order.ts'
+import { bootOrderStep } from '../guest/config/boot-order.ts'
 import {
-  configBook,
+  configRunbookBase,
   configChecks,
   configPermissions,
-  readChange,
-  unreadConfig,
+  readConfigChange,
+  configReadingDefaults,
   type ConfigReadings,
 } from '../guest/config/config.ts'
-import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config/config-change.ts'
+import { configChangeStep, noChange, withoutSizes, withoutUnchangedLines } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
-import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/config/disk.ts'
+import { growthChecks, growthSteps, readDiskGrowth, type DiskGrowthReadings } from '../guest/config/disk.ts'
 import { isCdrom } from '../guest/config/drive-line.ts'
-import { notATemplate, unprotected } from '../guest/shared/checks.ts'
-import { present, titleParams } from '../guest/shared/read-guest.ts'
-import { spaceForDisk, storageChecks } from '../hardware/add-disk.ts'
+import { notTemplateChecks, unprotectedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
+import { spaceForDisk, newDiskStorageChecks } from '../hardware/add-disk.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
-import { differenceOf, needsRestart, type Difference, type NewDisk } from './difference.ts'
-import { WantedGuest } from './schema.ts'
-import { stateOf } from './state.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { diffDesiredState, keysNeedingRestart, type DesiredStateDifference, type NewDisk } from './difference.ts'
+import { DesiredGuestInput } from './schema.ts'
+import { guestDocumentOf } from './state.ts'
 
-type Wanted = z.output<typeof WantedGuest>
+type Wanted = z.output<typeof DesiredGuestInput>
 export type DesiredStateReadings = ConfigReadings & {
-  grow: readonly (Growing & { disk: string; gib: number })[]
+  grow: readonly (DiskGrowthReadings & { disk: string; gib: number })[]
   add: readonly (NewDisk & { to: StorageNow | null })[]
   order: string | null
   orderNow: string | null
-  refused: Difference['refused']
+  refused: DesiredStateDifference['refused']
   /** The guest was changed since the document was made. */
   isOld: boolean
   isProtected: boolean
@@ -42,26 +42,29 @@ export type DesiredStateReadings = ConfigReadings & {
 }
 
 export const upgradeDesiredState = (
-  old: Before<DesiredStateReadings, keyof typeof unreadConfig>,
+  old: WithOptional<DesiredStateReadings, keyof typeof configReadingDefaults>,
 ): DesiredStateReadings => ({
-  ...unreadConfig,
+  ...configReadingDefaults,
   ...old,
-  grow: old.grow.map((disk: Before<DesiredStateReadings['grow'][number], 'inside'>) => ({ inside: null, ...disk })),
+  grow: old.grow.map((disk: WithOptional<DesiredStateReadings['grow'][number], 'inside'>) => ({
+    inside: null,
+    ...disk,
+  })),
 })
 
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Changes a guest to match a document, with the same steps as the forms for each setting. */
 export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   ...book,
   id: 'guest-wanted',
-  input: WantedGuest,
+  input: DesiredGuestInput,
   read: readDesiredState,
   stored: { version: 2, upgrade: upgradeDesiredState },
-  title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
+  title: ({ vmid }, { guest }) => say('wanted.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) => [...configChecks(readings).filter(({ id }) => id !== 'same'), ...differenceChecks(readings)],
   steps: (_, readings) => stepsOf(readings),
-  effects: (_, readings) => readings.add.map((one) => spaceForDisk(present(readings), one)),
+  effects: (_, readings) => readings.add.map((one) => spaceForDisk(requireGuest(readings), one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   savePointGuests: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   permissions: [configPermissions, placesNeeded],
@@ -71,18 +74,18 @@ export async function readDesiredState(
   { vmid, digest, ...wanted }: Wanted,
   pve: PveReader,
 ): Promise<DesiredStateReadings> {
-  let difference: Difference = { change: noChange, grow: [], add: [], order: null, refused: [] }
+  let difference: DesiredStateDifference = { change: noChange, grow: [], add: [], order: null, refused: [] }
   let config: ConfigValues = {}
-  const change = await readChange(
+  const change = await readConfigChange(
     vmid,
     (_, guest, _taken, next) => {
       config = next
-      difference = differenceOf(guest, next, wanted)
+      difference = diffDesiredState(guest, next, wanted)
       return difference.change
     },
     pve,
   )
-  const readings = onlyNew(change)
+  const readings = withoutUnchangedLines(change)
   const { guest } = readings
   const { grow, add, order, refused } = difference
   const storages = guest && add.length > 0 ? await pve.storage.on(guest.node) : []
@@ -93,27 +96,29 @@ export async function readDesiredState(
   return {
     ...readings,
     grow: guest
-      ? await Promise.all(grow.map(async (one) => ({ ...one, ...(await readGrowing(guest, one.disk, config, pve)) })))
+      ? await Promise.all(
+          grow.map(async (one) => ({ ...one, ...(await readDiskGrowth(guest, one.disk, config, pve)) })),
+        )
       : [],
     add: add.map((disk) => ({ ...disk, to: placeOf(disk) })),
     order,
     orderNow: config['boot'] ?? null,
     refused,
-    isOld: guest !== null && digest !== undefined && digest !== stateOf(guest.kind, config, guest.node).digest,
-    isProtected: isOn(config['protection']),
+    isOld: guest !== null && digest !== undefined && digest !== guestDocumentOf(guest.kind, config, guest.node).digest,
+    isProtected: isPveTrue(config['protection']),
     later:
       guest?.status === 'running'
-        ? [...needsRestart(guest.kind, readings, config), ...(order === null ? [] : ['boot'])]
+        ? [...keysNeedingRestart(guest.kind, readings, config), ...(order === null ? [] : ['boot'])]
         : [],
   }
 }
 
-export const isDifferent = ({ wanted, grow, add, order, refused }: DesiredStateReadings): boolean =>
+export const differsFromDesiredState = ({ wanted, grow, add, order, refused }: DesiredStateReadings): boolean =>
   Object.keys(wanted).length + grow.length + add.length + refused.length > 0 || order !== null
 
 function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
   if (!readings.guest) return []
-  if (!isDifferent(readings)) return [block('same', say('wanted.same', { name: readings.guest.name }))]
+  if (!differsFromDesiredState(readings)) return [block('same', say('wanted.same', { name: readings.guest.name }))]
   const detached = Object.keys(readings.wanted).filter(
     (key) => readings.wanted[key] === null && isDrive(key) && !isCdrom(readings.before[key] ?? ''),
   )
@@ -121,13 +126,16 @@ function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
     ...(readings.isOld ? [block('digest', say('wanted.old', { name: readings.guest.name }))] : []),
     ...readings.refused.map(({ at, says }) => block(at, says)),
     ...(detached.length > 0
-      ? [warn('detached', say('wanted.detached', { disks: detached.join(', ') })), ...unprotected(readings.isProtected)]
+      ? [
+          warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
+          ...unprotectedChecks(readings.isProtected),
+        ]
       : []),
     ...(readings.add.length > 0
-      ? [...notATemplate(readings), ...unprotected(readings.isProtected && readings.guest.kind === 'lxc')]
+      ? [...notTemplateChecks(readings), ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc')]
       : []),
     ...readings.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
-    ...readings.add.flatMap((one) => named(storageChecks(one, one.to), `disks.${one.slot}.storage`)),
+    ...readings.add.flatMap((one) => named(newDiskStorageChecks(one, one.to), `disks.${one.slot}.storage`)),
     ...(readings.later.length > 0 ? [warn('later', say('wanted.later', { keys: readings.later.join(', ') }))] : []),
   ]
 }
@@ -141,7 +149,7 @@ const named = (checks: readonly RunCheck[], at: string): RunCheck[] =>
  * applies to the first step, because each step changes it.
  */
 function stepsOf(readings: DesiredStateReadings): Step[] {
-  const guest = present(readings)
+  const guest = requireGuest(readings)
   const { grow, add, order, orderNow, digest } = readings
   const changes = Object.keys(readings.wanted).length > 0
   const drives = Object.fromEntries(add.map(({ slot, line }) => [slot, line]))
@@ -153,7 +161,13 @@ function stepsOf(readings: DesiredStateReadings): Step[] {
       })),
     ),
     ...(changes
-      ? [changeStep(guest, { ...readings, wanted: withoutSizes(readings.wanted) }, { isFirst: grow.length === 0 })]
+      ? [
+          configChangeStep(
+            guest,
+            { ...readings, wanted: withoutSizes(readings.wanted) },
+            { isFirst: grow.length === 0 },
+          ),
+        ]
       : []),
     ...(add.length > 0
       ? [
@@ -168,7 +182,12 @@ function stepsOf(readings: DesiredStateReadings): Step[] {
       : []),
     ...(order === null
       ? []
-      : [{ ...orderStep(guest, order, say('wanted.order')), change: [{ what: 'boot', from: orderNow, to: order }] }]),
+      : [
+          {
+            ...bootOrderStep(guest, order, say('wanted.order')),
+            change: [{ what: 'boot', from: orderNow, to: order }],
+          },
+        ]),
   ]
 }
 

@@ -1,23 +1,23 @@
 import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { isDifferent, readDesiredState, upgradeDesiredState, type DesiredStateReadings } from './guest.ts'
-import { WantedGuests } from './schema.ts'
+import { differsFromDesiredState, readDesiredState, upgradeDesiredState, type DesiredStateReadings } from './guest.ts'
+import { DesiredGuestsInput } from './schema.ts'
 
-type Input = z.output<typeof WantedGuests>
+type Input = z.output<typeof DesiredGuestsInput>
 type Readings = { different: readonly { vmid: number; found: DesiredStateReadings }[]; count: number }
 
 /** Changes several guests to match one document. Those that already match are not touched. */
 export const guestsDesiredState = defineRunbook<Input, Readings>({
   id: 'guests-wanted',
-  input: WantedGuests,
+  input: DesiredGuestsInput,
   subject: () => ({ kind: 'bulk', id: 'wanted' }),
   async read({ guests }, pve) {
     const read = await inTurn(Object.entries(guests), async ([vmid, wanted]) => ({
       vmid: Number(vmid),
       found: await readDesiredState({ ...wanted, vmid: Number(vmid) }, pve),
     }))
-    return { different: read.filter(({ found }) => !found.guest || isDifferent(found)), count: read.length }
+    return { different: read.filter(({ found }) => !found.guest || differsFromDesiredState(found)), count: read.length }
   },
   stored: {
     version: 2,

@@ -1,10 +1,10 @@
-import type { Said } from '@steward/contracts'
-import { isOff, isOn, parseSize } from '@steward/pve-format'
+import type { TranslatableMessage } from '@steward/contracts'
+import { isPveFalse, isPveTrue, parseSize } from '@steward/pve-format'
 import * as z from 'zod'
 import { bridgeName, fieldOf, Vmid, type FieldKind } from '../form/fields.ts'
-import { isSaid, wrong } from '../form/form.ts'
-import { settable } from '../guest/config/config-keys.ts'
-import { optionShape } from '../guest/config/config-options.ts'
+import { isSaid, refinementError } from '../form/form.ts'
+import { isSettableKey } from '../guest/config/config-keys.ts'
+import { guestOptionShape } from '../guest/config/config-options.ts'
 import { say } from '../say.ts'
 
 const textOf = (given: unknown): string | null =>
@@ -15,19 +15,20 @@ const textOf = (given: unknown): string | null =>
  * so its type is decided here. Parsing is idempotent. The schema accepts everything that PVE does, so that an unedited
  * document always passes; stricter rules for new values are applied in the comparison with the guest.
  */
-const leaf = <Value>(read: (text: string) => Value | undefined, says: Said) =>
+const leaf = <Value>(read: (text: string) => Value | undefined, says: TranslatableMessage) =>
   z.unknown().transform((given, context): Value => {
     const text = textOf(given)
     const value = text === null ? undefined : read(text)
     if (value !== undefined) return value
-    context.addIssue({ code: 'custom', ...wrong(says) })
+    context.addIssue({ code: 'custom', ...refinementError(says) })
     return z.NEVER
   })
 
-const matching = (form: RegExp, says: Said) => leaf((text) => (form.test(text.trim()) ? text.trim() : undefined), says)
+const matching = (form: RegExp, says: TranslatableMessage) =>
+  leaf((text) => (form.test(text.trim()) ? text.trim() : undefined), says)
 
 const readFlag = (text: string): boolean | undefined =>
-  isOn(text.trim()) ? true : isOff(text.trim()) ? false : undefined
+  isPveTrue(text.trim()) ? true : isPveFalse(text.trim()) ? false : undefined
 const flag = () => leaf(readFlag, say('wanted.flag'))
 
 /** Converts a text as the form field for the same option does. */
@@ -46,7 +47,7 @@ const option = <Schema extends z.ZodType>(schema: Schema) =>
     const text = textOf(given)
     const parsed = schema.safeParse(text === null ? given : fromText(field?.kind, text))
     if (parsed.success) return parsed.data
-    context.addIssue({ code: 'custom', ...wrong(field?.rule ?? say('rule.wrong')) })
+    context.addIssue({ code: 'custom', ...refinementError(field?.rule ?? say('rule.wrong')) })
     return z.NEVER
   })
 
@@ -79,7 +80,7 @@ const Network = z
     gw6: part(),
   })
   .partial()
-export type WantedNetwork = z.output<typeof Network>
+export type DesiredNetwork = z.output<typeof Network>
 
 const Disk = z
   .strictObject({
@@ -100,12 +101,12 @@ const Disk = z
     replicate: flag(),
   })
   .partial()
-export type WantedDisk = z.output<typeof Disk>
+export type DesiredDisk = z.output<typeof Disk>
 
 /** Options that have their own place in the document, or are not editable as text. */
 const elsewhere =
   /^(name|hostname|description|tags|cores|sockets|memory|swap|onboot|protection|agent|boot|sshkeys|freeze)$/
-export const isPlainOption = (key: string): boolean => settable(key) && !elsewhere.test(key)
+export const isPlainOption = (key: string): boolean => isSettableKey(key) && !elsewhere.test(key)
 
 const DesiredGuest = z
   .strictObject({
@@ -114,14 +115,14 @@ const DesiredGuest = z
     node: matching(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/, say('rule.wrong')),
     name: matching(/^(?=.{1,255}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i, say('rule.name')),
     description: leaf((text) => (text.length <= 8192 ? text : undefined), say('rule.text', { max: 8192 })),
-    tags: option(optionShape.tags),
-    cores: option(optionShape.cores),
-    sockets: option(optionShape.sockets),
-    memory: option(optionShape.memory),
-    swap: option(optionShape.swap),
-    onboot: option(optionShape.onboot),
-    protection: option(optionShape.protection),
-    agent: option(optionShape.agent),
+    tags: option(guestOptionShape.tags),
+    cores: option(guestOptionShape.cores),
+    sockets: option(guestOptionShape.sockets),
+    memory: option(guestOptionShape.memory),
+    swap: option(guestOptionShape.swap),
+    onboot: option(guestOptionShape.onboot),
+    protection: option(guestOptionShape.protection),
+    agent: option(guestOptionShape.agent),
     boot: z.array(matching(/^[a-z]+\d{1,2}$/, say('rule.wrong'))).max(50),
     networks: z.record(z.string().regex(/^net\d{1,2}$/), Network),
     disks: z.record(z.string().regex(/^((scsi|virtio|sata|ide)\d{1,2}|mp\d{1,3}|rootfs)$/), Disk),
@@ -142,21 +143,24 @@ const DesiredGuest = z
   .partial()
 export type DesiredGuest = z.output<typeof DesiredGuest>
 
-export const WantedGuest = DesiredGuest.extend({ vmid: Vmid })
-export const mostGuests = 50
+export const DesiredGuestInput = DesiredGuest.extend({ vmid: Vmid })
+export const maxDocumentGuests = 50
 /** A document with the desired state of several guests, by VMID. */
-export const WantedGuests = z.strictObject({
+export const DesiredGuestsInput = z.strictObject({
   guests: z
     .record(z.string().regex(/^[1-9]\d{2,8}$/), DesiredGuest)
-    .refine((guests) => Object.keys(guests).length > 0, wrong(say('wanted.no-guests')))
-    .refine((guests) => Object.keys(guests).length <= mostGuests, wrong(say('rule.guests', { max: mostGuests }))),
+    .refine((guests) => Object.keys(guests).length > 0, refinementError(say('wanted.no-guests')))
+    .refine(
+      (guests) => Object.keys(guests).length <= maxDocumentGuests,
+      refinementError(say('rule.guests', { max: maxDocumentGuests })),
+    ),
 })
 
-export type Problem = { path: readonly string[]; says: Said }
+export type DocumentError = { path: readonly string[]; says: TranslatableMessage }
 
 /** Converts the validation errors of a document to messages, each with its path. */
-export const problemsOf = ({ issues }: z.ZodError): Problem[] =>
-  issues.flatMap((issue): Problem[] => {
+export const documentErrors = ({ issues }: z.ZodError): DocumentError[] =>
+  issues.flatMap((issue): DocumentError[] => {
     const path = issue.path.map(String)
     if (issue.code === 'unrecognized_keys')
       return issue.keys.map((key) => ({ path: [...path, key], says: say('wanted.unknown', { key }) }))

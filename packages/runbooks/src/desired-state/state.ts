@@ -1,19 +1,19 @@
 import {
   isNetworkKey,
-  isOn,
-  numbered,
+  isPveTrue,
+  sortedNumberedKeys,
   parseBootOrder,
   parseDisks,
   parseNetwork,
-  printSize,
+  formatPveSize,
   type ConfigValues,
   type Disk,
-  type Network,
+  type GuestNetworkCard,
 } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
 import { fieldOf } from '../form/fields.ts'
-import { optionShape } from '../guest/config/config-options.ts'
-import { isPlainOption, type DesiredGuest, type WantedDisk, type WantedNetwork } from './schema.ts'
+import { guestOptionShape } from '../guest/config/config-options.ts'
+import { isPlainOption, type DesiredGuest, type DesiredDisk, type DesiredNetwork } from './schema.ts'
 
 export const networkOptions = [
   'name',
@@ -38,20 +38,20 @@ const readable = (names: readonly string[], options: Readonly<Record<string, str
   Object.fromEntries(
     names.flatMap((name) => {
       const text = options[name]
-      return text === undefined ? [] : [[name, flags.has(name) ? isOn(text) : text]]
+      return text === undefined ? [] : [[name, flags.has(name) ? isPveTrue(text) : text]]
     }),
   )
 
-const networkOf = (kind: GuestKind, { model, mac, options }: Network): WantedNetwork => ({
+const networkOf = (kind: GuestKind, { model, mac, options }: GuestNetworkCard): DesiredNetwork => ({
   ...(kind === 'qemu' && model !== null && { model }),
   ...(mac !== null && { mac }),
   ...readable(networkOptions, options),
 })
 
-const diskOf = ({ role, volume, size, options }: Disk): WantedDisk => ({
+const diskOf = ({ role, volume, size, options }: Disk): DesiredDisk => ({
   volume,
   // A directory without a size limit gets no `size`.
-  ...(size !== null && size > 0 && { size: printSize(size) }),
+  ...(size !== null && size > 0 && { size: formatPveSize(size) }),
   ...(role === 'mount' && { path: options['mp'] ?? '' }),
   ...readable(diskOptions, options),
 })
@@ -59,9 +59,9 @@ const diskOf = ({ role, volume, size, options }: Disk): WantedDisk => ({
 const holdsData = ({ role }: Disk) => role === 'disk' || role === 'root' || role === 'mount'
 
 /** The editable state of a guest, read from its configuration for the next start. Passwords and keys are left out. */
-export function stateOf(kind: GuestKind, config: ConfigValues, node: string): DesiredGuest {
-  const now = (name: keyof typeof optionShape) => fieldOf(optionShape[name])?.now?.(config) ?? ''
-  const figure = (name: keyof typeof optionShape) => (now(name) === '' ? undefined : Number(now(name)))
+export function guestDocumentOf(kind: GuestKind, config: ConfigValues, node: string): DesiredGuest {
+  const now = (name: keyof typeof guestOptionShape) => fieldOf(guestOptionShape[name])?.now?.(config) ?? ''
+  const figure = (name: keyof typeof guestOptionShape) => (now(name) === '' ? undefined : Number(now(name)))
   const order = kind === 'qemu' ? parseBootOrder(config['boot']) : null
   const disks = parseDisks(config)
   const cds = disks.filter(({ role }) => role === 'cdrom')
@@ -79,7 +79,7 @@ export function stateOf(kind: GuestKind, config: ConfigValues, node: string): De
     ...(kind === 'qemu' && { agent: now('agent') === true }),
     ...(order !== null && { boot: order }),
     networks: Object.fromEntries(
-      numbered(config, /^net\d+$/)
+      sortedNumberedKeys(config, /^net\d+$/)
         .filter(isNetworkKey)
         .map((key) => [key, networkOf(kind, parseNetwork(key, config[key] ?? ''))]),
     ),

@@ -1,22 +1,28 @@
 import type { RunCheck } from '@steward/contracts'
-import { sizeText } from '@steward/pve-format'
+import { formatDisplaySize } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../guest/config/kvm.ts'
-import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
+import {
+  guestExistsCheck,
+  notTemplateChecks,
+  quorateCheck,
+  qemuRespondsChecks,
+  unlockedChecks,
+} from '../guest/shared/checks.ts'
 import { say } from '../say.ts'
-import { takesAppliances, takesImages } from '../storage/versions.ts'
-import { isFetched } from '../template/image-source.ts'
+import { supportsOvaImport, supportsImageImport } from '../storage/versions.ts'
+import { isDownloadedImage } from '../template/image-source.ts'
 import { firmwareFor } from './firmware.ts'
-import type { Input } from './input.ts'
-import { placesFor, sourceName } from './machine.ts'
-import { isPackedIn, type ImportReadings } from './read.ts'
+import type { ImportInput } from './input.ts'
+import { importSlots, importSourceName } from './machine.ts'
+import { areInsideOva, type ImportReadings } from './read.ts'
 
-export const checksOf = (input: Input, readings: ImportReadings): RunCheck[] => [
+export const importChecks = (input: ImportInput, readings: ImportReadings): RunCheck[] => [
   ...(input.to === 'existing' ? guestChecks(readings) : []),
   ...(readings.online ? [] : [block('node', say('template.node-offline', { node: readings.node }))]),
-  quorum(readings),
+  quorateCheck(readings),
   ...diskChecks(input, readings),
   ...sourceChecks(input, readings),
   ...storageChecks(input, readings),
@@ -30,27 +36,27 @@ export const checksOf = (input: Input, readings: ImportReadings): RunCheck[] => 
 ]
 
 const guestChecks = (readings: ImportReadings): RunCheck[] => [
-  exists(readings),
-  ...unlocked(readings),
-  ...responsive(readings),
-  ...notATemplate(readings),
+  guestExistsCheck(readings),
+  ...unlockedChecks(readings),
+  ...qemuRespondsChecks(readings),
+  ...notTemplateChecks(readings),
   ...(readings.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: readings.guest.name }))] : []),
 ]
 
 /** Checks the disks to import, and their size. */
-function diskChecks(input: Input, readings: ImportReadings): RunCheck[] {
+function diskChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
   const { disks, trouble, fetched } = readings
   if (trouble) return [block('disk', trouble)]
   if (disks.length === 0) return []
-  if (placesFor(input, readings).length < disks.length) return [block('place', say('import.no-place'))]
-  const name = sourceName(input, readings)
-  if (fetched && isFetched(fetched)) return fetchedChecks(fetched, name)
+  if (importSlots(input, readings).length < disks.length) return [block('place', say('import.no-place'))]
+  const name = importSourceName(input, readings)
+  if (fetched && isDownloadedImage(fetched)) return fetchedChecks(fetched, name)
   const known = disks.flatMap(({ bytes }) => bytes ?? [])
   const size = known.reduce((sum, one) => sum + one, 0)
   return [
     known.length < disks.length
       ? ok('disk', say('import.disks', { name, count: disks.length }))
-      : ok('disk', say('import.sized', { name, count: disks.length, size: sizeText(size) })),
+      : ok('disk', say('import.sized', { name, count: disks.length, size: formatDisplaySize(size) })),
   ]
 }
 
@@ -62,7 +68,7 @@ function fetchedChecks(
   return [
     bytes === null
       ? ok('disk', say('template.image-found', { name, host }))
-      : ok('disk', say('template.image-sized', { name, host, size: sizeText(bytes) })),
+      : ok('disk', say('template.image-sized', { name, host, size: formatDisplaySize(bytes) })),
     ...(via.length > 0 ? [ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') }))] : []),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
@@ -71,7 +77,7 @@ function fetchedChecks(
 }
 
 /** Checks the source for an old PVE release, a running or busy guest, and a storage that is not set up. */
-function sourceChecks(input: Input, readings: ImportReadings): RunCheck[] {
+function sourceChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
   const { version, owner, from, content } = readings
   if (input.from === 'guest') {
     if (!owner) return []
@@ -83,12 +89,12 @@ function sourceChecks(input: Input, readings: ImportReadings): RunCheck[] {
   const storage = input.file?.split(':')[0] ?? input.source ?? ''
   if (!from || content === null) return [block('source', say('template.no-storage', { storage }))]
   if (!from.active) return [block('source', say('template.storage-away', { storage }))]
-  const isOld = isPackedIn(readings.disks) ? !takesAppliances(version) : !takesImages(version)
-  if (isOld && !(input.file?.includes(':iso/') && !isPackedIn(readings.disks)))
+  const isOld = areInsideOva(readings.disks) ? !supportsOvaImport(version) : !supportsImageImport(version)
+  if (isOld && !(input.file?.includes(':iso/') && !areInsideOva(readings.disks)))
     return [block('version', say('import.too-old', { node: readings.node, version: version ?? '?' }))]
   return [
     ...(isOld ? [warn('version', say('import.by-root', { node: readings.node, version: version ?? '?' }))] : []),
-    ...(neededOn(readings).every((kind) => content.includes(kind))
+    ...(neededContentTypes(readings).every((kind) => content.includes(kind))
       ? []
       : [warn('content', say('storage.will-allow', { storage }))]),
     ...(readings.unpackOn === null ? [] : [ok('unpack', say('import.unpacked-on', { storage: readings.unpackOn }))]),
@@ -96,18 +102,18 @@ function sourceChecks(input: Input, readings: ImportReadings): RunCheck[] {
 }
 
 /** The content types that the file's storage needs. */
-export const neededOn = ({ fetched, disks, unpackOn }: ImportReadings): ('import' | 'images')[] => [
+export const neededContentTypes = ({ fetched, disks, unpackOn }: ImportReadings): ('import' | 'images')[] => [
   ...(fetched ? ['import' as const] : []),
-  ...(isPackedIn(disks) && unpackOn === null ? ['images' as const] : []),
+  ...(areInsideOva(disks) && unpackOn === null ? ['images' as const] : []),
 ]
 
-function storageChecks({ storage }: Input, { to }: ImportReadings): RunCheck[] {
+function storageChecks({ storage }: ImportInput, { to }: ImportReadings): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
   return []
 }
 
-export function spaceFor(input: Input, { node, from, fetched, disks }: ImportReadings): TakesSpace[] {
+export function spaceForImport(input: ImportInput, { node, from, fetched, disks }: ImportReadings): TakesSpace[] {
   const size = disks.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0)
   return [
     ...(from && fetched ? [takesSpace({ node, storage: from.storage }, 'file', fetched.bytes)] : []),

@@ -1,27 +1,27 @@
 import { defineRunbook, type Permission, type NextRun } from '../define-runbook.ts'
-import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
+import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { attachStep } from '../guest/config/attach.ts'
-import { present, titleParams } from '../guest/shared/read-guest.ts'
+import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { allowContent } from '../storage/content.ts'
-import { fetchNeeds } from '../storage/fetch-right.ts'
-import { download, fetchedVolume, placeOf } from '../storage/files.ts'
-import type { Before } from '../stored-readings.ts'
-import { isFetched, upgradeImageSource } from '../template/image-source.ts'
-import type { Known } from '../text.ts'
-import { checksOf, neededOn, spaceFor } from './checks.ts'
-import { Input } from './input.ts'
-import { bootFrom, drivesFor, optionsFor, placesFor, sourceName } from './machine.ts'
+import { allowContentSteps } from '../storage/content.ts'
+import { networkAccessPermissions } from '../storage/fetch-right.ts'
+import { downloadFileStep, downloadedVolume, fileLocationOf } from '../storage/files.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { isDownloadedImage, upgradeImageSource } from '../template/image-source.ts'
+import type { OutputLookup } from '../text.ts'
+import { importChecks, neededContentTypes, spaceForImport } from './checks.ts'
+import { ImportInput } from './input.ts'
+import { bootOrderWithDisk, importDriveLines, importedVmOptions, importSlots, importSourceName } from './machine.ts'
 import { readImport, type ImportReadings } from './read.ts'
 
 /** Turns a disk image, an appliance or another guest's disk into a new VM, or adds it to an existing one. */
-export const diskImport = defineRunbook<Input, ImportReadings>({
+export const diskImport = defineRunbook<ImportInput, ImportReadings>({
   id: 'disk-import',
-  input: Input,
+  input: ImportInput,
   form: {
     title: 'import.form',
     steps: [
@@ -51,7 +51,7 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
   resolveInput: (input, { unpackOn }) => ({ ...input, ...(unpackOn !== null && { unpackOn }) }),
   stored: {
     version: 2,
-    upgrade: (old: Before<ImportReadings, 'hvm' | 'number'>) => ({
+    upgrade: (old: WithOptional<ImportReadings, 'hvm' | 'number'>) => ({
       hvm: null,
       number: null,
       ...old,
@@ -60,31 +60,31 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
   },
   title: (input, readings) =>
     input.to === 'existing'
-      ? say('import.title-add', titleParams(input.vmid ?? 0, readings.guest))
+      ? say('import.title-add', guestTitleParams(input.vmid ?? 0, readings.guest))
       : say('import.title-new', { name: input.name ?? '' }),
-  checks: checksOf,
+  checks: importChecks,
   steps: (input, readings, known) => [
     ...prepare(readings, known),
     ...(input.to === 'existing'
       ? [attach(input, readings)]
       : [
-          allocate({ vmid: input.newid, node: readings.node, known }),
+          allocateVmidStep({ vmid: input.newid, node: readings.node, known }),
           create(input, readings, known),
           ...grow(input, readings, known),
         ]),
   ],
-  effects: spaceFor,
+  effects: spaceForImport,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [
     { privilege: 'VM.Allocate', or: 'VM.Config.Disk' },
-    (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+    (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),
   ],
   next: (input, readings) => [
     ...(input.to === 'new'
       ? [
           {
             runbook: 'guest-power' as const,
-            input: { vmid: made, action: 'start' as const },
+            input: { vmid: allocatedVmid, action: 'start' as const },
             title: say('import.start', { name: input.name ?? '' }),
           },
         ]
@@ -98,27 +98,27 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
 })
 
 /** The file is no longer needed after its disk was copied, and is left over after a failure. */
-function cleanUp(input: Input, { node, fetched }: ImportReadings): NextRun[] {
+function cleanUp(input: ImportInput, { node, fetched }: ImportReadings): NextRun[] {
   const file = fetched ? `${input.source}:import/${fetched.file}` : (input.file ?? '')
-  const place = placeOf(node, file)
+  const place = fileLocationOf(node, file)
   return place === null
     ? []
     : [
         {
           runbook: 'storage-file-delete' as const,
-          input: { node, volid: fetched ? fetchedVolume(place) : file },
+          input: { node, volid: fetched ? downloadedVolume(place) : file },
           title: say('storage.remove', { file: place.file }),
         },
       ]
 }
 
-function prepare(readings: ImportReadings, known: Known): Step[] {
+function prepare(readings: ImportReadings, known: OutputLookup): Step[] {
   const { fetched, content, from, node } = readings
   if (!from || content === null) return []
   return [
-    ...allowContent(from.storage, content, neededOn(readings)),
-    ...(fetched && isFetched(fetched)
-      ? [download({ node, storage: from.storage, content: 'import', file: fetched.file }, fetched, known)]
+    ...allowContentSteps(from.storage, content, neededContentTypes(readings)),
+    ...(fetched && isDownloadedImage(fetched)
+      ? [downloadFileStep({ node, storage: from.storage, content: 'import', file: fetched.file }, fetched, known)]
       : []),
   ]
 }
@@ -126,7 +126,7 @@ function prepare(readings: ImportReadings, known: Known): Step[] {
 /** PVE accepts a path of the node only from root. */
 const asRoot = ({ disks }: ImportReadings): boolean => disks.some(({ volume }) => volume.startsWith('/'))
 
-function failureOf({ storage }: Input) {
+function failureOf({ storage }: ImportInput) {
   return ({ words }: TaskEndNow) => {
     if (/No space left|out of space|insufficient free space/i.test(words)) return say('storage.ran-full', { storage })
     if (/backing file|data-file|multiple children/.test(words)) return say('import.is-part')
@@ -134,45 +134,45 @@ function failureOf({ storage }: Input) {
   }
 }
 
-const create = (input: Input, readings: ImportReadings, known: Known): Step =>
-  createGuest({
+const create = (input: ImportInput, readings: ImportReadings, known: OutputLookup): Step =>
+  createGuestStep({
     node: readings.node,
     name: input.name ?? '',
-    title: say('import.create', { name: input.name ?? '', source: sourceName(input, readings) }),
+    title: say('import.create', { name: input.name ?? '', source: importSourceName(input, readings) }),
     drives: {
-      ...drivesFor(input, readings),
+      ...importDriveLines(input, readings),
       ...(readings.unpackOn !== null && { 'import-working-storage': readings.unpackOn }),
     },
-    options: optionsFor(input, readings),
+    options: importedVmOptions(input, readings),
     known,
     asRoot: asRoot(readings),
     failure: failureOf(input),
   })
 
-function grow(input: Input, readings: ImportReadings, known: Known): Step[] {
-  const [place = ''] = placesFor(input, readings)
-  return input.gib === undefined ? [] : [growDisk({ node: readings.node, place, gib: input.gib, known })]
+function grow(input: ImportInput, readings: ImportReadings, known: OutputLookup): Step[] {
+  const [place = ''] = importSlots(input, readings)
+  return input.gib === undefined ? [] : [growNewDiskStep({ node: readings.node, place, gib: input.gib, known })]
 }
 
-function attach(input: Input, readings: ImportReadings): Step {
-  const guest = present(readings)
+function attach(input: ImportInput, readings: ImportReadings): Step {
+  const guest = requireGuest(readings)
   const { unpackOn, digest } = readings
-  const drives = drivesFor(input, readings)
+  const drives = importDriveLines(input, readings)
   const [first = ''] = Object.keys(drives)
   return attachStep({
     guest,
     digest,
     drives,
     parameters: unpackOn === null ? {} : { 'import-working-storage': unpackOn },
-    others: input.boot ? { boot: bootFrom(first, readings) } : {},
+    others: input.boot ? { boot: bootOrderWithDisk(first, readings) } : {},
     title: say('import.attach', { name: guest.name, place: Object.keys(drives).join(', ') }),
-    source: sourceName(input, readings),
+    source: importSourceName(input, readings),
     asRoot: asRoot(readings),
     failure: failureOf(input),
   })
 }
 
-function needsOf(input: Input, readings: ImportReadings): Permission[] {
+function needsOf(input: ImportInput, readings: ImportReadings): Permission[] {
   const { to, vmid, storage, bridge = '', from, of } = input
   const source = readings.from?.storage
   return [
@@ -190,13 +190,13 @@ function needsOf(input: Input, readings: ImportReadings): Permission[] {
     ...(source === undefined
       ? []
       : [{ path: `/storage/${source}`, privilege: 'Datastore.Audit', or: 'Datastore.AllocateSpace' }]),
-    ...(neededOn(readings).every((kind) => readings.content?.includes(kind))
+    ...(neededContentTypes(readings).every((kind) => readings.content?.includes(kind))
       ? []
       : [{ path: '/storage', privilege: 'Datastore.Allocate' }]),
     ...(readings.fetched
       ? [
           { path: `/storage/${source}`, privilege: 'Datastore.AllocateTemplate' },
-          ...fetchNeeds(`/nodes/${readings.node}`, readings.mayFetch),
+          ...networkAccessPermissions(`/nodes/${readings.node}`, readings.mayFetch),
         ]
       : []),
   ]

@@ -1,14 +1,14 @@
 import type { NodeRow } from '@steward/contracts'
-import { systems } from '@steward/images'
+import { prebuiltSystems } from '@steward/images'
 import { expect, test } from 'vitest'
-import type { About, Inside, Typed } from '../form/fields.ts'
+import type { FormContext, DiskImageDetails, FieldValue } from '../form/fields.ts'
 import { fieldsOf, formOf, isShown } from '../form/form.ts'
 import { diskImport } from './import.ts'
 
 const form = formOf(diskImport)
 if (!form) throw new Error('no form')
 const node = { name: 'ash', version: '9.2.11' } as NodeRow
-const about = (typed: Record<string, Typed>, inside: Inside | null = null): About => ({
+const about = (typed: Record<string, FieldValue>, inside: DiskImageDetails | null = null): FormContext => ({
   typed: { to: 'new', node: 'ash', from: 'file', source: 'local', ...typed },
   inside,
   nodes: [node],
@@ -22,13 +22,13 @@ const field = (name: string) => {
   if (!found) throw new Error(`no field ${name}`)
   return found
 }
-const suggested = (name: string, known: About) => field(name).suggest?.(known)
-const empty: Inside = { name: null, cores: null, memory: null, system: null, boots: null, bytes: null }
+const suggested = (name: string, known: FormContext) => field(name).suggest?.(known)
+const empty: DiskImageDetails = { name: null, cores: null, memory: null, system: null, boots: null, bytes: null }
 
 test('each ready-made system can be chosen', () => {
   const { kind, ...rest } = field('appliance')
   expect(kind).toBe('choice')
-  expect('choices' in rest && rest.choices.map(({ value }) => value)).toEqual(systems.map(({ id }) => id))
+  expect('choices' in rest && rest.choices.map(({ value }) => value)).toEqual(prebuiltSystems.map(({ id }) => id))
 })
 
 test('the suggested firmware is the one that the disk was made for, and another one causes a warning (13)', () => {

@@ -1,38 +1,40 @@
 import type { GuestRow } from '@steward/contracts'
-import { findSystem, isReady, readChecksum, type System } from '@steward/images'
-import { keepsFiles } from '@steward/pve-format'
+import { findPrebuiltSystem, isDirectDownload, parseChecksum, type PrebuiltSystem } from '@steward/images'
+import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
 import * as field from '../form/fields.ts'
-import type { About } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
+import type { FormContext } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { kvmField } from '../guest/config/kvm.ts'
 import { isWindows } from '../guest/config/slots.ts'
-import { privateHost } from '../outside.ts'
+import { privateHostRemark } from '../outside.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
-import { takesImages } from '../storage/versions.ts'
-import { fileOf, nameAfter } from '../template/image-source.ts'
+import { supportsImageImport } from '../storage/versions.ts'
+import { imageFileNameOf, guestNameFromImage } from '../template/image-source.ts'
 
-const isNew = (about: About) => chosen(about, 'to') !== 'existing'
-const comesFrom = (way: string) => (about: About) => chosen(about, 'from') === way
-const systemIn = (about: About) => (comesFrom('system')(about) ? findSystem(chosen(about, 'appliance')) : null)
+const isNew = (about: FormContext) => fieldValueOf(about, 'to') !== 'existing'
+const comesFrom = (way: string) => (about: FormContext) => fieldValueOf(about, 'from') === way
+const systemIn = (about: FormContext) =>
+  comesFrom('system')(about) ? findPrebuiltSystem(fieldValueOf(about, 'appliance')) : null
 /** Whether the system's image is an archive, which PVE cannot download directly. */
-const isPacked = (system: System | null) => system !== null && !isReady(system.from)
-const wantsFile = (about: About) => comesFrom('file')(about) || isPacked(systemIn(about))
+const isPacked = (system: PrebuiltSystem | null) => system !== null && !isDirectDownload(system.from)
+const wantsFile = (about: FormContext) => comesFrom('file')(about) || isPacked(systemIn(about))
 
 /** The node that will have the disk: the chosen one for a new VM, otherwise that of the existing guest. */
-const nodeOf = (about: About): string => (isNew(about) ? chosen(about, 'node') : (about.guest?.node ?? ''))
-const ownerOf = (about: About): GuestRow | null => about.guests.find(({ id }) => id === chosen(about, 'of')) ?? null
-const versionOf = (about: About) => about.nodes.find(({ name }) => name === nodeOf(about))?.version ?? null
+const nodeOf = (about: FormContext): string => (isNew(about) ? fieldValueOf(about, 'node') : (about.guest?.node ?? ''))
+const ownerOf = (about: FormContext): GuestRow | null =>
+  about.guests.find(({ id }) => id === fieldValueOf(about, 'of')) ?? null
+const versionOf = (about: FormContext) => about.nodes.find(({ name }) => name === nodeOf(about))?.version ?? null
 
-const bootOf = ({ inside }: About) => (inside?.boots ? (inside.boots === 'uefi' ? 'uefi' : 'bios') : 'auto')
+const bootOf = ({ inside }: FormContext) => (inside?.boots ? (inside.boots === 'uefi' ? 'uefi' : 'bios') : 'auto')
 const bootWords = { bios: 'import.boots-bios', uefi: 'import.boots-uefi', both: 'import.boots-both' } as const
 
 /** A field with this check is only optional while it is hidden. */
 const needed = (value: string) => (value === '' ? say('rule.choose') : null)
 
-export const Input = z
+export const ImportInput = z
   .object({
     to: field
       .choice(
@@ -81,10 +83,10 @@ export const Input = z
         help: 'template.url-why',
         form: /^https?:\/\/[^\s/]+\/\S+$/,
         rule: say('template.url-rule'),
-        remark: privateHost,
+        remark: privateHostRemark,
         shown: comesFrom('url'),
         refused: (url) =>
-          url === '' ? say('template.url-rule') : fileOf(url) === null ? say('import.url-ending') : null,
+          url === '' ? say('template.url-rule') : imageFileNameOf(url) === null ? say('import.url-ending') : null,
       })
       .optional(),
     checksum: checksum({ shown: comesFrom('url') }).optional(),
@@ -93,7 +95,7 @@ export const Input = z
         label: 'template.source',
         help: 'template.source-why',
         shown: (about) => !comesFrom('guest')(about),
-        fits: (row, about) => row.node === nodeOf(about) && keepsFiles(row.kind),
+        fits: (row, about) => row.node === nodeOf(about) && isFileBasedStorage(row.kind),
         suggest: (about) => bestStorage(about, nodeOf(about), 'import'),
         refused: needed,
       })
@@ -104,14 +106,14 @@ export const Input = z
         shown: wantsFile,
         why(_, about) {
           const system = systemIn(about)
-          return system && !isReady(system.from) ? say('import.packed', { page: system.from.page }) : null
+          return system && !isDirectDownload(system.from) ? say('import.packed', { page: system.from.page }) : null
         },
         refused: (volid) => (volid === '' ? say('rule.file') : null),
         to(about) {
-          const [node, storage] = [nodeOf(about), chosen(about, 'source')]
+          const [node, storage] = [nodeOf(about), fieldValueOf(about, 'source')]
           if (node === '' || storage === '') return null
           // Before 8.4, PVE only accepts a disk under the name of an ISO image.
-          return { node, storage, content: takesImages(versionOf(about)) ? 'import' : 'iso', disk: true }
+          return { node, storage, content: supportsImageImport(versionOf(about)) ? 'import' : 'iso', disk: true }
         },
       })
       .optional(),
@@ -134,7 +136,9 @@ export const Input = z
       .guestName({
         shown: isNew,
         suggest: (about) =>
-          systemIn(about)?.id ?? about.inside?.name ?? nameAfter(chosen(about, wantsFile(about) ? 'file' : 'url')),
+          systemIn(about)?.id ??
+          about.inside?.name ??
+          guestNameFromImage(fieldValueOf(about, wantsFile(about) ? 'file' : 'url')),
         refused: (name) => (name === '' ? say('rule.name') : null),
         remark: (name, { guests }) => (guests.some((row) => row.name === name) ? say('template.name-taken') : null),
       })
@@ -226,27 +230,30 @@ export const Input = z
     /** The storage on which an appliance is unpacked; by default chosen by free space. */
     unpackOn: z.string().max(100).optional(),
   })
-  .refine(({ to, vmid }) => to === 'new' || vmid !== undefined, wrong(say('rule.choose'), 'vmid'))
-  .refine(({ to, node }) => to === 'existing' || node !== undefined, wrong(say('rule.choose'), 'node'))
-  .refine(({ to, name }) => to === 'existing' || name !== undefined, wrong(say('rule.name'), 'name'))
-  .refine(({ to, bridge }) => to === 'existing' || bridge !== undefined, wrong(say('rule.choose'), 'bridge'))
+  .refine(({ to, vmid }) => to === 'new' || vmid !== undefined, refinementError(say('rule.choose'), 'vmid'))
+  .refine(({ to, node }) => to === 'existing' || node !== undefined, refinementError(say('rule.choose'), 'node'))
+  .refine(({ to, name }) => to === 'existing' || name !== undefined, refinementError(say('rule.name'), 'name'))
+  .refine(({ to, bridge }) => to === 'existing' || bridge !== undefined, refinementError(say('rule.choose'), 'bridge'))
   .refine(
     ({ from, appliance, file }) =>
-      file !== undefined || (from !== 'file' && !(from === 'system' && isPacked(findSystem(appliance)))),
-    wrong(say('rule.file'), 'file'),
+      file !== undefined || (from !== 'file' && !(from === 'system' && isPacked(findPrebuiltSystem(appliance)))),
+    refinementError(say('rule.file'), 'file'),
   )
-  .refine(({ from, url }) => from !== 'url' || fileOf(url ?? '') !== null, wrong(say('import.url-ending'), 'url'))
+  .refine(
+    ({ from, url }) => from !== 'url' || imageFileNameOf(url ?? '') !== null,
+    refinementError(say('import.url-ending'), 'url'),
+  )
   .refine(
     ({ from, file, source }) => from === 'guest' || file !== undefined || source !== undefined,
-    wrong(say('rule.choose'), 'source'),
+    refinementError(say('rule.choose'), 'source'),
   )
-  .refine(({ from, of }) => from !== 'guest' || of !== undefined, wrong(say('rule.choose'), 'of'))
-  .refine(({ from, disk }) => from !== 'guest' || disk !== undefined, wrong(say('rule.choose'), 'disk'))
+  .refine(({ from, of }) => from !== 'guest' || of !== undefined, refinementError(say('rule.choose'), 'of'))
+  .refine(({ from, disk }) => from !== 'guest' || disk !== undefined, refinementError(say('rule.choose'), 'disk'))
   .refine(
-    ({ checksum }) => checksum === undefined || readChecksum(checksum) !== null,
-    wrong(say('template.checksum-rule'), 'checksum'),
+    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
+    refinementError(say('template.checksum-rule'), 'checksum'),
   )
-export type Input = z.infer<typeof Input>
+export type ImportInput = z.infer<typeof ImportInput>
 
 const systemOf = (ostype: string): string =>
   isWindows(ostype) ? 'windows' : /^l2[46]$/.test(ostype) ? 'linux' : 'other'

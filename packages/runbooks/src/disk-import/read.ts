@@ -1,38 +1,38 @@
-import type { Said } from '@steward/contracts'
-import { parseDisk, type Appliance, keepsFiles } from '@steward/pve-format'
-import { findRelease, findSystem, isReady, type System } from '@steward/images'
+import type { TranslatableMessage } from '@steward/contracts'
+import { parseDisk, type Appliance, isFileBasedStorage } from '@steward/pve-format'
+import { findNewestRelease, findPrebuiltSystem, isDirectDownload, type PrebuiltSystem } from '@steward/images'
 import { ReadRefused } from '../engine/ports.ts'
-import { byName } from '../form/suggest.ts'
+import { compareNames } from '../form/suggest.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
 import { readGuest, type GuestReadings } from '../guest/shared/read-guest.ts'
-import { OutsideError, sayOutside } from '../outside.ts'
+import { ExternalError, externalErrorMessage } from '../outside.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { mayFetchAt } from '../storage/fetch-right.ts'
-import { placeOf } from '../storage/files.ts'
-import { takesImages } from '../storage/versions.ts'
-import { findSource, namedAnew, type Source } from '../template/image-source.ts'
-import { readCpus, type Cpu } from '../template/read.ts'
-import type { Input } from './input.ts'
+import { mayDownloadAt } from '../storage/fetch-right.ts'
+import { fileLocationOf } from '../storage/files.ts'
+import { supportsImageImport } from '../storage/versions.ts'
+import { findImageSource, withUniqueFileName, type ImageSource } from '../template/image-source.ts'
+import { readCpus, type NodeCpu } from '../template/read.ts'
+import type { ImportInput } from './input.ts'
 
 /** A disk to copy. `volume` is in the form for `import-from`; `bytes` is null while the size is not known. */
-export type Copied = { volume: string; bytes: number | null }
+export type DiskToCopy = { volume: string; bytes: number | null }
 
 export type ImportReadings = GuestReadings & {
   node: string
   online: boolean
   version: string | null
-  cpus: Cpu[]
+  cpus: NodeCpu[]
   hvm: boolean | null
   number: VmidReadings | null
   /** The configuration of the guest that gets the disk. */
   config: Record<string, string>
   digest: string
-  disks: Copied[]
+  disks: DiskToCopy[]
   /** Why the disks cannot be read. */
-  trouble: Said | null
+  trouble: TranslatableMessage | null
   /** The file that PVE downloads first. */
-  fetched: Source | null
+  fetched: ImageSource | null
   appliance: Appliance | null
   /** The guest that has the disk, with its firmware. */
   owner: GuestNow | null
@@ -49,7 +49,7 @@ export type ImportReadings = GuestReadings & {
   today: string
 }
 
-export async function readImport(input: Input, pve: PveReader): Promise<ImportReadings> {
+export async function readImport(input: ImportInput, pve: PveReader): Promise<ImportReadings> {
   const target = input.to === 'existing' ? await readGuest(input.vmid ?? 0, pve) : null
   const node = target?.guest?.node ?? input.node ?? ''
   const [storages, nodes, config] = await Promise.all([
@@ -80,28 +80,28 @@ export async function readImport(input: Input, pve: PveReader): Promise<ImportRe
     from: storageNow(source),
     content: source === undefined ? null : ((await pve.storage.content(source))?.toSorted() ?? null),
     to: storageNow(input.storage),
-    unpackOn: isPackedIn(found.disks) ? placeToUnpack(source, storages, input.unpackOn) : null,
-    mayFetch: mayFetchAt(pve, `/nodes/${node}`),
+    unpackOn: areInsideOva(found.disks) ? placeToUnpack(source, storages, input.unpackOn) : null,
+    mayFetch: mayDownloadAt(pve, `/nodes/${node}`),
     today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
   }
 }
 
 /** Whether the disks are inside an .ova file. */
-export const isPackedIn = (disks: readonly Copied[] = []): boolean =>
+export const areInsideOva = (disks: readonly DiskToCopy[] = []): boolean =>
   disks.some(({ volume }) => volume.includes('.ova/'))
 
 type Found = Pick<ImportReadings, 'disks' | 'trouble' | 'fetched' | 'appliance' | 'owner' | 'ownerBios'>
 const nothing: Found = { disks: [], trouble: null, fetched: null, appliance: null, owner: null, ownerBios: null }
 
 async function findDisks(
-  input: Input,
+  input: ImportInput,
   at: { node: string; version: string | null },
   pve: PveReader,
 ): Promise<Partial<Found>> {
   if (input.from === 'guest') return ofGuest(input, pve)
   if (input.from === 'url') return ofAddress(input, at.node, pve)
-  const system = systemOf(input)
-  if (system && isReady(system.from)) return ofSystem(system, system.from, input, pve)
+  const system = chosenCatalogueSystem(input)
+  if (system && isDirectDownload(system.from)) return ofSystem(system, system.from, input, pve)
   const volid = input.file ?? ''
   const place = { node: at.node, storage: volid.split(':')[0] ?? '', volid }
   try {
@@ -111,9 +111,9 @@ async function findDisks(
       return { appliance, disks, trouble: disks.length === 0 ? say('import.no-disks') : null }
     }
     const found = await pve.storage.volume(place)
-    if (found === null) return { trouble: say('import.not-read', { file: placeOf('', volid)?.file ?? volid }) }
+    if (found === null) return { trouble: say('import.not-read', { file: fileLocationOf('', volid)?.file ?? volid }) }
     // PVE does not treat an ISO image as a disk, but root may use its path as one.
-    const volume = takesImages(at.version) || !volid.includes(':iso/') ? volid : found.path
+    const volume = supportsImageImport(at.version) || !volid.includes(':iso/') ? volid : found.path
     return { disks: [{ volume, bytes: found.bytes }] }
   } catch (error) {
     // The plan reports a missing permission.
@@ -124,17 +124,17 @@ async function findDisks(
 }
 
 /** The catalogue entry of the system that the user chose by name, or null. */
-export const systemOf = ({ from, appliance }: Input): System | null =>
-  from === 'system' ? findSystem(appliance) : null
+export const chosenCatalogueSystem = ({ from, appliance }: ImportInput): PrebuiltSystem | null =>
+  from === 'system' ? findPrebuiltSystem(appliance) : null
 
 async function ofSystem(
-  system: System,
-  from: Extract<System['from'], { url: string }>,
-  { source = '' }: Input,
+  system: PrebuiltSystem,
+  from: Extract<PrebuiltSystem['from'], { url: string }>,
+  { source = '' }: ImportInput,
   { outside }: PveReader,
 ): Promise<Partial<Found>> {
   try {
-    const { url, file, version } = await findRelease(system, from, (page) => outside.text(page))
+    const { url, file, version } = await findNewestRelease(system, from, (page) => outside.text(page))
     const { bytes, via } = await outside.find(url)
     const { name } = system
     return {
@@ -154,19 +154,23 @@ async function ofSystem(
       disks: [{ volume: `${source}:import/${file}${from.disk === null ? '' : `/${from.disk}`}`, bytes: null }],
     }
   } catch (error) {
-    if (error instanceof OutsideError) return { trouble: sayOutside(error) }
+    if (error instanceof ExternalError) return { trouble: externalErrorMessage(error) }
     throw error
   }
 }
 
-async function ofAddress({ url, checksum, source = '' }: Input, node: string, pve: PveReader): Promise<Partial<Found>> {
-  const found = await findSource({ image: 'url', mirror: 'vendor', url, checksum }, pve.outside)
+async function ofAddress(
+  { url, checksum, source = '' }: ImportInput,
+  node: string,
+  pve: PveReader,
+): Promise<Partial<Found>> {
+  const found = await findImageSource({ image: 'url', mirror: 'vendor', url, checksum }, pve.outside)
   if ('trouble' in found) return { trouble: found.trouble }
-  const fetched = await namedAnew(found, { node, storage: source }, pve)
+  const fetched = await withUniqueFileName(found, { node, storage: source }, pve)
   return { fetched, disks: [{ volume: `${source}:import/${fetched.file}`, bytes: null }] }
 }
 
-async function ofGuest({ of = 0, disk = '' }: Input, pve: PveReader): Promise<Partial<Found>> {
+async function ofGuest({ of = 0, disk = '' }: ImportInput, pve: PveReader): Promise<Partial<Found>> {
   const owner = await pve.guest.find(of)
   if (!owner) return { trouble: say('check.guest-missing') }
   const { values } = await pve.guest.config(owner)
@@ -185,8 +189,8 @@ function placeToUnpack(
   storages: readonly StorageNow[],
   wished: string | undefined,
 ): string | null {
-  const fitting = storages.filter((one) => one.active && keepsFiles(one.kind) && one.content.includes('images'))
+  const fitting = storages.filter((one) => one.active && isFileBasedStorage(one.kind) && one.content.includes('images'))
   if (fitting.some(({ storage }) => storage === source)) return null
-  const best = fitting.toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || byName(a.storage, b.storage))[0]
+  const best = fitting.toSorted((a, b) => (b.free ?? 0) - (a.free ?? 0) || compareNames(a.storage, b.storage))[0]
   return (fitting.find(({ storage }) => storage === wished) ?? best)?.storage ?? null
 }

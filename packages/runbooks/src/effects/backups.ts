@@ -1,11 +1,11 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
 import { ok, warn } from '../define-runbook.ts'
-import { diskName, isUnsaved } from '../guest/backup/backup-contents.ts'
+import { diskName, isExcludedFromBackup } from '../guest/backup/backup-contents.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from './effect.ts'
-import { overridable, type Context, type EffectResult } from './result.ts'
+import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 /** A backup counts as recent for this many days, which allows for a weekly job. */
 const recentDays = 8
@@ -19,7 +19,7 @@ export async function lastBackupChecks(
   pve: PveReader,
 ): Promise<RunCheck[]> {
   const backup = await pve.guest.lastBackup(vmid, node)
-  const lacking = backup ? disks.filter(isUnsaved(kind)).map(diskName) : []
+  const lacking = backup ? disks.filter(isExcludedFromBackup(kind)).map(diskName) : []
   return [
     backupCheck(backup, pve.now()),
     ...(lacking.length > 0 ? [warn('left-out', say('backup.left-out', { disks: lacking.join(', ') }))] : []),
@@ -39,7 +39,10 @@ function backupCheck(backup: BackupNow | null, now: number): RunCheck {
  * PVE deletes a guest's disks before it reads the backup's data (qemu-server: src/PVE/QemuServer.pm,
  * restore_proxmox_backup_archive), so a damaged backup leaves neither.
  */
-export async function checkBackup({ node, volid, replaces }: ReliesOnBackup, { pve }: Context): Promise<EffectResult> {
+export async function checkBackup(
+  { node, volid, replaces }: ReliesOnBackup,
+  { pve }: SafetyContext,
+): Promise<EffectResult> {
   const storage = parseVolume(volid ?? '')?.storage
   if (volid === null || storage === undefined) return { checks: [] }
   const files = await pve.storage.files({ node, storage, content: 'backup' })
@@ -51,5 +54,8 @@ export async function checkBackup({ node, volid, replaces }: ReliesOnBackup, { p
     runbook: 'guest-restore',
     input: { vmid: replaces, archive: volid, from: node, over: false },
   }
-  return { ...result, checks: [{ ...overridable('verified', volid, say('safety.damaged-replaces'), rules), instead }] }
+  return {
+    ...result,
+    checks: [{ ...overridableBlock('verified', volid, say('safety.damaged-replaces'), rules), instead }],
+  }
 }

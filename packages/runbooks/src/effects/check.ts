@@ -3,23 +3,23 @@ import { warn } from '../define-runbook.ts'
 import type { EffectTarget, ProblemNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { checkBackup } from './backups.ts'
-import { checkDeletion } from './disks.ts'
+import { checkDiskDeletion } from './disks.ts'
 import type { Effect, TakesSpace } from './effect.ts'
-import { checkStart, checkStop } from './guest-power.ts'
+import { checkGuestStart, checkGuestStop } from './guest-power.ts'
 import { checkNodeStop, checkPackages } from './nodes.ts'
-import { createContext, type Context, type EffectResult, type SafetyCheck } from './result.ts'
+import { createSafetyContext, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
 import { checkRollback } from './rollback.ts'
 import { checkSnapshot, checkSnapshotDeletion } from './snapshots.ts'
 import { addUpSpace, checkSpace } from './space.ts'
 
-export function checkEffect(effect: Effect, context: Context): EffectResult | Promise<EffectResult> {
+export function checkEffect(effect: Effect, context: SafetyContext): EffectResult | Promise<EffectResult> {
   switch (effect.kind) {
     case 'stops-node':
       return checkNodeStop(effect, context)
     case 'stops-guest':
-      return checkStop(effect)
+      return checkGuestStop(effect)
     case 'starts-guest':
-      return checkStart(effect, context)
+      return checkGuestStart(effect, context)
     case 'takes-snapshot':
       return checkSnapshot(effect, context)
     case 'deletes-snapshot':
@@ -27,7 +27,7 @@ export function checkEffect(effect: Effect, context: Context): EffectResult | Pr
     case 'rolls-back-snapshot':
       return checkRollback(effect, context)
     case 'deletes-disks':
-      return checkDeletion(effect, context)
+      return checkDiskDeletion(effect, context)
     case 'relies-on-backup':
       return checkBackup(effect, context)
     case 'takes-space':
@@ -38,13 +38,13 @@ export function checkEffect(effect: Effect, context: Context): EffectResult | Pr
 }
 
 /** The result of the safety checks. `effects` includes those implied by the declared ones. */
-export type Safety = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
+export type SafetyResult = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
 
 type Options = {
   /** Whether the plan repairs a problem. Such a problem does not block the plan. */
   repairs?: (problem: ProblemNow) => boolean
   /** A cache of readings to share between several calls. */
-  context?: Context
+  context?: SafetyContext
   /** Keys of the blocks that the user overrides. */
   overrides?: readonly string[]
 }
@@ -55,9 +55,9 @@ export async function checkEffects(
   declared: readonly Effect[],
   pve: PveReader,
   options: Options = {},
-): Promise<Safety> {
+): Promise<SafetyResult> {
   if (declared.length === 0) return { checks: [], impacts: [], effects: [] }
-  const { repairs = () => false, context = createContext(pve), overrides = [] } = options
+  const { repairs = () => false, context = createSafetyContext(pve), overrides = [] } = options
   const results: Checked[] = []
   const check = async (effect: Effect) => void results.push({ ...(await checkEffect(effect, context)), effect })
   // The effects are checked one at a time, because a node's update has some for each of its guests.

@@ -3,12 +3,12 @@ import { ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
 import { block, ok } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { sayInUse } from '../storage/in-use.ts'
+import { volumeInUseMessage } from '../storage/in-use.ts'
 import { lastBackupChecks } from './backups.ts'
 import type { DeletesDisks } from './effect.ts'
-import type { Context, EffectResult } from './result.ts'
+import type { SafetyContext, EffectResult } from './result.ts'
 
-export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Promise<EffectResult> {
+export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyContext): Promise<EffectResult> {
   const { guest, by, keys, isElsewhere } = effect
   if (!guest) return { checks: [] }
   const isGone = by === 'undo' && (await pve.guest.find(guest.vmid)) === null
@@ -46,16 +46,16 @@ async function sharedDiskChecks(
 ): Promise<RunCheck[]> {
   const checks = disks.map(async ({ volume: volid }) => {
     const others = (await pve.storage.usersOf(volid)).filter((vmid) => vmid !== guest.vmid)
-    const inUse = sayInUse(others)
+    const inUse = volumeInUseMessage(others)
     if (inUse === null) return []
     if (by === 'undo') return [block(`disk-${volid}`, inUse)]
-    return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: await namesOf(others, pve) }))]
+    return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: await readGuestNames(others, pve) }))]
   })
   return (await Promise.all(checks)).flat()
 }
 
 /** The names of these guests. One that the user may not see is named by its VMID. */
-export async function namesOf(vmids: readonly number[], pve: PveReader): Promise<string> {
+export async function readGuestNames(vmids: readonly number[], pve: PveReader): Promise<string> {
   const names = vmids.map(async (vmid) => (await pve.guest.ownerOf(vmid))?.name ?? String(vmid))
   return (await Promise.all(names)).join(', ')
 }

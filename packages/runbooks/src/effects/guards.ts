@@ -1,10 +1,10 @@
-import type { EffectKind, Said } from '@steward/contracts'
+import type { EffectKind, TranslatableMessage } from '@steward/contracts'
 import type { RunRecord } from '../engine/record.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
 import { checkEffect, withOverrides } from './check.ts'
 import type { Effect } from './effect.ts'
-import { createContext } from './result.ts'
+import { createSafetyContext } from './result.ts'
 
 /**
  * Effects that are checked again before their step. They happen long after the plan, or depend on earlier steps: a
@@ -12,7 +12,7 @@ import { createContext } from './result.ts'
  */
 const checkedAgain: ReadonlySet<EffectKind> = new Set(['stops-node', 'installs-packages', 'relies-on-backup'])
 
-type Guard = (pve: PveReader) => Promise<Said | null>
+type Guard = (pve: PveReader) => Promise<TranslatableMessage | null>
 
 /** Repeats the safety checks right before a step, and runs those of its undo, which has no plan of its own. */
 export function withSafetyChecks(steps: readonly Step[], { overrides = [] }: Pick<RunRecord, 'overrides'>): Step[] {
@@ -37,8 +37,8 @@ async function firstBlock(
   effects: readonly Effect[],
   overrides: readonly string[],
   pve: PveReader,
-): Promise<Said | null> {
-  const context = createContext(pve)
+): Promise<TranslatableMessage | null> {
+  const context = createSafetyContext(pve)
   for (const effect of effects) {
     const { checks } = await checkEffect(effect, context)
     const blocking = withOverrides(checks, overrides).find(({ level }) => level === 'block')

@@ -4,21 +4,21 @@ import { block, warn } from '../define-runbook.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
 import { hotplugChecks } from '../guest/config/memory.ts'
 import { deviceProblemChecks } from '../guest/config/network-devices.ts'
-import { activeCpuChecks, tooManyCheck, tooManyIn } from '../guest/config/processors.ts'
-import { readStart } from '../guest/power/next-start.ts'
-import { haHealthy } from '../guest/shared/checks.ts'
+import { activeCpuChecks, cpuExcessCheck, cpuExcessIn } from '../guest/config/processors.ts'
+import { readStartProblems } from '../guest/power/next-start.ts'
+import { haStateChecks } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, StartsGuest, StopsGuest } from './effect.ts'
-import type { Context, EffectResult, SafetyCheck } from './result.ts'
-import { machineChecks } from './stored-disks.ts'
+import type { SafetyContext, EffectResult, SafetyCheck } from './result.ts'
+import { machineVersionChecks } from './stored-disks.ts'
 
 const haChecks = (guest: EffectGuest): SafetyCheck[] =>
-  haHealthy({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
+  haStateChecks({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
 
-export const checkStop = ({ guest }: StopsGuest): EffectResult => ({ checks: guest ? haChecks(guest) : [] })
+export const checkGuestStop = ({ guest }: StopsGuest): EffectResult => ({ checks: guest ? haChecks(guest) : [] })
 
-export async function checkStart(effect: StartsGuest, context: Context): Promise<EffectResult> {
+export async function checkGuestStart(effect: StartsGuest, context: SafetyContext): Promise<EffectResult> {
   const { pve } = context
   const { guest, node, config, optional } = effect
   const ha = guest ? haChecks(guest) : []
@@ -28,11 +28,11 @@ export async function checkStart(effect: StartsGuest, context: Context): Promise
   // A new guest's source counts as another guest that may use the same device.
   const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
   const obstacles = [
-    ...deviceProblemChecks(values ? await readStart(values, place, pve) : []),
+    ...deviceProblemChecks(values ? await readStartProblems(values, place, pve) : []),
     ...(place.kind === 'qemu'
       ? [
           ...(await cpuChecks(known, node, pve)),
-          ...(await machineChecks(known, context)),
+          ...(await machineVersionChecks(known, context)),
           ...hotplugChecks(values ?? {}),
         ]
       : []),
@@ -63,7 +63,7 @@ async function cpuChecks(values: ConfigValues, node: string, pve: PveReader): Pr
   const { cpus = null, hvm = null } = (await pve.cluster.nodes()).find(({ name }) => name === node) ?? {}
   return [
     ...(hvm === false && usesKvm(values) ? [block('kvm', say('kvm.missing', { node }))] : []),
-    ...tooManyCheck(node, tooManyIn(values, cpus)),
+    ...cpuExcessCheck(node, cpuExcessIn(values, cpus)),
     ...activeCpuChecks(values),
   ]
 }

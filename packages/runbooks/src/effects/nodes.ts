@@ -1,18 +1,18 @@
 import type { RunCheck } from '@steward/contracts'
-import { ownValue } from '@steward/pve-format'
+import { getOwnProperty } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { listOf } from '../guest/shared/read-guest.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import type { HaNow, PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from './effect.ts'
-import { overridable, type Context, type EffectResult } from './result.ts'
+import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
 const cephRules = ['ceph-unhealthy']
 
 export async function checkNodeStop(
   { node, ownGuestMoves = false }: StopsNode,
-  { pve }: Context,
+  { pve }: SafetyContext,
 ): Promise<EffectResult> {
   const [quorum, ceph] = await Promise.all([checkQuorum(node, pve), checkCeph(node, pve)])
   const stopsSteward = pve.self.node === node && !(ownGuestMoves && pve.self.vmid !== null)
@@ -50,15 +50,15 @@ async function checkQuorum(node: string, pve: PveReader): Promise<EffectResult> 
   const says =
     running.length === 0
       ? say('safety.ha-resets-empty', names)
-      : say('safety.ha-resets', { ...names, names: listOf(running) })
+      : say('safety.ha-resets', { ...names, names: joinGuestNames(running) })
   return {
-    checks: [lost, overridable('ha-reset', node, says, quorumRules)],
+    checks: [lost, overridableBlock('ha-reset', node, says, quorumRules)],
     replaces,
     impact: { downtime: 'restart', data: 'unsaved-work', says: say('safety.ha-reset-costs', names) },
   }
 }
 
-const votesOf = (node: string, { ofNode }: VotesNow): number => ownValue(ofNode, node) ?? 1
+const votesOf = (node: string, { ofNode }: VotesNow): number => getOwnProperty(ofNode, node) ?? 1
 
 /**
  * The nodes that HA would reset. A node's watchdog is armed while it has HA resources, and for a while afterwards
@@ -81,12 +81,12 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   // Ceph's own check only counts replicas, and allows a stop despite damaged data or a full pool.
   if (ceph.errors && !answer?.reason) {
     const says = say('safety.ceph-errors', { node, words: ceph.errors })
-    return { checks: [overridable('ceph', node, says, cephRules)], replaces: cephRules }
+    return { checks: [overridableBlock('ceph', node, says, cephRules)], replaces: cephRules }
   }
   if (answer === null) return unknown
   const check =
     answer.reason !== null
-      ? overridable('ceph', node, say('safety.ceph-unsafe', { node, words: answer.reason }), cephRules)
+      ? overridableBlock('ceph', node, say('safety.ceph-unsafe', { node, words: answer.reason }), cephRules)
       : ceph.degraded > 0
         ? { ...warn('ceph', say('safety.ceph-degraded', { node })), rules: cephRules }
         : ok('ceph', say('safety.ceph-safe', { node }))
@@ -101,7 +101,7 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
  * Checks a package upgrade. A new release needs its checklist first, and asks questions that an unattended update would
  * answer blindly.
  */
-export async function checkPackages({ node }: InstallsPackages, { pve }: Context): Promise<EffectResult> {
+export async function checkPackages({ node }: InstallsPackages, { pve }: SafetyContext): Promise<EffectResult> {
   const checks = (await pve.node.updates(node)).flatMap(({ name, from, to }): RunCheck[] => {
     if (name !== 'pve-manager' && name !== 'proxmox-ve') return []
     const [before, after] = [Number.parseInt(from ?? '', 10), Number.parseInt(to, 10)]

@@ -1,8 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
-import { toPlanned, type Act } from '../acts.ts'
+import { toPlannedAct, type Act } from '../acts.ts'
 import { block, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { momentOf, say } from '../say.ts'
+import { timeParameter, say } from '../say.ts'
 import { optionWords, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from './effect.ts'
@@ -61,7 +61,7 @@ async function ownStopIn({ act, effects = [] }: EffectSource, pve: PveReader): P
 
 async function rollbackWarning({ guest, name }: RollsBackSnapshot, pve: PveReader): Promise<RunCheck> {
   const takenAt = (await pve.guest.snapshots(guest)).find((one) => one.name === name)?.takenAt ?? null
-  return warn('self-rollback', say('check.self-rollback', { name: guest.name, moment: momentOf(takenAt) }))
+  return warn('self-rollback', say('check.self-rollback', { name: guest.name, moment: timeParameter(takenAt) }))
 }
 
 function refusal(steps: readonly EffectSource[], params: { name: string; node: string }): RunCheck {
@@ -75,7 +75,7 @@ const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 
 /** The shell command for an act; null if it needs the user, a secret or the output of an earlier step. */
 function commandOf(given: Act): string | null {
-  const act = toPlanned(given)
+  const act = toPlannedAct(given)
   if (act.kind === 'shell') return act.command
   if (act.kind !== 'pve' || act.at) return null
   if (typeof act.shell === 'string') return act.shell

@@ -1,6 +1,6 @@
 import type { EffectKind } from '@steward/contracts'
 import type { Act } from '../acts.ts'
-import { fill } from '../text.ts'
+import { resolveTextRefs } from '../text.ts'
 
 const guest = String.raw`/nodes/[^/]+/(?:qemu|lxc)/[^/]+`
 const byCall: readonly (readonly [string, EffectKind])[] = [
@@ -20,7 +20,7 @@ const byCall: readonly (readonly [string, EffectKind])[] = [
 export function effectsOfCall(act: Act | null): EffectKind[] {
   if (act?.kind === 'shell') return act.command.name === 'packages-upgrade' ? ['installs-packages'] : []
   if (act?.kind !== 'pve') return []
-  const path = fill(act.path, () => 'later')
+  const path = resolveTextRefs(act.path, () => 'later')
   const call = `${act.method} ${typeof path === 'string' ? path : ''}`
   const { archive, restore, restart, force, delete: removed } = act.parameters
   // This call of vzdump only ends the running backups.

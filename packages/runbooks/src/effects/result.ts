@@ -1,4 +1,4 @@
-import type { RunCheck, RunImpact, Said } from '@steward/contracts'
+import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Effect } from './effect.ts'
@@ -22,19 +22,23 @@ export type EffectResult = {
 }
 
 /** The reader for safety checks. `once` caches a reading for all effects of a plan. */
-export type Context = {
+export type SafetyContext = {
   pve: PveReader
-  once<Key extends keyof Shared>(what: Key, of: string, read: () => Promise<Shared[Key]>): Promise<Shared[Key]>
+  once<Key extends keyof CachedSafetyReadings>(
+    what: Key,
+    of: string,
+    read: () => Promise<CachedSafetyReadings[Key]>,
+  ): Promise<CachedSafetyReadings[Key]>
 }
-export type Shared = {
+export type CachedSafetyReadings = {
   storages: Awaited<ReturnType<PveReader['storage']['on']>>
   usage: Awaited<ReturnType<PveReader['safety']['usage']>>
   metadata: Awaited<ReturnType<PveReader['safety']['thinMetadata']>>
   traits: Awaited<ReturnType<PveReader['safety']['storageTraits']>>
 }
 
-export function createContext(pve: PveReader): Context {
-  const read: { [Key in keyof Shared]: Map<string, Promise<Shared[Key]>> } = {
+export function createSafetyContext(pve: PveReader): SafetyContext {
+  const read: { [Key in keyof CachedSafetyReadings]: Map<string, Promise<CachedSafetyReadings[Key]>> } = {
     storages: new Map(),
     usage: new Map(),
     metadata: new Map(),
@@ -54,7 +58,12 @@ export function createContext(pve: PveReader): Context {
  * A blocking check that the user may override, for a fault that PVE itself would accept. `subject` distinguishes it
  * from other checks with this id.
  */
-export const overridable = (id: string, subject: string, says: Said, rules: readonly string[]): SafetyCheck => ({
+export const overridableBlock = (
+  id: string,
+  subject: string,
+  says: TranslatableMessage,
+  rules: readonly string[],
+): SafetyCheck => ({
   ...block(id, says),
   overrideKey: `${id}:${subject}`,
   rules,

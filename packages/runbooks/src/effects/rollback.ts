@@ -6,24 +6,28 @@ import { findNewestSnapshot } from '../guest/snapshot/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { lastBackupChecks } from './backups.ts'
-import { namesOf } from './disks.ts'
+import { readGuestNames } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from './effect.ts'
-import type { Context, EffectResult } from './result.ts'
-import { isInSnapshot, isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
+import type { SafetyContext, EffectResult } from './result.ts'
+import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
 
 /**
  * The storages that can only roll back to their newest snapshot (pve-storage: volume_rollback_is_possible of
  * ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains).
  */
 const newestOnly = (disks: readonly StoredDisk[]): string[] =>
-  storagesOf(disks.filter((disk) => isZfs(disk) || disk.traits?.chained))
+  storagesOfDisks(disks.filter((disk) => isZfs(disk) || disk.traits?.chained))
 
 /** Whether newer snapshots have to be deleted before a rollback to this one. */
-export const rollsBackToNewestOnly = async (guest: EffectGuest, name: string, context: Context): Promise<boolean> =>
+export const rollsBackToNewestOnly = async (
+  guest: EffectGuest,
+  name: string,
+  context: SafetyContext,
+): Promise<boolean> =>
   newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context, isInSnapshot)).length > 0
 
 /** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
-export async function checkRollback(effect: RollsBackSnapshot, context: Context): Promise<EffectResult> {
+export async function checkRollback(effect: RollsBackSnapshot, context: SafetyContext): Promise<EffectResult> {
   const { guest, name, deletedFirst = [] } = effect
   const { pve } = context
   const [saved, now] = await Promise.all([pve.guest.snapshotConfig(guest, name), pve.guest.config(guest)])
@@ -43,7 +47,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
       ...settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
       ...(await lastBackupChecks(guest, disks.filter(isDataDisk), pve)),
     ],
-    storages: storagesOf(disks),
+    storages: storagesOfDisks(disks),
   }
 }
 
@@ -56,7 +60,7 @@ async function otherGuestChecks(
   const checks = disks.map(async ({ volume: volid }) => {
     const others = (await pve.storage.usersOf(volid)).filter((user) => user !== vmid)
     if (others.length === 0) return []
-    return [block(`disk-${volid}`, say('safety.rollback-others', { volid, guests: await namesOf(others, pve) }))]
+    return [block(`disk-${volid}`, say('safety.rollback-others', { volid, guests: await readGuestNames(others, pve) }))]
   })
   return (await Promise.all(checks)).flat()
 }
@@ -78,7 +82,7 @@ function settingChecks({ vmid }: EffectGuest, { saved, now, pending }: Settings)
     ...(changed.length > 0
       ? [warn('settings', say('savepoint.settings-return', { settings: changed.join(', ') }))]
       : []),
-    ...(detached.length > 0 ? [warn('detached', say('put-back.detached', { keys: keysOf(detached) }))] : []),
+    ...(detached.length > 0 ? [warn('detached', say('put-back.detached', { keys: formatDiskKeys(detached) }))] : []),
   ]
 }
 
@@ -108,7 +112,7 @@ async function otherToolsChecks(
   }
   if (unlisted.length === 0) return []
   const key = deletedFirst.length > 0 ? 'safety.zfs-other-tools' : 'safety.zfs-unlisted'
-  return [warn('other-tools', say(key, { storages: storagesOf(unlisted).join(', ') }))]
+  return [warn('other-tools', say(key, { storages: storagesOfDisks(unlisted).join(', ') }))]
 }
 
 /** The ZFS snapshots of a volume, oldest first; null without SSH access, and for a pool on another host. */

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import { sizeText } from '@steward/pve-format'
+import { formatDisplaySize } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { SpaceUse, TakesSpace } from './effect.ts'
-import { overridable, type Context, type EffectResult, type SafetyCheck } from './result.ts'
+import { overridableBlock, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
 import { newDiskChecks } from './stored-disks.ts'
 
 const gibibyte = 1024 ** 3
@@ -35,7 +35,7 @@ export const addUpSpace = (effects: readonly TakesSpace[]): TakesSpace[] =>
  * Checks the free space on a storage. The cluster's metrics can be a minute old, and must not block a user who has just
  * freed space.
  */
-export async function checkSpace(effect: TakesSpace, context: Context): Promise<EffectResult> {
+export async function checkSpace(effect: TakesSpace, context: SafetyContext): Promise<EffectResult> {
   const { node, storage } = effect
   const { pve } = context
   const row = (await context.once('storages', node, () => pve.storage.on(node))).find((one) => one.storage === storage)
@@ -48,7 +48,7 @@ export async function checkSpace(effect: TakesSpace, context: Context): Promise<
 async function checkSpaceOn(
   row: StorageWithUsage | undefined,
   effect: TakesSpace,
-  context: Context,
+  context: SafetyContext,
 ): Promise<EffectResult> {
   const { node, storage, use } = effect
   const { pve } = context
@@ -88,7 +88,7 @@ function fillChecks({ node, storage, use }: TakesSpace, filled: number, isThin: 
   if (1 - filled >= leastFreeFor(use)) return []
   if (!isThin && use !== 'unattended-snapshot')
     return [{ ...warn(id, say('safety.nearly-full', params)), rules: dataRules }]
-  return [overridable(id, node, say(isSnapshot(use) ? 'savepoint.full' : 'safety.pool-full', params), dataRules)]
+  return [overridableBlock(id, node, say(isSnapshot(use) ? 'savepoint.full' : 'safety.pool-full', params), dataRules)]
 }
 
 function metadataChecks({ node, storage, use }: TakesSpace, filled: number): SafetyCheck[] {
@@ -98,7 +98,7 @@ function metadataChecks({ node, storage, use }: TakesSpace, filled: number): Saf
   if (1 - filled >= leastFreeFor(use))
     return [{ ...warn(id, say('safety.metadata-low', params)), rules: metadataRules }]
   const says = say(isSnapshot(use) ? 'savepoint.metadata-full' : 'safety.metadata-full', params)
-  return [overridable(id, node, says, metadataRules)]
+  return [overridableBlock(id, node, says, metadataRules)]
 }
 
 function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWithUsage | undefined): RunCheck[] {
@@ -118,7 +118,7 @@ const inGib = (bytes: number): number => Math.round((bytes / gibibyte) * 10) / 1
 /** Few guests rewrite their whole disks while a snapshot exists, so too little space only warns. */
 const growingSnapshot: AmountCheck = ({ name, free }, bytes) => {
   if (bytes === null) return []
-  const params = { storage: name, most: sizeText(bytes), free: sizeText(free) }
+  const params = { storage: name, most: formatDisplaySize(bytes), free: formatDisplaySize(free) }
   return [
     bytes <= free
       ? ok(`room-${name}`, say('savepoint.fits', params))
@@ -162,10 +162,10 @@ const amounts: Readonly<Record<SpaceUse, AmountCheck>> = {
   snapshot: growingSnapshot,
   'unattended-snapshot': growingSnapshot,
   'reserved-snapshot': ({ name, free }, bytes) => {
-    const params = { storage: name, size: sizeText(bytes ?? 0), free: sizeText(free) }
+    const params = { storage: name, size: formatDisplaySize(bytes ?? 0), free: formatDisplaySize(free) }
     // On ZFS this is an estimate: data that earlier snapshots hold is not reserved again.
     return (bytes ?? 0) > free
-      ? [overridable(`reserved-${name}`, 'snapshot', say('safety.reserved-too-much', params), [])]
+      ? [overridableBlock(`reserved-${name}`, 'snapshot', say('safety.reserved-too-much', params), [])]
       : [warn(`reserved-${name}`, say('safety.reserved', params))]
   },
 }

@@ -1,36 +1,44 @@
-import type { Cancelling } from '@steward/contracts'
+import type { CancelOutcome } from '@steward/contracts'
 import type { AutomaticRollback, Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { noteLeft } from './affected-guests.ts'
+import { recordAffectedGuests } from './affected-guests.ts'
 import { isCleanedUp, runAlwaysSteps } from './always.ts'
 import { stopIfOffline } from './node-offline.ts'
-import { ReadRefused, Overtaken, PveAway, TicketGone, type Ports } from './ports.ts'
-import { isFinished, isOver, knownTo, mayHaveChanged, wasSent, type RunRecord, type StepRecord } from './record.ts'
-import { pause, recordOf, stop, stopNow } from './states.ts'
-import { doStep } from './step.ts'
-import { close, type StepResult } from './step-end.ts'
-import { isLasting, releaseTemporary, wasStopping } from './temporary.ts'
+import { ReadRefused, RunReplaced, PveUnreachable, TicketExpired, type EnginePorts } from './ports.ts'
+import {
+  isStepFinished,
+  hasRunEnded,
+  outputLookupFor,
+  mayHaveChanged,
+  wasSent,
+  type RunRecord,
+  type StepRecord,
+} from './record.ts'
+import { pauseRun, stepRecordOf, stopRun, stopRunNow } from './states.ts'
+import { advanceStep } from './step.ts'
+import { completeStep, type StepResult } from './step-end.ts'
+import { outlastsRun, undoTemporarySteps, wasStopping } from './temporary.ts'
 import { transition } from './transition.ts'
 import { undoRun } from './undo.ts'
 
-type Running = { run: RunRecord; steps: readonly Step[]; rollback: AutomaticRollback | null; ports: Ports }
+type Running = { run: RunRecord; steps: readonly Step[]; rollback: AutomaticRollback | null; ports: EnginePorts }
 
 /**
  * Continues a run as far as possible: to its end, to a pause, or to a decision by the user. Safe to call again: a run
  * that still waits for the same thing is not changed.
  */
-export async function advance(run: RunRecord, book: Runbook, ports: Ports): Promise<void> {
-  if (isOver(run) || run.state === 'needs-attention') return
+export async function advanceRun(run: RunRecord, book: Runbook, ports: EnginePorts): Promise<void> {
+  if (hasRunEnded(run) || run.state === 'needs-attention') return
   try {
-    const steps = withSafetyChecks(book.steps(run.input, run.facts, knownTo(run)), run)
-    for (const { id, always } of steps) if (always) recordOf(run, id).always = true
+    const steps = withSafetyChecks(book.steps(run.input, run.facts, outputLookupFor(run)), run)
+    for (const { id, always } of steps) if (always) stepRecordOf(run, id).always = true
     const running = { run, steps, rollback: book.automaticRollback?.(run.input, run.facts) ?? null, ports }
     if (!run.outcome) await stopOnError(running, () => (run.undoing ? undoRun(run, steps, ports) : runSteps(running)))
     const { outcome } = run
     if (outcome) await stopOnError(running, () => runAlwaysSteps(run, steps, { outcome, ports }))
-    await noteLeft(run, steps, ports)
+    await recordAffectedGuests(run, steps, ports)
   } catch (error) {
     await handleError(run, error, ports)
   }
@@ -41,11 +49,11 @@ async function stopOnError({ run, steps, ports }: Running, work: () => Promise<v
   try {
     await work()
   } catch (error) {
-    const node = error instanceof PveAway ? error.node : null
+    const node = error instanceof PveUnreachable ? error.node : null
     if (node !== null && (await stopIfOffline(run, steps, { node, ports }))) return
     if (isWait(error)) throw error
     transition(run, { kind: 'problem', problem: problemOf(error) })
-    if (await releaseTemporary(run, steps, ports)) await stop(run, recordError(run, error), ports)
+    if (await undoTemporarySteps(run, steps, ports)) await stopRun(run, recordError(run, error), ports)
   }
 }
 
@@ -59,21 +67,21 @@ async function runSteps(running: Running): Promise<void> {
   let failure: Failure | null = null
   const broken = new Set<string>()
   for (const step of steps) {
-    const record = recordOf(run, step.id)
-    if (isFinished(record)) continue
+    const record = stepRecordOf(run, step.id)
+    if (isStepFinished(record)) continue
     // The failure decides first whether to roll back; `always` steps come after that.
     if (step.always && failure) break
     if (step.branch !== undefined && broken.has(step.branch)) continue
     const doing = { run, step, record, ports }
-    const isNeedless = step.reverts !== undefined && recordOf(run, step.reverts).state === 'skipped'
-    const result = failureIn(step, record) ?? (await (isNeedless ? close(doing, 'skipped') : doStep(doing)))
+    const isNeedless = step.reverts !== undefined && stepRecordOf(run, step.reverts).state === 'skipped'
+    const result = failureIn(step, record) ?? (await (isNeedless ? completeStep(doing, 'skipped') : advanceStep(doing)))
     if (result.kind === 'go-on') continue
     if (result.kind !== 'failed' || step.branch === undefined) return conclude(running, result)
     failure ??= result
     broken.add(step.branch)
   }
   if (failure) return conclude(running, failure)
-  await stop(run, 'succeeded', ports)
+  await stopRun(run, 'succeeded', ports)
 }
 
 type Failure = Extract<StepResult, { kind: 'failed' }>
@@ -85,22 +93,22 @@ const failureIn = ({ branch }: Step, { state, problem }: StepRecord): Failure | 
 /** Decides what follows a step that did not succeed. */
 async function conclude(running: Running, result: Exclude<StepResult, { kind: 'go-on' }>): Promise<void> {
   const { run, steps, ports } = running
-  if (result.kind === 'paused') return pause(run, result.pausedFor, ports)
+  if (result.kind === 'paused') return pauseRun(run, result.pausedFor, ports)
   if (result.kind === 'failed') transition(run, { kind: 'problem', problem: result.says })
-  if (!(await releaseTemporary(run, steps, ports))) return
+  if (!(await undoTemporarySteps(run, steps, ports))) return
   if (result.kind === 'cancelled') return endCancelled(running)
   const isCleanUpFailed = run.steps.some(({ always, state }) => always && state === 'failed')
-  if (result.doubtful || isCleanUpFailed) return stop(run, 'needs-attention', ports)
+  if (result.doubtful || isCleanUpFailed) return stopRun(run, 'needs-attention', ports)
   const toUndo = steps.filter(
     (step) =>
-      isLasting(step) &&
+      outlastsRun(step) &&
       !isCleanedUp(step, steps) &&
       step.undo !== 'nothing-to-undo' &&
-      mayHaveChanged(recordOf(run, step.id)),
+      mayHaveChanged(stepRecordOf(run, step.id)),
   )
-  if (toUndo.length === 0) return stop(run, 'failed', ports)
+  if (toUndo.length === 0) return stopRun(run, 'failed', ports)
   const isHarmless = toUndo.every(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.harmless)
-  return isHarmless || isRollbackDue(running) ? rollBack(running) : stop(run, 'needs-attention', ports)
+  return isHarmless || isRollbackDue(running) ? rollBack(running) : stopRun(run, 'needs-attention', ports)
 }
 
 function isRollbackDue({ run, rollback, ports }: Running): boolean {
@@ -123,14 +131,14 @@ async function rollBack({ run, steps, ports }: Running): Promise<void> {
  */
 async function endCancelled(running: Running): Promise<void> {
   const { run, steps, ports } = running
-  const made = creating(steps).filter(({ id }) => mayHaveChanged(recordOf(run, id)))
-  const isWhole = steps.every(({ id, act, always }) => act === null || always || isFinished(recordOf(run, id)))
-  if (made.length === 0 || isWhole) return stop(run, 'cancelled', ports)
+  const made = creating(steps).filter(({ id }) => mayHaveChanged(stepRecordOf(run, id)))
+  const isWhole = steps.every(({ id, act, always }) => act === null || always || isStepFinished(stepRecordOf(run, id)))
+  if (made.length === 0 || isWhole) return stopRun(run, 'cancelled', ports)
   if (made.every(({ undo }) => removes(undo)?.harmless)) return rollBack(running)
   const name = made.find(({ createsGuest }) => createsGuest)?.createsGuest?.name
   const problem = name === undefined ? say('engine.cancelled-half') : say('engine.cancelled-made', { name })
   transition(run, { kind: 'cancel-failed', problem })
-  await stop(run, 'needs-attention', ports)
+  await stopRun(run, 'needs-attention', ports)
 }
 
 /** The steps that create something which would remain after a cancel. */
@@ -138,11 +146,11 @@ const creating = (steps: readonly Step[]): Step[] =>
   steps.filter((step) => removes(step.undo) && !isCleanedUp(step, steps))
 
 /** The effect of cancelling an active run, shown before it is confirmed. */
-export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Cancelling {
-  const now = steps.find(({ id }) => recordOf(run, id).state === 'doing')
-  const isOpen = ({ id }: Step) => !isFinished(recordOf(run, id))
+export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): CancelOutcome {
+  const now = steps.find(({ id }) => stepRecordOf(run, id).state === 'doing')
+  const isOpen = ({ id }: Step) => !isStepFinished(stepRecordOf(run, id))
   const isWhole = steps.every((step) => step.act === null || step.always || step === now || !isOpen(step))
-  const made = creating(steps).filter(({ id }) => id === now?.id || mayHaveChanged(recordOf(run, id)))
+  const made = creating(steps).filter(({ id }) => id === now?.id || mayHaveChanged(stepRecordOf(run, id)))
   const undos = made.flatMap(({ undo }) => removes(undo) ?? [])
   const isLeft = undos.length === 0 || isWhole
   return {
@@ -154,7 +162,8 @@ export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Canc
 
 const removes = (undo: Step['undo']) => (typeof undo === 'object' && 'act' in undo && undo.untilDone ? undo : null)
 
-const isWait = (error: unknown) => error instanceof Overtaken || error instanceof PveAway || error instanceof TicketGone
+const isWait = (error: unknown) =>
+  error instanceof RunReplaced || error instanceof PveUnreachable || error instanceof TicketExpired
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
 const problemOf = (error: unknown) =>
   say(error instanceof ReadRefused ? 'engine.look-refused' : 'engine.broken', { words: messageOf(error) })
@@ -168,9 +177,9 @@ function recordError(run: RunRecord, error: unknown): 'needs-attention' | 'faile
 }
 
 /** Pauses the run if the error says what to wait for, and stops it otherwise. */
-async function handleError(run: RunRecord, error: unknown, ports: Ports): Promise<void> {
-  if (error instanceof Overtaken) return
-  if (error instanceof PveAway) return pause(run, 'pve', ports)
-  if (error instanceof TicketGone) return pause(run, 'sign-in', ports)
-  await stopNow(run, recordError(run, error), ports)
+async function handleError(run: RunRecord, error: unknown, ports: EnginePorts): Promise<void> {
+  if (error instanceof RunReplaced) return
+  if (error instanceof PveUnreachable) return pauseRun(run, 'pve', ports)
+  if (error instanceof TicketExpired) return pauseRun(run, 'sign-in', ports)
+  await stopRunNow(run, recordError(run, error), ports)
 }

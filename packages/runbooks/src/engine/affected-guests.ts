@@ -1,17 +1,17 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
 import type { InterimState, Step } from '../step.ts'
-import { PveAway, ReadRefused, TicketGone, type Ports } from './ports.ts'
-import { isOver, mayHaveChanged, type RunRecord } from './record.ts'
-import { recordOf } from './states.ts'
+import { PveUnreachable, ReadRefused, TicketExpired, type EnginePorts } from './ports.ts'
+import { hasRunEnded, mayHaveChanged, type RunRecord } from './record.ts'
+import { stepRecordOf } from './states.ts'
 
 /**
  * Records which guests a run that stopped early has left removed or off. They are reported before the reason for the
  * stop.
  */
-export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
+export async function recordAffectedGuests(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<void> {
   const { state } = run
-  if (state === 'succeeded' || (!isOver(run) && state !== 'needs-attention')) return
+  if (state === 'succeeded' || (!hasRunEnded(run) && state !== 'needs-attention')) return
   const litter = state === 'failed' ? await readLitter(run, steps, ports) : []
   const volumes = litter.map(({ volid }) => volid)
   const left =
@@ -24,10 +24,14 @@ export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Po
   await ports.save(run)
 }
 
-async function readLeft(run: RunRecord, steps: readonly Step[], { proof }: Ports): Promise<Said | null> {
+async function readLeft(
+  run: RunRecord,
+  steps: readonly Step[],
+  { proof }: EnginePorts,
+): Promise<TranslatableMessage | null> {
   const names = { gone: new Set<string>(), off: new Set<string>() }
   for (const { id, leavesGuest: leaves } of steps) {
-    const record = recordOf(run, id)
+    const record = stepRecordOf(run, id)
     const isDone = mayHaveChanged(record) && record.state !== 'undone'
     if (leaves && isDone && (await leaves.is(proof).catch(asDone))) names[leaves.how].add(leaves.name)
   }
@@ -40,11 +44,11 @@ async function readLeft(run: RunRecord, steps: readonly Step[], { proof }: Ports
  * Finds disks that a failed step has left behind, as PVE may when it cannot create a guest. Without this check, the run
  * cannot claim that nothing was changed.
  */
-async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Ports) {
+async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: EnginePorts) {
   const found: { node: string; volid: string }[] = []
   for (const step of steps) {
     const { id, act } = step
-    const { state, intent, startedAt } = recordOf(run, id)
+    const { state, intent, startedAt } = stepRecordOf(run, id)
     if (!step.leftoverVolumes || act?.kind !== 'pve' || act.node === null || state !== 'failed' || intent === null)
       continue
     const volids = await step
@@ -57,6 +61,6 @@ async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Por
 
 /** If PVE cannot be read, the guest is assumed to be as the run has left it. */
 function asDone(error: unknown): true {
-  if (error instanceof ReadRefused || error instanceof PveAway || error instanceof TicketGone) return true
+  if (error instanceof ReadRefused || error instanceof PveUnreachable || error instanceof TicketExpired) return true
   throw error
 }

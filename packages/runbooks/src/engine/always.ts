@@ -1,9 +1,9 @@
 import type { Step } from '../step.ts'
-import type { Ports } from './ports.ts'
-import { isFinished, mayHaveChanged, updateStep, type RunRecord, type StopState } from './record.ts'
-import { pause, recordOf, stopNow } from './states.ts'
-import { doStep } from './step.ts'
-import { close } from './step-end.ts'
+import type { EnginePorts } from './ports.ts'
+import { isStepFinished, mayHaveChanged, updateStep, type RunRecord, type StopState } from './record.ts'
+import { pauseRun, stepRecordOf, stopRunNow } from './states.ts'
+import { advanceStep } from './step.ts'
+import { completeStep } from './step-end.ts'
 import { transition } from './transition.ts'
 
 /** True if an `always` step removes this step's result, so that a failure leaves nothing of it to decide about. */
@@ -17,25 +17,25 @@ export const isCleanedUp = ({ id }: Step, steps: readonly Step[]): boolean =>
 export async function runAlwaysSteps(
   run: RunRecord,
   steps: readonly Step[],
-  { outcome, ports }: { outcome: StopState; ports: Ports },
+  { outcome, ports }: { outcome: StopState; ports: EnginePorts },
 ): Promise<void> {
   const always = steps.filter((step) => step.always)
   for (const step of always) {
-    const record = recordOf(run, step.id)
-    if (isFinished(record) || record.state === 'failed') continue
+    const record = stepRecordOf(run, step.id)
+    if (isStepFinished(record) || record.state === 'failed') continue
     const doing = { run, step, record, ports }
     const isNeedless = step.reverts !== undefined && !isInEffect(run, step.reverts)
-    const result = await (isNeedless ? close(doing, 'skipped') : doStep(doing))
-    if (result.kind === 'paused') return pause(run, result.pausedFor, ports)
+    const result = await (isNeedless ? completeStep(doing, 'skipped') : advanceStep(doing))
+    if (result.kind === 'paused') return pauseRun(run, result.pausedFor, ports)
   }
   for (const step of always) markReverted(run, step, steps)
-  const failed = always.map(({ id }) => recordOf(run, id)).find(({ state }) => state === 'failed')
+  const failed = always.map(({ id }) => stepRecordOf(run, id)).find(({ state }) => state === 'failed')
   if (failed) transition(run, { kind: 'problem', problem: failed.problem })
-  await stopNow(run, failed ? 'needs-attention' : outcome, ports)
+  await stopRunNow(run, failed ? 'needs-attention' : outcome, ports)
 }
 
 function isInEffect(run: RunRecord, id: string): boolean {
-  const record = recordOf(run, id)
+  const record = stepRecordOf(run, id)
   return mayHaveChanged(record) && record.state !== 'undone'
 }
 
@@ -44,10 +44,10 @@ function isInEffect(run: RunRecord, id: string): boolean {
  * undo.
  */
 function markReverted(run: RunRecord, { id, reverts }: Step, steps: readonly Step[]): void {
-  if (reverts === undefined || !isFinished(recordOf(run, id))) return
+  if (reverts === undefined || !isStepFinished(stepRecordOf(run, id))) return
   const later = steps.slice(steps.findIndex((step) => step.id === reverts))
   for (const step of later.filter((one) => !one.always && (one.id === reverts || one.undo === 'nothing-to-undo'))) {
-    const record = recordOf(run, step.id)
+    const record = stepRecordOf(run, step.id)
     if (record.state === 'done') updateStep(record, { state: 'undone', proven: false })
   }
 }

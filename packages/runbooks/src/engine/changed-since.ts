@@ -1,8 +1,8 @@
 import type { ChangedSince } from '@steward/contracts'
 import type { Step, Undo } from '../step.ts'
-import { ReadRefused, type Ports } from './ports.ts'
+import { ReadRefused, type EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
-import { recordOf } from './states.ts'
+import { stepRecordOf } from './states.ts'
 
 type Back = Extract<Undo, { act: unknown }>
 type Left = { step: Step; record: StepRecord; undo: Back }
@@ -12,7 +12,11 @@ type Left = { step: Step; record: StepRecord; undo: Back }
  * state. The steps are compared in undo order, last one first, so that a setting that the run itself changed twice does
  * not count. Edits that the user has agreed to overwrite are left out.
  */
-export async function changedSince(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<ChangedSince[]> {
+export async function findLaterEdits(
+  run: RunRecord,
+  steps: readonly Step[],
+  ports: EnginePorts,
+): Promise<ChangedSince[]> {
   const found: ChangedSince[] = []
   /** The values that will remain after the later steps were undone. */
   const ahead = new Map<string, string | null>()
@@ -34,7 +38,7 @@ const nameOf = ({ step, what, now, says }: ChangedSince): string => JSON.stringi
 /** The steps to compare before an undo. Their result is only known if they were verified. */
 const toTakeBack = (run: RunRecord, steps: readonly Step[]): Left[] =>
   steps.toReversed().flatMap((step) => {
-    const record = recordOf(run, step.id)
+    const record = stepRecordOf(run, step.id)
     const { undo } = step
     const isProved = record.proven && record.back === null && record.state !== 'undone' && mayHaveChanged(record)
     return isProved && typeof undo === 'object' && 'act' in undo ? [{ step, record, undo }] : []
@@ -45,7 +49,7 @@ type Over = NonNullable<Back['overwrites']>
 async function settingsChanged(
   { step, record }: Pick<Left, 'step' | 'record'>,
   over: Over,
-  { ahead, ports }: { ahead: Map<string, string | null>; ports: Ports },
+  { ahead, ports }: { ahead: Map<string, string | null>; ports: EnginePorts },
 ): Promise<ChangedSince[]> {
   const now = await over.now(ports.proof)
   const left = record.left ?? ((await step.verify(ports.proof, record.before)) === null ? now : over.wrote)
@@ -63,7 +67,7 @@ async function settingsChanged(
   return [{ step: step.id, what: null, says: over.says, left: null, now: state, back: null }]
 }
 
-async function otherThanLeft({ step, record }: Left, { proof }: Ports): Promise<ChangedSince[]> {
+async function otherThanLeft({ step, record }: Left, { proof }: EnginePorts): Promise<ChangedSince[]> {
   try {
     const says = await step.verify(proof, record.before)
     return says === null ? [] : [{ step: step.id, what: null, says, left: null, now: null, back: null }]

@@ -1,7 +1,7 @@
 import type { Confirmation } from '../step.ts'
-import { PveAway } from './ports.ts'
+import { PveUnreachable } from './ports.ts'
 import { isCancelled, type RunRecord } from './record.ts'
-import { type Doing, fail, type StepResult } from './step-end.ts'
+import { type StepContext, failStep, type StepResult } from './step-end.ts'
 
 /** A grace period after the time to confirm, for the rollback that starts when it runs out. */
 const lateSec = 60
@@ -9,25 +9,25 @@ const lateSec = 60
 const unreachableSec = 150
 
 /** The deadline for a step's confirmation, in Unix seconds. */
-export const askedUntil = ({ since, withinSec }: Confirmation, { steps, startedAt }: RunRecord): number =>
+export const confirmationDeadline = ({ since, withinSec }: Confirmation, { steps, startedAt }: RunRecord): number =>
   (steps.find(({ id }) => id === since)?.intent?.at ?? startedAt) + withinSec
 
 /** A scheduled run may start at night, so the verification of its earlier steps replaces the user's confirmation. */
 const isUnattended = ({ planned }: RunRecord): boolean => planned !== undefined && planned.until !== null
 
 /** Waits for a step's confirmation. Returns null once the user has confirmed, or if no confirmation is needed. */
-export async function askFirst(doing: Doing): Promise<StepResult | null> {
+export async function awaitConfirmation(doing: StepContext): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (!step.confirmation || record.confirmed || isUnattended(run)) return null
   if (isCancelled(run)) return { kind: 'cancelled' }
   const { unreachable } = step.confirmation
-  const overdueSec = ports.now() - askedUntil(step.confirmation, run)
+  const overdueSec = ports.now() - confirmationDeadline(step.confirmation, run)
   try {
     if (await step.isAlreadyDone?.(ports.proof)) return null
     const over = await step.confirmation.over(ports.proof, overdueSec > lateSec)
-    return over ? await fail(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
+    return over ? await failStep(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
   } catch (error) {
-    if (!(error instanceof PveAway) || !unreachable || overdueSec <= unreachableSec) throw error
-    return fail(doing, { says: unreachable, doubtful: true, words: null })
+    if (!(error instanceof PveUnreachable) || !unreachable || overdueSec <= unreachableSec) throw error
+    return failStep(doing, { says: unreachable, doubtful: true, words: null })
   }
 }

@@ -3,7 +3,7 @@ import { pveAct } from '../acts.ts'
 import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
-import { PveAway, TicketGone, ReadRefused } from './ports.ts'
+import { PveUnreachable, TicketExpired, ReadRefused } from './ports.ts'
 import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 
@@ -45,7 +45,7 @@ describe('one step after another', () => {
     const found = toySays('found')
     let isGone = true
     const remark = async () => {
-      if (isGone) throw new TicketGone('nobody is signed in')
+      if (isGone) throw new TicketExpired('nobody is signed in')
       return found
     }
     open(step(1, { remark }))
@@ -180,7 +180,7 @@ describe('the last moment before a write', () => {
     const states: string[] = []
     const verify = async () => {
       states.push(toy.disk().state)
-      if (states.length === 1) throw new PveAway('away')
+      if (states.length === 1) throw new PveUnreachable('away')
       return states.length < 4 ? toySays('not-yet') : null
     }
     open(step(1, { act: null, verify, waitSec: 100 }))
@@ -190,8 +190,8 @@ describe('the last moment before a write', () => {
   })
 
   test.each([
-    ['pve', new PveAway('away')],
-    ['sign-in', new TicketGone('gone')],
+    ['pve', new PveUnreachable('away')],
+    ['sign-in', new TicketExpired('gone')],
   ])('a write that could not be sent does not count as a try: it waits for %s', async (pausedFor, error) => {
     open(step(1, { neverRepeat: toySays('once') }))
     toy.answers = [
@@ -318,7 +318,7 @@ describe('a task', () => {
     open(step(1, task))
     toy.answers = [asTask('UPID:one')]
     toy.onTask = () => {
-      throw new PveAway('away')
+      throw new PveUnreachable('away')
     }
     expect(await toy.go()).toMatchObject({ state: 'paused', pausedFor: 'pve' })
     toy.onTask = () => undefined
@@ -328,7 +328,7 @@ describe('a task', () => {
 
   test('that cannot be queried for days does not add a line for each try', async () => {
     const verify = async () => {
-      throw new PveAway('away')
+      throw new PveUnreachable('away')
     }
     open(step(1, { ...task, verify }))
     toy.answers = [asTask('UPID:one')]
@@ -544,7 +544,7 @@ describe('undoing', () => {
   test('is sent once, whatever happens while its task is running', async () => {
     await stuck(() => ({ kind: 'task', upid: 'UPID:back' }))
     toy.onTask = () => {
-      throw new PveAway('away')
+      throw new PveUnreachable('away')
     }
     await toy.go()
     expect(toy.run.state).toBe('paused')
@@ -576,7 +576,7 @@ describe('undoing', () => {
 
   test('is tried again if it could not be sent', async () => {
     await stuck(() => {
-      throw new PveAway('away')
+      throw new PveUnreachable('away')
     })
     expect(await toy.go()).toMatchObject({ state: 'paused', pausedFor: 'pve' })
     expect((await toy.restart()).state).toBe('undone')

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import type { NodeLife } from '../pve-reader.ts'
+import type { NodeLiveness } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import type { Step } from '../step.ts'
-import { PveAway } from './ports.ts'
+import { PveUnreachable } from './ports.ts'
 import { isActive } from './record.ts'
 import { openToy, setTo, toyStep, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 
 const away = () => {
-  throw new PveAway('No route to host', { node: 'a' })
+  throw new PveUnreachable('No route to host', { node: 'a' })
 }
 
-function openWith(life: () => Promise<NodeLife>, step: Partial<Step> = {}): Toy {
+function openWith(life: () => Promise<NodeLiveness>, step: Partial<Step> = {}): Toy {
   const toy: Toy = openToy([toyStep(() => toy, 1, { act: setTo(1, true), ...step })])
   toy.ports.proof = readerWith({ node: { life }, cluster: { nodes: async () => [] } })
   toy.answers.push(() => ({ kind: 'task', upid: 'UPID:a' }))

@@ -1,11 +1,11 @@
-import { targetOf } from '../acts.ts'
+import { callTargetOf } from '../acts.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { PveAway, wasNeverSent, type Ports } from './ports.ts'
+import { PveUnreachable, wasNeverSent, type EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
-import { recordOf, stop } from './states.ts'
-import type { Doing } from './step-end.ts'
-import { isLasting, releaseTemporary } from './temporary.ts'
+import { stepRecordOf, stopRun } from './states.ts'
+import type { StepContext } from './step-end.ts'
+import { outlastsRun, undoTemporarySteps } from './temporary.ts'
 import { transition } from './transition.ts'
 
 /**
@@ -16,23 +16,23 @@ import { transition } from './transition.ts'
 export async function stopIfOffline(
   run: RunRecord,
   steps: readonly Step[],
-  { node, ports }: { node: string; ports: Ports },
+  { node, ports }: { node: string; ports: EnginePorts },
 ): Promise<boolean> {
-  const step = steps.find(({ id }) => !['done', 'skipped'].includes(recordOf(run, id).state))
+  const step = steps.find(({ id }) => !['done', 'skipped'].includes(stepRecordOf(run, id).state))
   // These steps expect an outage, and have their own timeouts.
   if (step?.mayDisconnect || step?.confirmation || (run.undoing && steps.some(({ mayDisconnect: cutsOff }) => cutsOff)))
     return false
   if (!(await isOffline(node, step, ports))) return false
   transition(run, { kind: 'problem', problem: say('engine.node-offline', { node }) })
-  if (!(await releaseTemporary(run, steps, ports))) return true
-  if (steps.some((one) => isLasting(one) && mayHaveChanged(recordOf(run, one.id))))
-    await stop(run, 'needs-attention', ports)
-  else await stop(run, 'failed', ports)
+  if (!(await undoTemporarySteps(run, steps, ports))) return true
+  if (steps.some((one) => outlastsRun(one) && mayHaveChanged(stepRecordOf(run, one.id))))
+    await stopRun(run, 'needs-attention', ports)
+  else await stopRun(run, 'failed', ports)
   return true
 }
 
-async function isOffline(node: string, step: Step | undefined, { proof }: Ports): Promise<boolean> {
-  const at = targetOf(step?.act ?? null)
+async function isOffline(node: string, step: Step | undefined, { proof }: EnginePorts): Promise<boolean> {
+  const at = callTargetOf(step?.act ?? null)
   // No other node can report a standalone node as offline.
   if (at && 'stranger' in at) return false
   try {
@@ -51,7 +51,11 @@ const longWaitSec = 300
  * Checks that the node of a long shell command is still up. Such a command has no task that could fail, so the run
  * would otherwise wait for hours on a node that is off.
  */
-export async function needShellNode({ step: { act, waitSec = 0 }, record, ports: { proof } }: Doing): Promise<void> {
+export async function assertShellNodeOnline({
+  step: { act, waitSec = 0 },
+  record,
+  ports: { proof },
+}: StepContext): Promise<void> {
   if (act?.kind !== 'shell' || (waitSec < longWaitSec && !record.byHand)) return
   // These commands bring a lost node back.
   if (/^(?:service|corosync|interfaces)-/.test(act.command.name)) return
@@ -59,5 +63,5 @@ export async function needShellNode({ step: { act, waitSec = 0 }, record, ports:
   if ((await proof.cluster.nodes()).some(({ name, online }) => name === node && online)) return
   // An upgrade restarts the cluster's services, while the node keeps answering.
   const life = await proof.node.life(node)
-  if (life !== 'online' && life !== 'answers') throw new PveAway(`${node} is offline`, { node })
+  if (life !== 'online' && life !== 'answers') throw new PveUnreachable(`${node} is offline`, { node })
 }

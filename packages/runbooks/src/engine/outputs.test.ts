@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { pveAct, toPlanned } from '../acts.ts'
+import { pveAct, toPlannedAct } from '../acts.ts'
 import type { Step } from '../step.ts'
 import { output, path, text } from '../text.ts'
 import { makePlan } from './plan.ts'
@@ -105,7 +105,7 @@ describe('a plan', () => {
 
   test('does not mistake typed text for a reference', () => {
     const typed = '{"output":"vmid","of":"allocate"} ‹VMID from step 1›'
-    const act = toPlanned(pveAct('POST', '/x', { parameters: { name: typed } }))
+    const act = toPlannedAct(pveAct('POST', '/x', { parameters: { name: typed } }))
     expect(act).toMatchObject({ parameters: { name: typed } })
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plainReason } from './plain-reason.ts'
+import { explainPveError } from './plain-reason.ts'
 
 test.each([
   ['KVM virtualisation configured, but not available. Either disable in VM configuration or enable in BIOS.', 'no-kvm'],
@@ -9,13 +9,13 @@ test.each([
   ["can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout", 'lock-file'],
   ['cluster not ready - no quorum?', 'no-quorum'],
 ])('"%s" is explained in plain words', (words, key) => {
-  expect(plainReason(words, 'engine.task-failed').key).toBe(`engine.${key}`)
+  expect(explainPveError(words, 'engine.task-failed').key).toBe(`engine.${key}`)
 })
 
 test('an unknown text is shown as PVE wrote it', () => {
-  expect(plainReason('snapshot feature is not available\n', 'engine.refused')).toEqual({
+  expect(explainPveError('snapshot feature is not available\n', 'engine.refused')).toEqual({
     key: 'engine.refused-words',
     params: { words: 'snapshot feature is not available' },
   })
-  expect(plainReason('', 'engine.task-failed')).toMatchObject({ key: 'engine.task-failed' })
+  expect(explainPveError('', 'engine.task-failed')).toMatchObject({ key: 'engine.task-failed' })
 })

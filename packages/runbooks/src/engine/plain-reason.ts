@@ -1,8 +1,8 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
 
 /** Error messages of PVE and QEMU that any task can produce, each with an explanation of how to fix it. */
-const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Said])[] = [
+const known: readonly (readonly [RegExp, (found: RegExpExecArray) => TranslatableMessage])[] = [
   [/can't lock file/, () => say('engine.lock-file')],
   [/KVM virtualisation configured, but not available|failed to initialize kvm/i, () => say('engine.no-kvm')],
   [/cannot set up guest memory|Cannot allocate memory/i, () => say('engine.no-memory')],
@@ -25,7 +25,10 @@ const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Said])[] = 
  * Why PVE failed: a plain explanation if its message is known, otherwise the message itself, or a general sentence if
  * there is none.
  */
-export function plainReason(words: string, otherwise: 'engine.task-failed' | 'engine.refused'): Said {
+export function explainPveError(
+  words: string,
+  otherwise: 'engine.task-failed' | 'engine.refused',
+): TranslatableMessage {
   for (const [pattern, sentence] of known) {
     const found = pattern.exec(words)
     if (found) return sentence(found)

@@ -1,9 +1,9 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { Runbook } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { Json } from '../text.ts'
-import { comparableSteps, identityOf } from './plan.ts'
+import { comparableSteps, serializePlanIdentity } from './plan.ts'
 
 type Planning = { input: unknown; readings: Json }
 
@@ -11,7 +11,7 @@ type Planning = { input: unknown; readings: Json }
  * How a new plan differs from a confirmed one; null if it does the same. Both are built by the current code, because a
  * stored hash also depends on the release that computed it.
  */
-export function planDifference(book: Runbook, confirmed: Planning, now: Planning): Said | null {
+export function planDifference(book: Runbook, confirmed: Planning, now: Planning): TranslatableMessage | null {
   const before = comparableSteps(book, confirmed.input, confirmed.readings)
   const after = comparableSteps(book, now.input, now.readings)
   const added = after.find(({ id }) => !before.some((step) => step.id === id))
@@ -31,12 +31,12 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
 
 /** A digest covers the whole configuration, but only the settings that the step overwrites matter. */
 function callOf({ act }: Step): string {
-  if (act?.kind !== 'pve') return identityOf([act])
+  if (act?.kind !== 'pve') return serializePlanIdentity([act])
   const { digest: _, ...parameters } = act.parameters
-  return identityOf([{ ...act, parameters }])
+  return serializePlanIdentity([{ ...act, parameters }])
 }
 
-function editedSince(confirmed: Step, now: Step): Said | null {
+function editedSince(confirmed: Step, now: Step): TranslatableMessage | null {
   if (confirmed.act?.kind !== 'pve' || !('digest' in confirmed.act.parameters)) return null
   for (const { what, from } of confirmed.change ?? []) {
     const present = now.change?.find((one) => one.what === what)

@@ -1,8 +1,8 @@
 import type { PlannedStep, RunLock, RunPlan, RunSubject } from '@steward/contracts'
-import { isRisky, byHand, refsOf, toPlanned, type WayOf } from '../acts.ts'
+import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
 import type { Permission, Runbook } from '../define-runbook.ts'
-import { checkEffects, type Safety } from '../effects/check.ts'
+import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
 import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
@@ -12,7 +12,7 @@ import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
 import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
-import { knownTo } from './record.ts'
+import { outputLookupFor } from './record.ts'
 
 export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
   readings: Json
@@ -26,7 +26,7 @@ export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'>
 }
 
 type Options = {
-  readWays?: () => Promise<WayOf>
+  readWays?: () => Promise<ShellModeOf>
   /** Keys of the blocks that the user overrides. */
   overrides?: readonly string[]
   /** Whether the run is one of several child runs of a batch. */
@@ -42,10 +42,10 @@ export async function makePlan(
 ): Promise<BuiltPlan> {
   const readings = await book.read(input, pve, overrides)
   // SSH access is checked after the readings, one of which may have found that the node presents another host key.
-  const wayOf = (await readWays?.()) ?? byHand
-  const own = planOf(book, input, readings, { wayOf })
+  const wayOf = (await readWays?.()) ?? alwaysManual
+  const own = planFromReadings(book, input, readings, { wayOf })
   if (own.blocked) return own
-  const steps = book.steps(input, readings, knownTo({ steps: [] }))
+  const steps = book.steps(input, readings, outputLookupFor({ steps: [] }))
   const declared = effectsOf(book, { input, readings }, steps)
   const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
   const safety = await checkEffects(declared, pve, { repairs, overrides })
@@ -53,7 +53,10 @@ export async function makePlan(
     ...(await ownGuestChecks({ steps, effects: book.effects?.(input, readings) ?? [], hasSiblings }, pve)),
   )
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
-  return withSafety(isBlocked ? planOf(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
+  return withSafety(
+    isBlocked ? planFromReadings(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve),
+    safety,
+  )
 }
 
 /** Returning to a save point that includes Steward's guest would also roll back Steward's own data. */
@@ -76,7 +79,7 @@ const distinct = <Item>(items: readonly Item[]): Item[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
 
-const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: Safety): BuiltPlan => ({
+const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: SafetyResult): BuiltPlan => ({
   ...plan,
   checks: distinct([...plan.checks, ...checks]),
   impact: worstImpact(plan.impact, ...impacts),
@@ -84,7 +87,7 @@ const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: Safety): Buil
 })
 
 type Making = {
-  wayOf?: WayOf
+  wayOf?: ShellModeOf
   /** The ids of the other child runs in the same batch, whose outputs this run may use. */
   siblings?: readonly string[]
   /** Whether a safety check of the run's effects blocks the plan. */
@@ -95,16 +98,16 @@ type Making = {
  * Builds the plan from the readings. A placeholder for another child run's output has that run's position as a negative
  * number, counted from -1.
  */
-export function planOf(
+export function planFromReadings(
   book: Runbook,
   input: unknown,
   readings: Json,
-  { wayOf = byHand, siblings = [], isBlocked = false }: Making = {},
+  { wayOf = alwaysManual, siblings = [], isBlocked = false }: Making = {},
 ): BuiltPlan {
   const checks = book.checks(input, readings)
   const settled = book.resolveInput?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
-  const steps = blocked ? [] : book.steps(input, readings, knownTo({ steps: [] }))
+  const steps = blocked ? [] : book.steps(input, readings, outputLookupFor({ steps: [] }))
   refuseUnknown(steps, siblings)
   refuseMisplacedAlways(steps)
   const rollback = blocked ? null : book.automaticRollback?.(input, readings)
@@ -131,7 +134,7 @@ export function planOf(
     locks: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: permissionsForPlan(book, input, readings),
     settled,
-    identity: identityOf([
+    identity: serializePlanIdentity([
       book.id,
       settled,
       lasting.map(({ id, act }) => [id, act]),
@@ -153,7 +156,7 @@ const isDated = (readings: Json): readings is Dated =>
 const undated = (readings: Dated): Json => ({ ...readings, today: '' })
 
 export const comparableSteps = (book: Runbook, input: unknown, readings: Json): Step[] =>
-  book.steps(input, isDated(readings) ? undated(readings) : readings, knownTo({ steps: [] }))
+  book.steps(input, isDated(readings) ? undated(readings) : readings, outputLookupFor({ steps: [] }))
 
 /** The subject is locked exclusively, unless the runbook defines another lock for it. */
 const withSubject = (subject: RunSubject, locks: readonly RunLock[]): readonly RunLock[] =>
@@ -165,7 +168,7 @@ const withSubject = (subject: RunSubject, locks: readonly RunLock[]): readonly R
  * A plan for a subject that could not be read without a permission: it names the purpose and the missing permission,
  * and has no steps.
  */
-export function planWithout(
+export function planMissingPermission(
   book: Runbook,
   input: unknown,
   { guest, need }: { guest: GuestNow | null; need: Permission },
@@ -185,7 +188,7 @@ export function planWithout(
     locks: [],
     needs: [...permissionsBeforeReading(book, input), need],
     settled: input,
-    identity: identityOf([book.id, input, need]),
+    identity: serializePlanIdentity([book.id, input, need]),
   }
 }
 
@@ -193,7 +196,7 @@ export function planWithout(
  * Serializes the values that identify a plan. The ids of secrets are left out, because a secret gets a new one when it
  * is typed again.
  */
-export const identityOf = (values: readonly unknown[]): string =>
+export const serializePlanIdentity = (values: readonly unknown[]): string =>
   JSON.stringify(values, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
 
 /**
@@ -201,7 +204,7 @@ export const identityOf = (values: readonly unknown[]): string =>
  * step without that check is a bug in its runbook, and is refused.
  */
 function riskyConfirm(steps: readonly Step[]): string | null {
-  const risky = steps.filter((step) => isRisky(step.act))
+  const risky = steps.filter((step) => isRiskyAct(step.act))
   const unproven = risky.find((step) => step.guard === undefined)
   if (unproven) throw new Error(`the step ${unproven.id} runs a risky command without a guard`)
   const [act] = risky.map((step) => step.act)
@@ -212,7 +215,7 @@ function riskyConfirm(steps: readonly Step[]): string | null {
 function refuseUnknown(steps: readonly Step[], siblings: readonly string[]): void {
   const found = new Set<string>()
   for (const { id, act, outputs = {} } of steps) {
-    const missing = refsOf(act).find(
+    const missing = refsInAct(act).find(
       (ref) =>
         !isSecret(ref) &&
         ref.usual === undefined &&
@@ -232,7 +235,7 @@ function refuseMisplacedAlways(steps: readonly Step[]): void {
 
 export function toPlannedSteps(
   steps: readonly Step[],
-  wayOf: (step: Step) => WayOf = () => byHand,
+  wayOf: (step: Step) => ShellModeOf = () => alwaysManual,
   siblings: readonly string[] = [],
 ): PlannedStep[] {
   const numberOf = (id: string) => steps.findIndex((step) => step.id === id) + 1 || -1 - siblings.indexOf(id)
@@ -241,7 +244,7 @@ export function toPlannedSteps(
   return steps.map((step) => ({
     id: step.id,
     title: step.title,
-    act: toPlanned(step.act, { wayOf: wayOf(step), numberOf }),
+    act: toPlannedAct(step.act, { wayOf: wayOf(step), numberOf }),
     change: [...(step.change ?? [])],
     undo: undoOf(step, stays),
     ...(step.always && { always: true }),

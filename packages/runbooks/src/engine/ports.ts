@@ -1,10 +1,10 @@
 import type { PausedFor } from '@steward/contracts'
-import type { Act, Target } from '../acts.ts'
+import type { Act, CallTarget } from '../acts.ts'
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
-import type { Intent, RunRecord } from './record.ts'
+import type { WriteIntent, RunRecord } from './record.ts'
 
 /** The result of a write. */
-export type Sent =
+export type WriteResult =
   | { kind: 'task'; upid: string }
   /** The write is done. `words` is the output of a shell command. */
   | { kind: 'done'; words?: string }
@@ -16,8 +16,8 @@ export type Sent =
   | { kind: 'by-hand' }
 
 /** Thrown by a reader, `send` and `waitTask` while PVE cannot be reached; the run waits and tries again. */
-export class PveAway extends Error {
-  override readonly name = 'PveAway'
+export class PveUnreachable extends Error {
+  override readonly name = 'PveUnreachable'
   /** The node that could not be reached, if the call was about one. */
   readonly node: string | null
   constructor(message: string, { node = null, ...options }: ErrorOptions & { node?: string | null } = {}) {
@@ -26,8 +26,8 @@ export class PveAway extends Error {
   }
 }
 /** Thrown when the user's ticket has expired: the run waits for the next sign-in. */
-export class TicketGone extends Error {
-  override readonly name = 'TicketGone'
+export class TicketExpired extends Error {
+  override readonly name = 'TicketExpired'
 }
 /** Thrown by a reader when PVE refuses a read permanently; the message is PVE's. */
 export class ReadRefused extends Error {
@@ -35,13 +35,16 @@ export class ReadRefused extends Error {
 }
 
 /** Thrown when another run has replaced this one: it has already ended, and must do nothing more. */
-export class Overtaken extends Error {
+export class RunReplaced extends Error {
   override readonly name = 'Overtaken'
 }
 
 /** Whether the error means that the request was never sent. */
 export const wasNeverSent = (error: unknown): boolean =>
-  error instanceof PveAway || error instanceof TicketGone || error instanceof ReadRefused || error instanceof Overtaken
+  error instanceof PveUnreachable ||
+  error instanceof TicketExpired ||
+  error instanceof ReadRefused ||
+  error instanceof RunReplaced
 
 /** How long it may take until the task of a lost request appears in its node's list. */
 export const taskAppearsMs = 3000
@@ -49,7 +52,7 @@ export const taskAppearsMs = 3000
 export type LogLine = { step: string | null; kind: 'state' | 'call' | 'answer' | 'task' | 'person'; text: string }
 
 /** Everything that one run can read, send and save. */
-export type Ports = {
+export type EnginePorts = {
   /** The reader for plans and checks. In a batch, its data may be a few seconds old. */
   pve: PveReader
   /** The reader for verification, which always returns the current state. */
@@ -65,11 +68,11 @@ export type Ports = {
   /** Called right before each write. Returns what the run has to wait for, or null if the write may be sent. */
   gate(run: RunRecord, act: Act): PausedFor | null
   /**
-   * Sends a write. `PveAway`, `TicketGone` and `ReadRefused` mean that nothing was sent; a request without a response
+   * Sends a write. `PveUnreachable`, `TicketExpired` and `ReadRefused` mean that nothing was sent; a request without a response
    * is a `doubt`.
    */
-  send(run: RunRecord, act: Act): Promise<Sent>
+  send(run: RunRecord, act: Act): Promise<WriteResult>
   /** Finds the task that the intent would have started, running or ended; null if there is none. */
-  findTask(intent: Intent): Promise<string | null>
-  waitTask(upid: string, cancelled: () => boolean, at: Target | null): Promise<TaskEndNow | 'cancelled'>
+  findTask(intent: WriteIntent): Promise<string | null>
+  waitTask(upid: string, cancelled: () => boolean, at: CallTarget | null): Promise<TaskEndNow | 'cancelled'>
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reasonIn } from './reason.ts'
+import { failureReasonInLog } from './reason.ts'
 
 const at = (line: string) => `2026-11-22 16:14:40 ${line}`
 
@@ -63,5 +63,5 @@ test.each([
   ],
   ['a log without a reason', 'migration aborted', ['no content'], 'migration aborted'],
 ])('%s is explained from the log', (_, words, log, reason) => {
-  expect(reasonIn(log, words)).toBe(reason)
+  expect(failureReasonInLog(log, words)).toBe(reason)
 })

@@ -12,7 +12,7 @@ const stamp = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /
 const heading = /^(?:ERROR: )?(?:migration aborted \(duration [\d:]+\): )?/
 
 /** The line of a failed task's log that gives the reason, or the task's final message if that gives it. */
-export function reasonIn(log: readonly string[], words: string): string {
+export function failureReasonInLog(log: readonly string[], words: string): string {
   if (!saysNothing.test(words)) return words
   const lines = log.map((line) => line.replace(stamp, '').trim()).filter((line) => !line.startsWith('TASK ERROR'))
   const plain = (line: string) => line.replace(heading, '')
@@ -30,10 +30,10 @@ export function reasonIn(log: readonly string[], words: string): string {
 /**
  * Reads the reason for a task's failure from its log. Without permission for the log, returns the task's final message.
  */
-export async function whyItFailed(pve: PveReader, upid: string | null, { words }: TaskEndNow): Promise<string> {
+export async function readFailureReason(pve: PveReader, upid: string | null, { words }: TaskEndNow): Promise<string> {
   if (upid === null || !saysNothing.test(words)) return words
   try {
-    return reasonIn(await pve.task.log(upid), words)
+    return failureReasonInLog(await pve.task.log(upid), words)
   } catch (error) {
     if (error instanceof ReadRefused) return words
     throw error

@@ -1,14 +1,22 @@
-import type { ChangedSince, PausedFor, RunbookId, RunState, Said, StartWindow, StepState } from '@steward/contracts'
-import { fillAct, targetOf, type Act } from '../acts.ts'
+import type {
+  ChangedSince,
+  PausedFor,
+  RunbookId,
+  RunState,
+  TranslatableMessage,
+  StartWindow,
+  StepState,
+} from '@steward/contracts'
+import { resolveActRefs, callTargetOf, type Act } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import type { Settings } from '../step.ts'
-import { isSecret, type Json, type Known, type OutputName, type StepOutputs } from '../text.ts'
+import type { DisplayedSettings } from '../step.ts'
+import { isSecret, type Json, type OutputLookup, type OutputName, type StepOutputs } from '../text.ts'
 
 /** A write that is about to be sent. It is saved first, so that after a crash its task is found and not repeated. */
-export type Intent = { act: Act; at: number; user: string }
+export type WriteIntent = { act: Act; at: number; user: string }
 
 /** The undo of a step. Like the step's own write, it is saved before it is sent. */
-export type SentUndo = { intent: Intent; upid: string | null; byHand: boolean }
+export type SentUndo = { intent: WriteIntent; upid: string | null; byHand: boolean }
 
 /** The saved progress of one step. These keys are stored, so they keep their names. */
 export type StepRecord = {
@@ -16,7 +24,7 @@ export type StepRecord = {
   state: StepState
   /** The result of the step's `capture`. */
   before: Json
-  intent: Intent | null
+  intent: WriteIntent | null
   /** PVE accepted the request. For a call without a task, this is the only evidence that it was sent. */
   accepted: boolean
   /** The user runs the command, and Steward waits for its effect. */
@@ -24,7 +32,7 @@ export type StepRecord = {
   upid: string | null
   outputs: StepOutputs
   /** The settings right after the step, to detect later edits before an undo. Only for an undo with `overwrites`. */
-  left?: Settings
+  left?: DisplayedSettings
   end: TaskEndNow | null
   /** The write certainly changed nothing: PVE refused it, or its failed task left nothing behind. */
   untouched: boolean
@@ -49,7 +57,7 @@ export type StepRecord = {
   back: SentUndo | null
   startedAt: number | null
   endedAt: number | null
-  problem: Said | null
+  problem: TranslatableMessage | null
   /** PVE's own message, or the output of a shell command. */
   words: string | null
 }
@@ -68,7 +76,7 @@ export type RunStatus = {
   state: RunState
   pausedFor: PausedFor | null
   /** Why the run has stopped, or is stopping. */
-  problem: Said | null
+  problem: TranslatableMessage | null
   cancelling: boolean
   /** The parent run was cancelled. This child run does not start, but finishes if it has already written. */
   leftOut?: boolean
@@ -102,7 +110,7 @@ export type RunRecord = Readonly<RunStatus> & {
   /** The idempotency key of the request that started the run. */
   key: string
   /** Names the guests that a stopped run has left removed or off. */
-  left?: Said | null
+  left?: TranslatableMessage | null
   /** Unused volumes that a failed step has left behind. */
   litter?: readonly { node: string; volid: string }[]
   startedAt: number
@@ -141,7 +149,7 @@ export const initialStatus = (user: string, actor: RunActor): RunStatus => ({
   actor,
 })
 
-export const newStep = (id: string): StepRecord => ({
+export const newStepRecord = (id: string): StepRecord => ({
   id,
   state: 'waiting',
   before: null,
@@ -166,7 +174,7 @@ export const newStep = (id: string): StepRecord => ({
 export const updateStep = (step: StepRecord, changes: Partial<StepRecord>): void => void Object.assign(step, changes)
 
 const finalStates = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
-export const isOver = (run: Pick<RunRecord, 'state'>): boolean => finalStates.has(run.state)
+export const hasRunEnded = (run: Pick<RunRecord, 'state'>): boolean => finalStates.has(run.state)
 
 /** Pauses that end soon or by themselves, so the run keeps its locks. */
 const pausesWithLocks = new Set<PausedFor | null>(['pve', 'freeze', 'confirmation'])
@@ -178,7 +186,7 @@ const pausesWithLocks = new Set<PausedFor | null>(['pve', 'freeze', 'confirmatio
 export const isActive = (run: Pick<RunRecord, 'state' | 'pausedFor'>): boolean =>
   run.state === 'running' || (run.state === 'paused' && pausesWithLocks.has(run.pausedFor))
 
-export const isFinished = ({ state }: StepRecord): boolean => state === 'done' || state === 'skipped'
+export const isStepFinished = ({ state }: StepRecord): boolean => state === 'done' || state === 'skipped'
 
 /** True if the step's write has reached PVE at least once, as far as is known. */
 export const wasSent = (step: StepRecord): boolean => step.tries > 0 || step.changed
@@ -196,15 +204,15 @@ export const hasChangesToUndo = (run: RunRecord): boolean =>
   run.steps.some((step) => mayHaveChanged(step) && step.state !== 'undone' && step.state !== 'kept')
 
 /** The step whose confirmation the run is waiting for. */
-export const askedStep = ({ pausedFor, steps }: RunRecord): StepRecord | null =>
-  pausedFor === 'confirmation' ? (steps.find((step) => !isFinished(step)) ?? null) : null
+export const stepAwaitingConfirmation = ({ pausedFor, steps }: RunRecord): StepRecord | null =>
+  pausedFor === 'confirmation' ? (steps.find((step) => !isStepFinished(step)) ?? null) : null
 
 const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) =>
   run.steps.find((step) => step.id === of)?.outputs[name]
 
 /** Looks up the outputs that the run's steps have produced so far. */
-export const knownTo =
-  (run: Pick<RunRecord, 'steps'>): Known =>
+export const outputLookupFor =
+  (run: Pick<RunRecord, 'steps'>): OutputLookup =>
   ({ output, of, usual }) => {
     const value = outputIn(run, of, output) ?? usual
     if (value === undefined) throw new TypeError(`step ${of} has not produced its ${output} yet`)
@@ -212,21 +220,21 @@ export const knownTo =
   }
 
 /** Replaces references to known outputs with their values. Secrets remain references. */
-export const fillKnown = <Some extends Act>(run: Pick<RunRecord, 'steps'>, act: Some): Some =>
-  fillAct(act, (ref) => {
+export const resolveKnownOutputs = <Some extends Act>(run: Pick<RunRecord, 'steps'>, act: Some): Some =>
+  resolveActRefs(act, (ref) => {
     const value = isSecret(ref) ? undefined : (outputIn(run, ref.of, ref.output) ?? ref.usual)
     return value === undefined ? null : String(value)
   })
 
-export const newIntent = (run: RunRecord, act: Act, at: number): Intent => ({
-  act: fillKnown(run, act),
+export const newIntent = (run: RunRecord, act: Act, at: number): WriteIntent => ({
+  act: resolveKnownOutputs(run, act),
   at,
   user: senderOf(run, act),
 })
 
 /** The account under which PVE will list the write's task. */
 function senderOf({ user, elsewhere }: RunRecord, act: Act): string {
-  const at = targetOf(act)
+  const at = callTargetOf(act)
   if (at && 'stranger' in at) return at.stranger.user
   if (at && 'cluster' in at) return elsewhere[at.cluster] ?? user
   return act.kind === 'pve' && act.asRoot ? 'root@pam' : user

@@ -1,11 +1,11 @@
 import type { PausedFor } from '@steward/contracts'
-import { ReadRefused, type Ports } from './ports.ts'
+import { ReadRefused, type EnginePorts } from './ports.ts'
 import { wasSent, type RunRecord, type StepRecord, type StopState } from './record.ts'
 import { transition, type RunEvent } from './transition.ts'
 
-type Journal = Pick<Ports, 'save' | 'note' | 'now'>
+type Journal = Pick<EnginePorts, 'save' | 'note' | 'now'>
 
-export const recordOf = (run: RunRecord, id: string): StepRecord => {
+export const stepRecordOf = (run: RunRecord, id: string): StepRecord => {
   const record = run.steps.find((step) => step.id === id)
   // Steps are rebuilt from the saved readings, so an unknown one means that the runbook changed during the run.
   if (!record) throw new ReadRefused(`the run has no step ${id}: it was started by another version of Steward`)
@@ -20,11 +20,11 @@ async function commit(run: RunRecord, event: RunEvent, ports: Journal): Promise<
   await ports.note(run, { step: null, kind: 'state', text })
 }
 
-export async function resume(run: RunRecord, ports: Journal): Promise<void> {
+export async function resumeRun(run: RunRecord, ports: Journal): Promise<void> {
   if (run.state !== 'running') await commit(run, { kind: 'resume' }, ports)
 }
 
-export async function pause(run: RunRecord, reason: PausedFor, ports: Journal): Promise<void> {
+export async function pauseRun(run: RunRecord, reason: PausedFor, ports: Journal): Promise<void> {
   if (run.state !== 'paused' || run.pausedFor !== reason) await commit(run, { kind: 'pause', reason }, ports)
 }
 
@@ -32,12 +32,12 @@ export async function pause(run: RunRecord, reason: PausedFor, ports: Journal): 
  * Ends the run, or makes it wait for a decision. If `always` steps are due, it only records the state to take
  * afterwards.
  */
-export async function stop(run: RunRecord, state: StopState, ports: Journal): Promise<void> {
+export async function stopRun(run: RunRecord, state: StopState, ports: Journal): Promise<void> {
   const hasAlwaysSteps = run.steps.some((step) => step.always && (step.state === 'waiting' || step.state === 'doing'))
-  if (run.outcome || !hasAlwaysSteps || !run.steps.some(wasSent)) return stopNow(run, state, ports)
+  if (run.outcome || !hasAlwaysSteps || !run.steps.some(wasSent)) return stopRunNow(run, state, ports)
   transition(run, { kind: 'defer-stop', state })
   await ports.save(run)
 }
 
-export const stopNow = (run: RunRecord, state: StopState, ports: Journal): Promise<void> =>
+export const stopRunNow = (run: RunRecord, state: StopState, ports: Journal): Promise<void> =>
   commit(run, { kind: 'stop', state, at: ports.now() }, ports)

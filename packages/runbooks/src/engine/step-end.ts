@@ -1,31 +1,34 @@
-import type { PausedFor, Said } from '@steward/contracts'
+import type { PausedFor, TranslatableMessage } from '@steward/contracts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
-import { type Ports, ReadRefused } from './ports.ts'
+import { type EnginePorts, ReadRefused } from './ports.ts'
 import { updateStep, type RunRecord, type StepRecord } from './record.ts'
-import { resume } from './states.ts'
+import { resumeRun } from './states.ts'
 
 export type StepResult =
   | { kind: 'go-on' }
   | { kind: 'paused'; pausedFor: PausedFor }
   | { kind: 'cancelled' }
   /** `doubtful`: it is not known whether the write took effect. */
-  | { kind: 'failed'; says: Said; doubtful: boolean }
+  | { kind: 'failed'; says: TranslatableMessage; doubtful: boolean }
 
-export type Doing = { run: RunRecord; step: Step; record: StepRecord; ports: Ports }
+export type StepContext = { run: RunRecord; step: Step; record: StepRecord; ports: EnginePorts }
 
-export async function close({ run, step, record, ports }: Doing, state: 'done' | 'skipped'): Promise<StepResult> {
+export async function completeStep(
+  { run, step, record, ports }: StepContext,
+  state: 'done' | 'skipped',
+): Promise<StepResult> {
   record.outputs = { ...record.outputs, ...(await readOutputs(step, record, ports)) }
-  const over = state === 'done' ? undoOf(step)?.overwrites : undefined
+  const over = state === 'done' ? undoDefinitionOf(step)?.overwrites : undefined
   if (over) record.left = await over.now(ports.proof)
   if (record.end?.outcome === 'warnings') tellWarnings(record, record.end)
   record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
   // The step is marked as done last: a failed check is repeated, but a finished step is never checked again.
   updateStep(record, { state, proven: true, endedAt: ports.now() })
   await ports.save(run)
-  await resume(run, ports)
+  await resumeRun(run, ports)
   await ports.note(run, {
     step: record.id,
     kind: 'state',
@@ -40,7 +43,7 @@ function whenRefused(error: unknown): null {
   throw error
 }
 
-async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof }: Ports): Promise<StepOutputs> {
+async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof }: EnginePorts): Promise<StepOutputs> {
   const found = await Promise.all(Object.entries(outputs).map(async ([name, read]) => [name, await read(proof, upid)]))
   return Outputs.partial().parse(Object.fromEntries(found))
 }
@@ -51,9 +54,9 @@ function tellWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void
   record.words ??= words
 }
 
-export async function fail(
-  { run, record, ports }: Doing,
-  { says, words, doubtful }: { says: Said; words: string | null; doubtful: boolean },
+export async function failStep(
+  { run, record, ports }: StepContext,
+  { says, words, doubtful }: { says: TranslatableMessage; words: string | null; doubtful: boolean },
 ): Promise<StepResult> {
   record.state = 'failed'
   record.endedAt = ports.now()
@@ -64,4 +67,4 @@ export async function fail(
   return { kind: 'failed', says, doubtful }
 }
 
-export const undoOf = ({ undo }: Step) => (typeof undo === 'object' && 'act' in undo ? undo : null)
+export const undoDefinitionOf = ({ undo }: Step) => (typeof undo === 'object' && 'act' in undo ? undo : null)

@@ -1,39 +1,39 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { Act } from '../acts.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { type Ports, ReadRefused } from './ports.ts'
+import { type EnginePorts, ReadRefused } from './ports.ts'
 import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
-import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
-import { noteStake, otherStake } from './target-state.ts'
+import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
+import { recordTargetState, targetChangedReason } from './target-state.ts'
 
 const firstWriteWithinSec = 12 * 3600
 
 /** Runs all checks before a write. Returns the step's result if the write is not to be sent, otherwise null. */
-export async function prepare(doing: Doing, act: Act): Promise<StepResult | null> {
+export async function prepareWrite(doing: StepContext, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelled(run)) return { kind: 'cancelled' }
   record.startedAt ??= ports.now()
   if (await isAlready(step, ports)) {
     // PVE's error from an earlier try no longer describes this step.
     record.words = null
-    await close(doing, 'skipped')
+    await completeStep(doing, 'skipped')
     return { kind: 'go-on' }
   }
   const shut = ports.gate(run, act)
   if (shut) return { kind: 'paused', pausedFor: shut }
   // If the step creates a guest, its guard checks instead whether the VMID is free.
-  const other = step.createsGuest ? null : await otherStake(doing)
+  const other = step.createsGuest ? null : await targetChangedReason(doing)
   const against = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
-  if (against) return fail(doing, { says: against, words: null, doubtful: false })
+  if (against) return failStep(doing, { says: against, words: null, doubtful: false })
   // The incomplete result of an earlier try is not the state to return to.
-  if (!mayHaveChanged(record) || !undoOf(step)) record.before = (await step.capture?.(ports.pve)) ?? null
+  if (!mayHaveChanged(record) || !undoDefinitionOf(step)) record.before = (await step.capture?.(ports.pve)) ?? null
   if (!mayHaveChanged(record)) record.stood = await standsAlready(doing)
-  await noteStake(doing)
+  await recordTargetState(doing)
   return checkBeforeSending(doing, act)
 }
 
-async function standsAlready({ step, record, ports }: Doing): Promise<boolean> {
+async function standsAlready({ step, record, ports }: StepContext): Promise<boolean> {
   if (step.provenByTask) return false
   try {
     return (await step.verify(ports.pve, record.before)) === null
@@ -45,11 +45,11 @@ async function standsAlready({ step, record, ports }: Doing): Promise<boolean> {
 }
 
 /** A run that waited long before its first write needs a new confirmation: the user may no longer want it. */
-const tooOld = (run: RunRecord, now: number): Said | null =>
+const tooOld = (run: RunRecord, now: number): TranslatableMessage | null =>
   now - run.startedAt > firstWriteWithinSec && !run.steps.some(wasSent) ? say('engine.too-old') : null
 
 /** The last check before a write is sent, repeated because the reads before it may have taken a while. */
-export function checkBeforeSending({ run, ports }: Doing, act: Act): StepResult | null {
+export function checkBeforeSending({ run, ports }: StepContext, act: Act): StepResult | null {
   if (isCancelled(run)) return { kind: 'cancelled' }
   const shut = ports.gate(run, act)
   return shut ? { kind: 'paused', pausedFor: shut } : null
@@ -59,13 +59,13 @@ export function checkBeforeSending({ run, ports }: Doing, act: Act): StepResult 
  * Whether the step is already done. A cached list may still show the former state, and skipping the step because of it
  * would leave the work undone.
  */
-async function isAlready(step: Step, { pve, proof }: Ports): Promise<boolean> {
+async function isAlready(step: Step, { pve, proof }: EnginePorts): Promise<boolean> {
   if (!(await step.isAlreadyDone?.(pve))) return false
   return pve === proof || ((await step.isAlreadyDone?.(proof)) ?? false)
 }
 
 /** Runs the step's guard. A cached list may lack what an earlier step has just done, which must not fail this step. */
-async function guardOf(step: Step, { pve, proof }: Ports): Promise<Said | null> {
+async function guardOf(step: Step, { pve, proof }: EnginePorts): Promise<TranslatableMessage | null> {
   const against = (await step.guard?.(pve)) ?? null
   return against === null || pve === proof ? against : ((await step.guard?.(proof)) ?? null)
 }

@@ -1,17 +1,25 @@
-import type { Said } from '@steward/contracts'
-import { type Act, isRisky, targetOf } from '../acts.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import { type Act, isRiskyAct, callTargetOf } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { askFirst } from './confirmation.ts'
-import { needShellNode } from './node-offline.ts'
-import { plainReason } from './plain-reason.ts'
-import { Overtaken, type Ports, PveAway, ReadRefused, type Sent, taskAppearsMs, wasNeverSent } from './ports.ts'
-import { whyItFailed } from './reason.ts'
+import { awaitConfirmation } from './confirmation.ts'
+import { assertShellNodeOnline } from './node-offline.ts'
+import { explainPveError } from './plain-reason.ts'
+import {
+  RunReplaced,
+  type EnginePorts,
+  PveUnreachable,
+  ReadRefused,
+  type WriteResult,
+  taskAppearsMs,
+  wasNeverSent,
+} from './ports.ts'
+import { readFailureReason } from './reason.ts'
 import { updateStep, isCancelled, isCancelling, newIntent, type RunRecord, type StepRecord } from './record.ts'
-import { resume } from './states.ts'
-import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
-import { checkBeforeSending, prepare } from './step-start.ts'
-import { noteFailed, otherStake } from './target-state.ts'
+import { resumeRun } from './states.ts'
+import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
+import { checkBeforeSending, prepareWrite } from './step-start.ts'
+import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts'
 
 const verifySec = 20
 const maxTries = 2
@@ -20,13 +28,13 @@ const betweenLooksMs = 1500
 /**
  * Continues one step from its saved state: before the write, after the intent was saved, during the task, or after it.
  */
-export async function doStep(doing: Doing): Promise<StepResult> {
+export async function advanceStep(doing: StepContext): Promise<StepResult> {
   const { step, record } = doing
   if (step.act === null) return prove(doing)
   if (record.state !== 'doing') {
-    const asked = await askFirst(doing)
+    const asked = await awaitConfirmation(doing)
     if (asked) return asked
-    const ready = await prepare(doing, step.act)
+    const ready = await prepareWrite(doing, step.act)
     if (ready) return ready
     const ended = await sendOnce(doing, step.act)
     if (ended) return ended
@@ -40,20 +48,20 @@ export async function doStep(doing: Doing): Promise<StepResult> {
 /**
  * Fails the step if its node has cut itself off. The node will stay unreachable, and the user has to go to its console.
  */
-async function unlessCutOff<Result>(doing: Doing, work: Promise<Result>): Promise<Result | StepResult> {
+async function unlessCutOff<Result>(doing: StepContext, work: Promise<Result>): Promise<Result | StepResult> {
   const { step, record, ports } = doing
   try {
     return await work
   } catch (error) {
     const sentAt = record.intent?.at
     const isOver = sentAt !== undefined && ports.now() - sentAt >= (step.waitSec ?? verifySec)
-    if (!step.mayDisconnect || !isOver || !(error instanceof PveAway)) throw error
-    return fail(doing, { says: step.mayDisconnect.says, words: error.message, doubtful: true })
+    if (!step.mayDisconnect || !isOver || !(error instanceof PveUnreachable)) throw error
+    return failStep(doing, { says: step.mayDisconnect.says, words: error.message, doubtful: true })
   }
 }
 
 /** Runs a step without a write: waits until its verification succeeds. */
-async function prove(doing: Doing): Promise<StepResult> {
+async function prove(doing: StepContext): Promise<StepResult> {
   const { run, record, ports } = doing
   if (record.state !== 'doing') {
     if (isCancelled(run)) return { kind: 'cancelled' }
@@ -62,14 +70,14 @@ async function prove(doing: Doing): Promise<StepResult> {
   return settle(doing)
 }
 
-async function begin(record: StepRecord, ports: Ports, run: RunRecord): Promise<void> {
+async function begin(record: StepRecord, ports: EnginePorts, run: RunRecord): Promise<void> {
   record.state = 'doing'
   record.startedAt ??= ports.now()
   await ports.save(run)
-  await resume(run, ports)
+  await resumeRun(run, ports)
 }
 
-async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
+async function sendOnce(doing: StepContext, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   const before = { ...record }
   record.state = 'doing'
@@ -82,7 +90,7 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
   record.words = null
   record.intent = newIntent(run, act, ports.now())
   await ports.save(run)
-  await resume(run, ports)
+  await resumeRun(run, ports)
   const sent = await trySend(doing, record.intent.act, before)
   switch (sent.kind) {
     case 'task':
@@ -112,11 +120,11 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
  * or the failure came late. A state that existed before the write proves nothing, nor does a check that sees less than
  * what was requested.
  */
-const isAsRequested = async ({ step, record, ports }: Doing) =>
+const isAsRequested = async ({ step, record, ports }: StepContext) =>
   !step.provenByTask && record.stood !== true && (await step.verify(ports.proof, record.before)) === null
 
 /** If nothing could be sent, the step stays as it was. */
-async function trySend({ run, record, ports }: Doing, act: Act, before: StepRecord): Promise<Sent> {
+async function trySend({ run, record, ports }: StepContext, act: Act, before: StepRecord): Promise<WriteResult> {
   try {
     return await ports.send(run, act)
   } catch (error) {
@@ -129,28 +137,32 @@ async function trySend({ run, record, ports }: Doing, act: Act, before: StepReco
 }
 
 /** PVE also refuses to do what is already done (such as starting a running container), so the state is read. */
-async function refused(doing: Doing, words: string): Promise<StepResult> {
+async function refused(doing: StepContext, words: string): Promise<StepResult> {
   const { step, record, ports } = doing
   record.words = words
   // The digest did not match at the first try: the current state was made by others, and must neither count as done nor
   // be undone.
   if (record.tries === 1 && /file changed? by other user/.test(words)) {
     record.untouched = true
-    return fail(doing, { says: say('config.changed'), words, doubtful: false })
+    return failStep(doing, { says: say('config.changed'), words, doubtful: false })
   }
-  if (await isAsRequested(doing)) return close(doing, 'done')
+  if (await isAsRequested(doing)) return completeStep(doing, 'done')
   // An error may also come after half of the work; if the former state can be checked, it is.
-  record.untouched = ((await undoOf(step)?.verify(ports.proof, record.before)) ?? null) === null
-  await noteFailed(doing)
+  record.untouched = ((await undoDefinitionOf(step)?.verify(ports.proof, record.before)) ?? null) === null
+  await recordTargetAfterFailure(doing)
   const end: TaskEndNow = { outcome: 'failed', words, warnings: 0 }
   return (
     (await sendAgain(doing, end)) ??
-    fail(doing, { says: step.explainFailure?.(end) ?? plainReason(words, 'engine.refused'), words, doubtful: false })
+    failStep(doing, {
+      says: step.explainFailure?.(end) ?? explainPveError(words, 'engine.refused'),
+      words,
+      doubtful: false,
+    })
   )
 }
 
 /** Repeats the step if the runbook has a reason for it; otherwise null. */
-async function sendAgain(doing: Doing, end: TaskEndNow): Promise<StepResult | null> {
+async function sendAgain(doing: StepContext, end: TaskEndNow): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return null
   const again = await step.retry?.(end, ports.pve, record.before)
@@ -167,11 +179,11 @@ async function sendAgain(doing: Doing, end: TaskEndNow): Promise<StepResult | nu
   delete record.againAt
   // The reason for waiting says nothing about the result, but a change of what is sent remains worth reporting.
   if (!again.found) record.problem = null
-  return doStep(doing)
+  return advanceStep(doing)
 }
 
 /** Resumes in the middle of a step, after a restart or a pause. */
-async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
+async function pickUp(doing: StepContext, act: Act): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (record.accepted) return null
   if (record.byHand) return waitForUser(doing)
@@ -181,18 +193,18 @@ async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
 }
 
 /** A user runs the command; the step continues when its effect shows. */
-async function waitForUser(doing: Doing): Promise<StepResult | null> {
+async function waitForUser(doing: StepContext): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return { kind: 'cancelled' }
   const isDone = async () => (await step.verify(ports.proof, record.before)) === null
   if (!(await isDone())) {
-    await needShellNode(doing)
+    await assertShellNodeOnline(doing)
     // The command may be on the page for hours. One that can break the cluster is withdrawn when its precondition no
     // longer holds.
-    const against = isRisky(step.act) ? await step.guard?.(ports.pve) : null
+    const against = isRiskyAct(step.act) ? await step.guard?.(ports.pve) : null
     if (!against) return { kind: 'paused', pausedFor: 'person' }
     // The check takes a while, during which the command may have been run: then its precondition is no longer true.
-    if (!(await isDone())) return fail(doing, { says: against, words: null, doubtful: true })
+    if (!(await isDone())) return failStep(doing, { says: against, words: null, doubtful: true })
   }
   record.accepted = true
   await ports.save(run)
@@ -204,8 +216,8 @@ async function waitForUser(doing: Doing): Promise<StepResult | null> {
  * if neither shows it, and a second write does no harm, is it sent again, once.
  */
 async function settleDoubt(
-  doing: Doing,
-  { act, once }: { act: Act; once: Said | undefined },
+  doing: StepContext,
+  { act, once }: { act: Act; once: TranslatableMessage | undefined },
 ): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   const intent = record.intent
@@ -227,26 +239,27 @@ async function settleDoubt(
     return null
   }
   if (once || record.tries >= maxTries)
-    return fail(doing, { says: once ?? say('engine.doubt'), words: record.words, doubtful: true })
-  const against = (await otherStake(doing)) ?? (await step.guard?.(ports.pve))
-  if (against) return fail(doing, { says: against, words: record.words, doubtful: true })
+    return failStep(doing, { says: once ?? say('engine.doubt'), words: record.words, doubtful: true })
+  const against = (await targetChangedReason(doing)) ?? (await step.guard?.(ports.pve))
+  if (against) return failStep(doing, { says: against, words: record.words, doubtful: true })
   const held = checkBeforeSending(doing, act)
-  if (held?.kind === 'cancelled') return fail(doing, { says: say('engine.doubt'), words: record.words, doubtful: true })
+  if (held?.kind === 'cancelled')
+    return failStep(doing, { says: say('engine.doubt'), words: record.words, doubtful: true })
   if (held) return held
   await ports.note(run, { step: record.id, kind: 'state', text: 'sent-again' })
   return sendOnce(doing, act)
 }
 
-async function followTask(doing: Doing): Promise<StepResult> {
+async function followTask(doing: StepContext): Promise<StepResult> {
   const { run, step, record, ports } = doing
   // The run stays paused while PVE cannot be reached, without a log line for each poll.
   if (run.state === 'paused') await step.verify(ports.proof, record.before)
-  await resume(run, ports)
+  await resumeRun(run, ports)
   if (record.upid !== null && record.end === null) {
     const stop = step.stopTask?.(record.upid) ?? null
     const mayStop = () => stop !== null && isCancelling(run) && ports.gate(run, stop) === null
     const end = await waitTask(doing, record.upid, mayStop)
-    if (end === 'proven') return close(doing, 'done')
+    if (end === 'proven') return completeStep(doing, 'done')
     if (end === 'cancelled') return stopTask(doing, record.upid, stop)
     if ('unproven' in end) return failUnproven(doing, end)
     record.end = await endByLog(doing, end)
@@ -258,7 +271,7 @@ async function followTask(doing: Doing): Promise<StepResult> {
 }
 
 /** Looks for a failure in the task's log. Without permission to read the log, the task's own status counts. */
-async function endByLog({ step, record, ports }: Doing, end: TaskEndNow): Promise<TaskEndNow> {
+async function endByLog({ step, record, ports }: StepContext, end: TaskEndNow): Promise<TaskEndNow> {
   if (!step.failedInLog || record.upid === null || end.outcome === 'failed' || end.outcome === 'lost') return end
   const log = await ports.proof.task.log(record.upid).catch(nothingIfRefused)
   const words = step.failedInLog(log)
@@ -270,20 +283,20 @@ function nothingIfRefused(error: unknown): readonly string[] {
   throw error
 }
 
-const waitTask = (doing: Doing, upid: string, mayStop: () => boolean) =>
-  askThere(doing, () => doing.ports.waitTask(upid, mayStop, targetOf(doing.step.act)))
+const waitTask = (doing: StepContext, upid: string, mayStop: () => boolean) =>
+  askThere(doing, () => doing.ports.waitTask(upid, mayStop, callTargetOf(doing.step.act)))
 
 /**
  * A node that joins a cluster refuses every password for a few seconds, and has another certificate and other accounts
  * before its task has ended: it can no longer be queried, so only the effect shows the result
  * (docs/pve-behaviour.md §6.12). It is not contacted meanwhile, because it counts each refused sign-in.
  */
-async function askThere<Answer>(doing: Doing, ask: () => Promise<Answer>) {
-  const at = targetOf(doing.step.act)
+async function askThere<Answer>(doing: StepContext, ask: () => Promise<Answer>) {
+  const at = callTargetOf(doing.step.act)
   try {
     return await ask()
   } catch (error) {
-    if (at === null || !('stranger' in at) || !wasNeverSent(error) || error instanceof Overtaken) throw error
+    if (at === null || !('stranger' in at) || !wasNeverSent(error) || error instanceof RunReplaced) throw error
     const unproven = await awaitEffect(doing)
     return unproven ? { unproven } : ('proven' as const)
   }
@@ -296,7 +309,7 @@ const withoutProgressSec = 50
  * Waits for the step's effect. Returns null when it shows, or the reason why it does not, once that reason has stayed
  * the same for too long.
  */
-async function awaitEffect({ step, record, ports }: Doing): Promise<Said | null> {
+async function awaitEffect({ step, record, ports }: StepContext): Promise<TranslatableMessage | null> {
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
   let last = { key: '', since: ports.monotonic() }
   for (;;) {
@@ -308,73 +321,73 @@ async function awaitEffect({ step, record, ports }: Doing): Promise<Said | null>
   }
 }
 
-const failUnproven = (doing: Doing, { unproven }: { unproven: Said }): Promise<StepResult> =>
-  fail(doing, { says: unproven, words: null, doubtful: true })
+const failUnproven = (doing: StepContext, { unproven }: { unproven: TranslatableMessage }): Promise<StepResult> =>
+  failStep(doing, { says: unproven, words: null, doubtful: true })
 
-async function stopTask(doing: Doing, upid: string, act: Act | null): Promise<StepResult> {
+async function stopTask(doing: StepContext, upid: string, act: Act | null): Promise<StepResult> {
   const { run, step, record, ports } = doing
   if (act) await ports.send(run, act)
   record.end = await ports
-    .waitTask(upid, () => false, targetOf(step.act))
+    .waitTask(upid, () => false, callTargetOf(step.act))
     .then((end) => (end === 'cancelled' ? null : end))
   record.words = record.end?.words ?? null
   if (record.end?.outcome === 'ok' || record.end?.outcome === 'warnings') return settle(doing)
-  await noteFailed(doing)
+  await recordTargetAfterFailure(doing)
   // If nothing was changed, or nothing can be undone, there is no decision to make.
   const isClean = step.undo === 'nothing-to-undo' || (await isAsBefore(doing))
   if (isClean) record.untouched = step.undo !== 'nothing-to-undo'
-  const failed = await fail(doing, { says: say('engine.cancelled-task'), words: record.words, doubtful: false })
+  const failed = await failStep(doing, { says: say('engine.cancelled-task'), words: record.words, doubtful: false })
   return isClean ? { kind: 'cancelled' } : failed
 }
 
 /** The task failed; whether the requested state exists anyway is read, not assumed. */
-async function afterFailure(doing: Doing, end: TaskEndNow): Promise<StepResult> {
+async function afterFailure(doing: StepContext, end: TaskEndNow): Promise<StepResult> {
   const { step, record, ports } = doing
-  const at = targetOf(step.act)
-  const words = await whyItFailed(at ? await ports.proof.at(at) : ports.proof, record.upid, end)
+  const at = callTargetOf(step.act)
+  const words = await readFailureReason(at ? await ports.proof.at(at) : ports.proof, record.upid, end)
   record.words = words
-  if (!step.isFinalFailure?.(words) && (await isAsRequested(doing))) return close(doing, 'done')
-  await noteFailed(doing)
+  if (!step.isFinalFailure?.(words) && (await isAsRequested(doing))) return completeStep(doing, 'done')
+  await recordTargetAfterFailure(doing)
   const again = await sendAgain(doing, end)
   if (again) return again
   const lost = end.outcome === 'lost'
   record.untouched = !lost && (step.atomic === true || (await isAsBefore(doing)))
   const says = lost
     ? say('engine.task-lost')
-    : (step.explainFailure?.({ ...end, words }) ?? plainReason(words, 'engine.task-failed'))
-  return fail(doing, { says, words, doubtful: lost })
+    : (step.explainFailure?.({ ...end, words }) ?? explainPveError(words, 'engine.task-failed'))
+  return failStep(doing, { says, words, doubtful: lost })
 }
 
 /** Whether a failure has left everything as it was. The user then has nothing to decide. */
-async function isAsBefore({ step, record, ports }: Doing): Promise<boolean> {
+async function isAsBefore({ step, record, ports }: StepContext): Promise<boolean> {
   if (step.isUnchanged) return step.isUnchanged(ports.proof)
-  const back = undoOf(step)
+  const back = undoDefinitionOf(step)
   return back !== null && (await back.verify(ports.proof, record.before)) === null
 }
 
 /** Polls the result until it is as requested, or the timeout is reached. */
-async function settle(doing: Doing): Promise<StepResult> {
+async function settle(doing: StepContext): Promise<StepResult> {
   const { run, step, record, ports } = doing
   const until = ports.monotonic() + (step.waitSec ?? verifySec)
   for (;;) {
     const problem = await step.verify(ports.proof, record.before)
-    if (problem === null) return close(doing, 'done')
-    await needShellNode(doing)
+    if (problem === null) return completeStep(doing, 'done')
+    await assertShellNodeOnline(doing)
     // PVE can be reached again: a run that was paused for it now waits for something else.
-    await resume(run, ports)
+    await resumeRun(run, ports)
     if (isCancelling(run) && step.act === null) {
       record.endedAt = ports.now()
       return { kind: 'cancelled' }
     }
     const abortReason = (await step.abortReason?.(ports.proof)) ?? null
-    if (abortReason) return fail(doing, { says: abortReason, words: null, doubtful: false })
+    if (abortReason) return failStep(doing, { says: abortReason, words: null, doubtful: false })
     if (ports.monotonic() >= until) {
       if (!step.optional) {
-        await noteFailed(doing)
-        return fail(doing, { says: problem, words: null, doubtful: false })
+        await recordTargetAfterFailure(doing)
+        return failStep(doing, { says: problem, words: null, doubtful: false })
       }
       updateStep(record, { problem, unanswered: true })
-      return close(doing, 'done')
+      return completeStep(doing, 'done')
     }
     await ports.sleep(betweenLooksMs)
   }

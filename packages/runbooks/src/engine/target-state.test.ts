@@ -4,7 +4,7 @@ import { guestDelete } from '../guest/delete.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
-import { knownTo } from './record.ts'
+import { outputLookupFor } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 
@@ -13,7 +13,7 @@ type World = { guest: GuestNow | null; digest: string; by: string }
 const off: GuestNow = { ...guest, name: 'paper', vmid: 205, kind: 'lxc', status: 'stopped', qmp: null, uptime: 0 }
 const archive = 'vault:backup/vzdump-lxc-205-2026_12_01-00_00_00.tar.zst'
 const readings = { guest: off, quorate: true, self: false, stuck: null, newid: 300 }
-const known = knownTo({ steps: [] })
+const known = outputLookupFor({ steps: [] })
 const replacing = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, readings, known)
 const beside = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: false }, readings, known)
 const removing = guestDelete.steps({ vmid: 205 }, readings, known)

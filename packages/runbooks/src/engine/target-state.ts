@@ -1,9 +1,9 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { TargetState, Step } from '../step.ts'
-import { ReadRefused, type Ports } from './ports.ts'
+import { ReadRefused, type EnginePorts } from './ports.ts'
 import type { StepRecord } from './record.ts'
 
-type Of = { step: Step; record: StepRecord; ports: Pick<Ports, 'proof'> }
+type Of = { step: Step; record: StepRecord; ports: Pick<EnginePorts, 'proof'> }
 type Now = Awaited<ReturnType<TargetState['now']>>
 
 const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.trim()
@@ -11,12 +11,12 @@ const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.t
 /**
  * Records the state of the step's target with the intent. A difference after a restart was then not made by this run.
  */
-export async function noteStake({ step, record, ports }: Of): Promise<void> {
+export async function recordTargetState({ step, record, ports }: Of): Promise<void> {
   if (step.targetState) record.stake = textOf(await step.targetState.now(ports.proof))
 }
 
 /** Records the state in which a failed step has left its target, which may be incomplete. */
-export async function noteFailed({ step, record, ports }: Of): Promise<void> {
+export async function recordTargetAfterFailure({ step, record, ports }: Of): Promise<void> {
   if (!step.targetState) return
   delete record.stake
   const now = await step.targetState.now(ports.proof).catch(whenRefused)
@@ -27,7 +27,7 @@ export async function noteFailed({ step, record, ports }: Of): Promise<void> {
 }
 
 /** Why a step must be neither repeated nor undone: its target is no longer as this run left it. null if it still is. */
-export async function otherStake({ step, record, ports }: Of): Promise<Said | null> {
+export async function targetChangedReason({ step, record, ports }: Of): Promise<TranslatableMessage | null> {
   if (!step.targetState || record.intent === null) return null
   const now = textOf(await step.targetState.now(ports.proof))
   return now === null || now === record.stake ? null : step.targetState.says

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../step.ts'
-import { PveAway } from './ports.ts'
+import { PveUnreachable } from './ports.ts'
 import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
 
@@ -47,7 +47,7 @@ test('an interrupted undo is finished after a restart, without repeating the fai
   toy.onSleep = () =>
     void (toy.answers = [
       () => {
-        throw new PveAway('away')
+        throw new PveUnreachable('away')
       },
     ])
   expect(await toy.go()).toMatchObject({ state: 'paused', pausedFor: 'pve' })

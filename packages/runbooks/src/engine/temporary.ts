@@ -1,22 +1,22 @@
 import type { Step } from '../step.ts'
-import type { Ports } from './ports.ts'
+import type { EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
-import { recordOf } from './states.ts'
-import { undoOf } from './step-end.ts'
+import { stepRecordOf } from './states.ts'
+import { undoDefinitionOf } from './step-end.ts'
 import { undoStep } from './undo.ts'
 
 /** Whether a step's result outlasts the run. Temporary steps, and those that revert them, leave nothing to decide. */
-export const isLasting = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
+export const outlastsRun = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
 
 /**
  * Undoes the temporary steps of a run that stops early, before it ends or waits for a decision. Returns false if that
  * did not succeed: the run then waits, or reports the failed undo.
  */
-export async function releaseTemporary(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<boolean> {
+export async function undoTemporarySteps(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<boolean> {
   for (const step of steps.toReversed()) {
-    const [record, undo] = [recordOf(run, step.id), undoOf(step)]
+    const [record, undo] = [stepRecordOf(run, step.id), undoDefinitionOf(step)]
     if (!step.temporary || !undo || !mayHaveChanged(record) || record.state === 'undone') continue
-    if (steps.some(({ id, reverts }) => reverts === step.id && recordOf(run, id).state === 'done')) continue
+    if (steps.some(({ id, reverts }) => reverts === step.id && stepRecordOf(run, id).state === 'done')) continue
     // The run's problem is saved first: after a crash it shows that the run was stopping.
     await ports.save(run)
     if (!(await undoStep({ run, steps: [step], step, record, undo, ports }))) return false
@@ -28,4 +28,4 @@ export async function releaseTemporary(run: RunRecord, steps: readonly Step[], p
 export const wasStopping = (run: RunRecord, steps: readonly Step[]): boolean =>
   run.problem !== null &&
   !run.undoing &&
-  steps.some(({ id, temporary }) => temporary && mayHaveChanged(recordOf(run, id)))
+  steps.some(({ id, temporary }) => temporary && mayHaveChanged(stepRecordOf(run, id)))

@@ -1,9 +1,9 @@
-import type { ChangedSince, PausedFor, Said } from '@steward/contracts'
+import type { ChangedSince, PausedFor, TranslatableMessage } from '@steward/contracts'
 import {
-  askedStep,
-  isFinished,
+  stepAwaitingConfirmation,
+  isStepFinished,
   mayHaveChanged,
-  newStep,
+  newStepRecord,
   updateStep,
   type RunActor,
   type RunRecord,
@@ -16,19 +16,19 @@ type EngineEvent =
   | { kind: 'resume' }
   | { kind: 'pause'; reason: PausedFor }
   /** Records why the run is about to stop. It is saved before any clean-up, so that a restart goes on stopping. */
-  | { kind: 'problem'; problem: Said | null }
+  | { kind: 'problem'; problem: TranslatableMessage | null }
   /** An undo would overwrite these later edits. */
   | { kind: 'conflict'; edits: readonly ChangedSince[] }
   /** The run undoes itself without asking. */
   | { kind: 'roll-back' }
   /** A cancel has left something half done, so the user has to decide after all. */
-  | { kind: 'cancel-failed'; problem: Said }
+  | { kind: 'cancel-failed'; problem: TranslatableMessage }
   /** The run will stop in `state` after its `always` steps. */
   | { kind: 'defer-stop'; state: StopState }
   | { kind: 'stop'; state: StopState; at: number }
   | { kind: 'parent-cancelled' }
   /** Another run takes over the subject. */
-  | { kind: 'replace'; problem: Said; at: number }
+  | { kind: 'replace'; problem: TranslatableMessage; at: number }
 
 /** Decisions of a user. The caller has checked that they are allowed in the run's state. */
 type DecisionEvent =
@@ -85,7 +85,7 @@ function statusAfter(run: RunRecord, event: RunEvent): Partial<RunStatus> {
     }
     case 'give-up':
       // A successful run whose undo was abandoned before it changed anything is still a successful run.
-      return run.since && run.steps.every(isFinished)
+      return run.since && run.steps.every(isStepFinished)
         ? { state: 'succeeded', undoing: false, since: null }
         : { ...stopped('given-up', event.at), since: null }
     case 'take-over':
@@ -103,7 +103,7 @@ const stopped = (state: StopState, endedAt: number | null): Partial<RunStatus> =
 function updateSteps(run: RunRecord, event: RunEvent): void {
   if (event.kind === 'retry') resetForRetry(run)
   if (event.kind === 'confirm') {
-    const step = askedStep(run)
+    const step = stepAwaitingConfirmation(run)
     if (step) step.confirmed = true
   }
   if (event.kind === 'replace')
@@ -116,14 +116,14 @@ function resetForRetry(run: RunRecord): void {
   delete run.left
   delete run.litter
   repeatReads(run)
-  const repeatsWork = run.steps.some((step) => !step.always && !isFinished(step))
+  const repeatsWork = run.steps.some((step) => !step.always && !isStepFinished(step))
   for (const step of run.steps) {
     step.back = null
     delete step.confirmed
     // An `always` step that ran after the failure has to run again after the repeated steps.
-    if (step.always && repeatsWork && isFinished(step)) updateStep(step, newStep(step.id))
+    if (step.always && repeatsWork && isStepFinished(step)) updateStep(step, newStepRecord(step.id))
     if (step.state === 'kept' && step.proven) step.state = 'done'
-    if (isFinished(step) || step.state === 'waiting') continue
+    if (isStepFinished(step) || step.state === 'waiting') continue
     updateStep(step, { problem: null, words: null, endedAt: null })
     if (step.state === 'doing') continue
     const changed = step.state !== 'undone' && mayHaveChanged(step)

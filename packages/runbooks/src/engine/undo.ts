@@ -1,13 +1,13 @@
-import type { Said } from '@steward/contracts'
-import { targetOf, type Act } from '../acts.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import { callTargetOf, type Act } from '../acts.ts'
 import { say } from '../say.ts'
 import type { Step, Undo } from '../step.ts'
-import { changedSince } from './changed-since.ts'
-import { plainReason } from './plain-reason.ts'
-import { taskAppearsMs, wasNeverSent, type Ports, type Sent } from './ports.ts'
+import { findLaterEdits } from './changed-since.ts'
+import { explainPveError } from './plain-reason.ts'
+import { taskAppearsMs, wasNeverSent, type EnginePorts, type WriteResult } from './ports.ts'
 import { updateStep, mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from './record.ts'
-import { pause, recordOf, resume, stop } from './states.ts'
-import { otherStake } from './target-state.ts'
+import { pauseRun, stepRecordOf, resumeRun, stopRun } from './states.ts'
+import { targetChangedReason } from './target-state.ts'
 import { transition } from './transition.ts'
 
 /** How long it may take until the former state shows, in seconds. */
@@ -20,10 +20,10 @@ const maxTries = 3
  * Undoes steps, starting with the last one that was sent: the failed step may be half done, so it is undone too. Steps
  * that cannot be undone are kept and reported; a failed undo stops it.
  */
-export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
+export async function undoRun(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<void> {
   let kept = false
   for (const step of steps.toReversed()) {
-    const record = recordOf(run, step.id)
+    const record = stepRecordOf(run, step.id)
     if (!mayHaveChanged(record) || step.undo === 'nothing-to-undo' || record.state === 'undone') continue
     if (record.state === 'failed' && (await step.isUnchanged?.(ports.proof))) {
       updateStep(record, { untouched: true, changed: false })
@@ -41,7 +41,7 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Por
     if (!undone) return
   }
   if (kept) transition(run, { kind: 'problem', problem: say('engine.kept') })
-  await stop(run, kept ? 'needs-attention' : 'undone', ports)
+  await stopRun(run, kept ? 'needs-attention' : 'undone', ports)
 }
 
 type TakeBack = {
@@ -50,7 +50,7 @@ type TakeBack = {
   step: Step
   record: StepRecord
   undo: Extract<Undo, { act: unknown }>
-  ports: Ports
+  ports: EnginePorts
 }
 
 /** Undoes one step. Returns false if undoing has to stop here. */
@@ -60,20 +60,21 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
   if (undo.act(record.before) !== null && !(await isBack())) {
     // The digest is read first, so that PVE refuses the undo after any later change.
     const digest = record.back ? null : ((await undo.overwrites?.digest?.(ports.proof)) ?? null)
-    const since = record.back ? [] : await changedSince(run, steps, ports)
+    const since = record.back ? [] : await findLaterEdits(run, steps, ports)
     if (since.length > 0) {
       transition(run, { kind: 'conflict', edits: since })
-      await stop(run, 'needs-attention', ports)
+      await stopRun(run, 'needs-attention', ports)
       return false
     }
     // For a step that was verified, `changedSince` has already compared it.
-    const other = record.back || record.proven || !step.createsGuest ? null : await otherStake({ step, record, ports })
+    const other =
+      record.back || record.proven || !step.createsGuest ? null : await targetChangedReason({ step, record, ports })
     const forbidden = record.back ? null : (other ?? (await undo.guard?.(ports.proof)) ?? null)
     if (forbidden) return failUndo(taking, forbidden)
     const act = undo.act(record.before, digest)
     const shut = record.back || act === null ? null : ports.gate(run, act)
     if (shut) {
-      await pause(run, shut, ports)
+      await pauseRun(run, shut, ports)
       return false
     }
     const against = record.back ? await pickUpBack(taking, record.back) : act && (await sendBack(taking, act))
@@ -83,7 +84,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
       return undoStep(taking, tries + 1)
     }
     if (record.back?.byHand) {
-      await pause(run, 'person', ports)
+      await pauseRun(run, 'person', ports)
       return false
     }
     const problem = await problemOf(taking, against)
@@ -95,20 +96,20 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
   return true
 }
 
-async function failUndo({ run, record, ports }: TakeBack, problem: Said): Promise<false> {
+async function failUndo({ run, record, ports }: TakeBack, problem: TranslatableMessage): Promise<false> {
   updateStep(record, { state: 'undo-failed', problem, back: null })
   transition(run, { kind: 'problem', problem })
-  await stop(run, 'needs-attention', ports)
+  await stopRun(run, 'needs-attention', ports)
   return false
 }
 
 /** Sends an undo. Its intent is saved first, so that a restart follows its task instead of sending it again. */
-async function sendBack(taking: TakeBack, act: Act): Promise<Said | null> {
+async function sendBack(taking: TakeBack, act: Act): Promise<TranslatableMessage | null> {
   const { run, record, ports } = taking
   const back: SentUndo = { intent: newIntent(run, act, ports.now()), upid: null, byHand: false }
   record.back = back
   await ports.save(run)
-  await resume(run, ports)
+  await resumeRun(run, ports)
   const sent = await trySendBack(taking, back.intent.act)
   switch (sent.kind) {
     case 'task':
@@ -130,7 +131,7 @@ async function sendBack(taking: TakeBack, act: Act): Promise<Said | null> {
   }
 }
 
-async function trySendBack({ run, record, ports }: TakeBack, act: Act): Promise<Sent> {
+async function trySendBack({ run, record, ports }: TakeBack, act: Act): Promise<WriteResult> {
   try {
     return await ports.send(run, act)
   } catch (error) {
@@ -146,7 +147,7 @@ async function trySendBack({ run, record, ports }: TakeBack, act: Act): Promise<
  * Resumes an undo that was sent and whose result is not known yet. Its task shows the result, or else the current state
  * does.
  */
-async function pickUpBack(taking: TakeBack, back: SentUndo): Promise<Said | null> {
+async function pickUpBack(taking: TakeBack, back: SentUndo): Promise<TranslatableMessage | null> {
   const { run, ports } = taking
   if (back.byHand) return null
   if (back.upid === null && back.intent.act.kind === 'pve' && back.intent.act.task !== null) {
@@ -157,15 +158,18 @@ async function pickUpBack(taking: TakeBack, back: SentUndo): Promise<Said | null
   return back.upid === null ? null : followBack(taking, back.upid)
 }
 
-async function followBack({ record, ports }: TakeBack, upid: string): Promise<Said | null> {
-  const ended = await ports.waitTask(upid, () => false, targetOf(record.back?.intent.act ?? null))
+async function followBack({ record, ports }: TakeBack, upid: string): Promise<TranslatableMessage | null> {
+  const ended = await ports.waitTask(upid, () => false, callTargetOf(record.back?.intent.act ?? null))
   if (ended === 'cancelled' || ended.outcome === 'ok' || ended.outcome === 'warnings') return null
   record.words = ended.words
-  return plainReason(ended.words, 'engine.task-failed')
+  return explainPveError(ended.words, 'engine.task-failed')
 }
 
 /** Why an undo did not succeed, or null. The current state decides, whatever the response was. */
-async function problemOf({ record, undo, ports }: TakeBack, against: Said | null): Promise<Said | null> {
+async function problemOf(
+  { record, undo, ports }: TakeBack,
+  against: TranslatableMessage | null,
+): Promise<TranslatableMessage | null> {
   const until = ports.monotonic() + (against === null ? seenSec : 0)
   for (;;) {
     const problem = await undo.verify(ports.proof, record.before)

@@ -1,10 +1,17 @@
 import type { PlannedText } from '@steward/contracts'
-import { isOn, parseProperty } from '@steward/pve-format'
+import { isPveTrue, parseProperty } from '@steward/pve-format'
 import { Scalar } from 'yaml'
-import { keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './desired-state.ts'
+import {
+  keysIn,
+  secretVariableIn,
+  plainExportText,
+  type DeclaredImage,
+  type DeclaredVm,
+  type DeclaredState,
+} from './desired-state.ts'
 
 /** Marks text with braces, so that Ansible does not treat it as a template. */
-export function unsafe(text: string): Scalar | string {
+export function markUnsafe(text: string): Scalar | string {
   if (!/[{%#]/.test(text)) return text
   const scalar = new Scalar(text)
   scalar.tag = '!unsafe'
@@ -33,13 +40,13 @@ const call = (path: string, more: object = {}) => ({
 })
 
 /** Idempotent Ansible tasks: running them again changes nothing. */
-export const moduleTasks = ({ contents, images, vms }: Lasting): object[] => [
+export const moduleTasks = ({ contents, images, vms }: DeclaredState): object[] => [
   ...contents.flatMap(contentTasks),
   ...images.map(imageTask),
   ...vms.flatMap((vm, at) => vmTasks(vm, `vm_${at + 1}`)),
 ]
 
-const contentTasks = ({ storage, content }: Lasting['contents'][number]): object[] => [
+const contentTasks = ({ storage, content }: DeclaredState['contents'][number]): object[] => [
   { name: `Read storage ${storage}`, ...call(`/storage/${storage}`), register: 'storage' },
   {
     name: `Allow disk images on ${storage}`,
@@ -49,13 +56,13 @@ const contentTasks = ({ storage, content }: Lasting['contents'][number]): object
   },
 ]
 
-const imageTask = ({ node, storage, file, url, sum }: KeptImage) => ({
+const imageTask = ({ node, storage, file, url, sum }: DeclaredImage) => ({
   name: `Download ${file}`,
   [pve('template')]: {
     node,
     storage,
     content_type: 'import',
-    url: unsafe(url),
+    url: markUnsafe(url),
     template: file,
     ...(sum && { checksum: sum.value, checksum_algorithm: sum.algorithm }),
     timeout: 3600,
@@ -66,7 +73,7 @@ const imageTask = ({ node, storage, file, url, sum }: KeptImage) => ({
  * The clone module returns the source's VMID if the clone already exists, and the planned VMID may belong to another
  * guest by now: later tasks use the planned VMID, after a check of whose it is.
  */
-function vmTasks(vm: KeptVm, made: string): object[] {
+function vmTasks(vm: DeclaredVm, made: string): object[] {
   const { name, node, source, options, grown, template, started } = vm
   const vmid = vm.vmid === null ? `{{ ${made}.vmid }}` : Number(vm.vmid)
   const now = `${made}_now.proxmox_vms`
@@ -124,7 +131,7 @@ function vmTasks(vm: KeptVm, made: string): object[] {
               wanted: Object.fromEntries(
                 Object.entries(options).map(([key, text]) => [
                   key,
-                  key === 'cipassword' ? shownPassword : unsafe(textIn(text)),
+                  key === 'cipassword' ? shownPassword : markUnsafe(plainExportText(text)),
                 ]),
               ),
               others,
@@ -167,23 +174,23 @@ const comparable = (value: string) =>
 const others = `{% for key, value in wanted.items() if ${comparable("kept[key] | default('')")} != ${comparable('value')} %}{{ key }} {% endfor %}`
 
 /** The module's names and formats for PVE's options. */
-function argumentsOf(options: KeptVm['options']): object {
+function argumentsOf(options: DeclaredVm['options']): object {
   const groups: Record<string, Record<string, Scalar | string>> = {}
   const single: object[] = []
   for (const [key, text] of Object.entries(options)) {
-    const value = textIn(text)
+    const value = plainExportText(text)
     const group = /^(scsi|ide|sata|virtio|net|serial|ipconfig)\d+$/.exec(key)?.[1]
-    if (group !== undefined) groups[group] = { ...groups[group], [key]: unsafe(value) }
+    if (group !== undefined) groups[group] = { ...groups[group], [key]: markUnsafe(value) }
     else single.push(renamed[key]?.(value) ?? { [key]: argumentOf(text) })
   }
   return Object.assign({}, ...single, groups)
 }
 
 function argumentOf(text: PlannedText): unknown {
-  const secret = secretIn(text)
+  const secret = secretVariableIn(text)
   if (secret !== null) return `{{ ${secret.toLowerCase()} }}`
-  const value = textIn(text)
-  return /^\d+$/.test(value) ? Number(value) : unsafe(value)
+  const value = plainExportText(text)
+  return /^\d+$/.test(value) ? Number(value) : markUnsafe(value)
 }
 
 const listOf = (value: string) => value.split(/[\s,;]+/).filter(Boolean)
@@ -191,7 +198,7 @@ const renamed: Readonly<Record<string, (value: string) => object>> = {
   nameserver: (value) => ({ nameservers: listOf(value) }),
   searchdomain: (value) => ({ searchdomains: listOf(value) }),
   tags: (value) => ({ tags: listOf(value) }),
-  sshkeys: (value) => ({ sshkeys: unsafe(keysIn(value).join('\n')) }),
+  sshkeys: (value) => ({ sshkeys: markUnsafe(keysIn(value).join('\n')) }),
   ciupgrade: (value) => ({ ciupgrade: value === '1' }),
   // For this disk the module has an argument for each part.
   efidisk0(value) {
@@ -201,7 +208,7 @@ const renamed: Readonly<Record<string, (value: string) => object>> = {
         storage: first?.split(':')[0],
         format: 'raw',
         efitype: options['efitype'],
-        pre_enrolled_keys: isOn(options['pre-enrolled-keys']),
+        pre_enrolled_keys: isPveTrue(options['pre-enrolled-keys']),
       },
     }
   },

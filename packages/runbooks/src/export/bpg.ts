@@ -1,8 +1,8 @@
 import {
-  agentIsOn,
-  isEnabled,
-  isOff,
-  isOn,
+  isAgentEnabled,
+  isSettingEnabled,
+  isPveFalse,
+  isPveTrue,
   parseBootOrder,
   parseDisk,
   parseProperty,
@@ -10,28 +10,40 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import { isCloudInitDrive } from '../guest/config/drive-line.ts'
-import { identifierOf, keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './desired-state.ts'
+import {
+  identifierOf,
+  keysIn,
+  secretVariableIn,
+  plainExportText,
+  type DeclaredImage,
+  type DeclaredVm,
+  type DeclaredState,
+} from './desired-state.ts'
 
 /**
  * A value of a resource for Terraform's provider `bpg/proxmox` or for Pulumi's, which is generated from it. The names
  * are Pulumi's; a list of objects is a block that Terraform repeats.
  */
-export type Value = string | number | boolean | Reference | readonly Value[] | Arguments
-export type Reference = { readonly secret: string } | { readonly image: string }
-export type Arguments = { readonly [name: string]: Value | undefined }
-export type Resource = { name: string; arguments: Arguments }
-export type Resources = { images: readonly Resource[]; vms: readonly Resource[]; secrets: readonly string[] }
+export type ProviderValue = string | number | boolean | ProviderReference | readonly ProviderValue[] | ProviderArguments
+export type ProviderReference = { readonly secret: string } | { readonly image: string }
+export type ProviderArguments = { readonly [name: string]: ProviderValue | undefined }
+export type ProviderResource = { name: string; arguments: ProviderArguments }
+export type ProviderResources = {
+  images: readonly ProviderResource[]
+  vms: readonly ProviderResource[]
+  secrets: readonly string[]
+}
 
-export const isReference = (value: object): value is Reference => 'secret' in value || 'image' in value
+export const isReference = (value: object): value is ProviderReference => 'secret' in value || 'image' in value
 
 /**
  * The provider's resources for a plan; null if the provider does not support one of the options, which would be lost
  * silently.
  */
-export function resourcesOf(
-  { images, vms }: Lasting,
+export function providerResourcesOf(
+  { images, vms }: DeclaredState,
   configs: Readonly<Record<string, ConfigValues>>,
-): Resources | null {
+): ProviderResources | null {
   const made = vms.map((vm) => machineOf(vm, { images, config: configs[vm.source?.vmid ?? ''] ?? null }))
   if (made.some((vm) => vm === null)) return null
   return {
@@ -50,15 +62,17 @@ export function resourcesOf(
       },
     })),
     vms: made.filter((vm) => vm !== null),
-    secrets: [...new Set(vms.flatMap(({ options }) => Object.values(options).flatMap((text) => secretIn(text) ?? [])))],
+    secrets: [
+      ...new Set(vms.flatMap(({ options }) => Object.values(options).flatMap((text) => secretVariableIn(text) ?? []))),
+    ],
   }
 }
 
-type Around = { images: readonly KeptImage[]; config: ConfigValues | null }
+type Around = { images: readonly DeclaredImage[]; config: ConfigValues | null }
 
-function machineOf(vm: KeptVm, around: Around): Resource | null {
+function machineOf(vm: DeclaredVm, around: Around): ProviderResource | null {
   const { name, node, vmid, source, template, started } = vm
-  const options = Object.fromEntries(Object.entries(vm.options).map(([key, text]) => [key, textIn(text)]))
+  const options = Object.fromEntries(Object.entries(vm.options).map(([key, text]) => [key, plainExportText(text)]))
   if (Object.keys(options).some((key) => !known.test(key))) return null
   if (source && around.config === null) return null
   return {
@@ -81,14 +95,14 @@ function machineOf(vm: KeptVm, around: Around): Resource | null {
         : undefined,
       poolId: source?.pool ?? undefined,
       // If one of these is left out, the provider sets its own default, for a clone too.
-      onBoot: isEnabled(around.config ?? {}, 'onboot'),
+      onBoot: isSettingEnabled(around.config ?? {}, 'onboot'),
       hookScriptFileId: around.config?.['hookscript'],
       operatingSystem: options['ostype'] && { type: options['ostype'] },
       bios: options['bios'],
       efiDisk: efiDiskOf(options['efidisk0']),
-      cpu: cpuOf(options, around.config ?? {}),
-      memory: memoryOf(options, around.config ?? {}),
-      agent: options['agent'] === undefined ? undefined : { enabled: agentIsOn(options['agent']) },
+      cpu: providerCpuBlock(options, around.config ?? {}),
+      memory: providerMemoryBlock(options, around.config ?? {}),
+      agent: options['agent'] === undefined ? undefined : { enabled: isAgentEnabled(options['agent']) },
       scsiHardware: options['scsihw'],
       bootOrders: parseBootOrder(options['boot']) ?? undefined,
       disks: disksOf(vm, options, around),
@@ -106,7 +120,7 @@ const known =
 const figure = (text: string | undefined) => (text === undefined ? undefined : Number(text))
 
 /** Leaves out an empty block. */
-function some(given: Arguments): Arguments | undefined {
+function some(given: ProviderArguments): ProviderArguments | undefined {
   const set = Object.entries(given).filter(([, value]) => value !== undefined)
   return set.length === 0 ? undefined : Object.fromEntries(set)
 }
@@ -115,14 +129,17 @@ function some(given: Arguments): Arguments | undefined {
  * The `cpu` block. The provider sets everything that a block leaves out to its own defaults, and its default CPU type
  * is too old for many images. `config` supplies the rest: null if it is not known, empty for a new VM.
  */
-export function cpuOf({ cores, sockets, cpu }: ConfigValues, config: ConfigValues | null): Arguments | undefined {
+export function providerCpuBlock(
+  { cores, sockets, cpu }: ConfigValues,
+  config: ConfigValues | null,
+): ProviderArguments | undefined {
   if (cores === undefined && sockets === undefined && cpu === undefined) return undefined
   if (config === null) return { cores: figure(cores), sockets: figure(sockets) }
   const { first, options } = parseProperty(cpu ?? config['cpu'] ?? 'kvm64')
   return {
     cores: figure(cores ?? config['cores']),
     sockets: figure(sockets ?? config['sockets']),
-    numa: isEnabled(config, 'numa') || undefined,
+    numa: isSettingEnabled(config, 'numa') || undefined,
     type: first ?? options['cputype'] ?? 'kvm64',
     flags: options['flags']?.split(';'),
   }
@@ -132,24 +149,27 @@ export function cpuOf({ cores, sockets, cpu }: ConfigValues, config: ConfigValue
  * The `memory` block. The provider removes the balloon device unless a size is given; PVE's default is all of the
  * memory.
  */
-export function memoryOf({ memory }: ConfigValues, config: ConfigValues | null): Arguments | undefined {
+export function providerMemoryBlock(
+  { memory }: ConfigValues,
+  config: ConfigValues | null,
+): ProviderArguments | undefined {
   const dedicated = figure(memory)
   if (dedicated === undefined || config === null) return dedicated === undefined ? undefined : { dedicated }
   return { dedicated, floating: Math.min(dedicated, figure(config['balloon']) ?? dedicated) }
 }
 
-function efiDiskOf(line: string | undefined): Arguments | undefined {
+function efiDiskOf(line: string | undefined): ProviderArguments | undefined {
   if (line === undefined) return undefined
   const { options } = parseProperty(line)
   const { storage } = parseDisk('efidisk0', line)
   return {
     datastoreId: storage ?? undefined,
     type: options['efitype'],
-    preEnrolledKeys: isOn(options['pre-enrolled-keys']),
+    preEnrolledKeys: isPveTrue(options['pre-enrolled-keys']),
   }
 }
 
-function networkOf(line: string): Arguments {
+function networkOf(line: string): ProviderArguments {
   const { first, options } = parseProperty(line)
   return { model: first ?? undefined, bridge: options['bridge'], vlanId: figure(options['tag']) }
 }
@@ -158,20 +178,24 @@ const gib = 1024 ** 3
 const inGib = (size: string | null | undefined) => Math.ceil((parseSize(size ?? undefined) ?? 0) / gib)
 
 /** The options of a disk, which the provider would reset if they were left out. */
-function usedAs({ options }: ReturnType<typeof parseProperty>): Arguments {
+function usedAs({ options }: ReturnType<typeof parseProperty>): ProviderArguments {
   return {
     discard: options['discard'],
-    iothread: isOn(options['iothread']) || undefined,
-    ssd: isOn(options['ssd']) || undefined,
+    iothread: isPveTrue(options['iothread']) || undefined,
+    ssd: isPveTrue(options['ssd']) || undefined,
     cache: options['cache'],
     aio: options['aio'],
-    backup: isOff(options['backup']) ? false : undefined,
-    replicate: isOff(options['replicate']) ? false : undefined,
+    backup: isPveFalse(options['backup']) ? false : undefined,
+    replicate: isPveFalse(options['replicate']) ? false : undefined,
   }
 }
 
 /** A clone names its disk only if it grows, and then with its storage. */
-function disksOf({ grown, source }: KeptVm, options: ConfigValues, { images, config }: Around): Value | undefined {
+function disksOf(
+  { grown, source }: DeclaredVm,
+  options: ConfigValues,
+  { images, config }: Around,
+): ProviderValue | undefined {
   if (config) {
     if (!grown) return undefined
     const line = config[grown.disk] ?? ''
@@ -202,12 +226,12 @@ function disksOf({ grown, source }: KeptVm, options: ConfigValues, { images, con
 
 /** Without its storage, the drive would be created on a default one that may not exist. */
 function initializationOf(
-  { options: sent, source }: KeptVm,
+  { options: sent, source }: DeclaredVm,
   options: ConfigValues,
   { config }: Around,
-): Arguments | undefined {
+): ProviderArguments | undefined {
   const { ciuser, sshkeys, nameserver, searchdomain, ipconfig0 } = options
-  const password = secretIn(sent['cipassword'] ?? '')
+  const password = secretVariableIn(sent['cipassword'] ?? '')
   const lines = config ?? options
   const drive = Object.keys(lines).find((key) => isCloudInitDrive(lines[key] ?? ''))
   const { ip, gw, ip6, gw6 } = parseProperty(ipconfig0 ?? '').options

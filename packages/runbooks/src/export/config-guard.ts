@@ -2,7 +2,7 @@ import type { PlannedStep } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { identifyingLines } from '../guest/shared/identity.ts'
 import { shellWord } from '../shell-words.ts'
-import { isPve, write, type Exported, type Before, type ExportedStep } from './forms.ts'
+import { isPveAct, formatPlannedText, type ExportInput, type ExpectedConfig, type ExportedStep } from './forms.ts'
 /**
  * The lines that an export compares before it writes. Steward itself sends PVE's digest, so that it does not overwrite
  * newer changes, but an export runs later and more than once, when the digest may differ for any reason. A value such
@@ -12,7 +12,9 @@ import { isPve, write, type Exported, type Before, type ExportedStep } from './f
 const compared = /^((scsi|virtio|sata|ide|mp|unused|efidisk|tpmstate|net|usb|hostpci)\d+|rootfs|lock|vmstate)$/
 
 /** The guests whose present configuration an export needs. */
-export const writtenBy = (steps: readonly PlannedStep[]): { kind: 'qemu' | 'lxc'; node: string; vmid: string }[] => {
+export const guestsWrittenBy = (
+  steps: readonly PlannedStep[],
+): { kind: 'qemu' | 'lxc'; node: string; vmid: string }[] => {
   const guests = steps.flatMap((step) => {
     const [guest, node, kind, vmid] = targetOf(step) ?? lostBy(step) ?? []
     return guest && node && vmid
@@ -22,12 +24,13 @@ export const writtenBy = (steps: readonly PlannedStep[]): { kind: 'qemu' | 'lxc'
   return [...new Map(guests.map(({ guest, ...one }) => [guest, one])).values()]
 }
 
-export const withoutDigest = (step: PlannedStep, configs: Exported['configs']): ExportedStep => {
+export const withoutDigest = (step: PlannedStep, configs: ExportInput['configs']): ExportedStep => {
   const { act } = step
   const lost = lostBy(step)
-  if (lost) return { ...step, before: sameGuest(lost, { configs, isRemoved: isPve(act) && act.method === 'DELETE' }) }
+  if (lost)
+    return { ...step, before: sameGuest(lost, { configs, isRemoved: isPveAct(act) && act.method === 'DELETE' }) }
   const target = targetOf(step)
-  if (!isPve(act) || !target) return { ...step, before: null }
+  if (!isPveAct(act) || !target) return { ...step, before: null }
   const { digest: _, ...parameters } = act.parameters
   const [guest, , , vmid = ''] = target
   const config = configs[vmid]
@@ -36,25 +39,29 @@ export const withoutDigest = (step: PlannedStep, configs: Exported['configs']): 
 
 /** Only a call with a digest depends on the former configuration. */
 function targetOf({ act }: PlannedStep) {
-  if (!isPve(act) || act.parameters['digest'] === undefined) return null
-  return /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)(?=\/)/.exec(write(act.path, () => '?'))
+  if (!isPveAct(act) || act.parameters['digest'] === undefined) return null
+  return /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)(?=\/)/.exec(formatPlannedText(act.path, () => '?'))
 }
 
 /**
  * A guest that is removed, or replaced by its backup, is compared completely: another guest may have its VMID by then.
  */
 function lostBy({ act }: PlannedStep): readonly [guest: string, node: string, kind: string, vmid: string] | null {
-  if (!isPve(act)) return null
-  const path = write(act.path, () => '?')
+  if (!isPveAct(act)) return null
+  const path = formatPlannedText(act.path, () => '?')
   const [, node, kind, own] = /^\/nodes\/([^/]+)\/(qemu|lxc)(?:\/(\d+))?$/.exec(path) ?? []
   const { vmid: given, force } = act.parameters
   const vmid =
-    act.method === 'DELETE' ? own : act.method === 'POST' && force === '1' ? write(given ?? '', () => '?') : undefined
+    act.method === 'DELETE'
+      ? own
+      : act.method === 'POST' && force === '1'
+        ? formatPlannedText(given ?? '', () => '?')
+        : undefined
   return node && kind && vmid ? [`/nodes/${node}/${kind}/${vmid}`, node, kind, vmid] : null
 }
 
-type Lost = { configs: Exported['configs']; isRemoved: boolean }
-function sameGuest([guest, , , vmid]: readonly string[], { configs, isRemoved }: Lost): Before | null {
+type Lost = { configs: ExportInput['configs']; isRemoved: boolean }
+function sameGuest([guest, , , vmid]: readonly string[], { configs, isRemoved }: Lost): ExpectedConfig | null {
   const config = configs[vmid ?? '']
   if (!guest || !config) return null
   // A disk that was added since is not in the known lines, and would be removed with the guest.
@@ -65,7 +72,7 @@ function sameGuest([guest, , , vmid]: readonly string[], { configs, isRemoved }:
 function beforeOf(
   parameters: Readonly<Record<string, unknown>>,
   { guest, config }: { guest: string; config: ConfigValues },
-): Before | null {
+): ExpectedConfig | null {
   // A resized disk keeps its line, and its new size is the same in every run.
   const isResized = 'size' in parameters
   const named = ['delete', 'disk', 'volume'].flatMap((name) => {
@@ -77,13 +84,13 @@ function beforeOf(
 }
 
 /** The message of an exported script if the configuration differs. */
-export const notAsBefore = 'is not as it was when this was exported. It may be done already. Nothing is sent.'
+export const configChangedMessage = 'is not as it was when this was exported. It may be done already. Nothing is sent.'
 
 /**
  * A shell function that compares configuration lines. The script must define `read_config PATH`, which prints the
  * configuration as JSON without spaces.
  */
-export const shellAsBefore = `# Whether a line of a guest's configuration is still as it was, or still missing.
+export const shellConfigGuard = `# Whether a line of a guest's configuration is still as it was, or still missing.
 as_before() {
   config=$(read_config "$1/config") || exit 1
   case $config in
@@ -91,12 +98,12 @@ as_before() {
     *"\\"$2\\":"*) ;;
     *) [ $# = 3 ] || return 0 ;;
   esac
-  echo "$2 ${notAsBefore}" >&2
+  echo "$2 ${configChangedMessage}" >&2
   return 1
 }`
 
 /** Wraps a shell call so that it only runs if the configuration that it changes is still as it was exported. */
-export function onlyAsBefore({ before }: ExportedStep, call: string): string[] {
+export function withConfigGuard({ before }: ExportedStep, call: string): string[] {
   if (!before) return [call]
   const asked = Object.entries(before.lines).map(([key, line]) => {
     const words = [before.guest, key, ...(line === null ? [] : [JSON.stringify(line).slice(1, -1)])]

@@ -1,21 +1,21 @@
 import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { onlyAsBefore, shellAsBefore } from './config-guard.ts'
+import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import {
-  askFound,
-  blanksOf,
-  comment,
-  endOfPlace,
-  endsOfPlaces,
-  isPve,
-  needSecrets,
+  promptForOutputsLines,
+  placeholdersOf,
+  commentLine,
+  connectionSuffix,
+  connectionSuffixes,
+  isPveAct,
+  requireSecretsLines,
   manualStepLines,
-  variableOf,
-  word,
-  write,
-  type Exported,
-  type Written,
+  placeholderVariable,
+  shellArgument,
+  formatPlannedText,
+  type ExportInput,
+  type ExportResult,
   type ExportedStep,
 } from './forms.ts'
 import { commonNotes } from './notes.ts'
@@ -58,41 +58,43 @@ run() {
 const encode = `encode() { printf %s "$1" | od -An -v -tx1 | tr -d '\\n' | tr ' ' %; }`
 
 /** Exports a plan as API calls with curl and a token. Calls that need a ticket of root are marked. */
-export function toCurl({ title, steps, words }: Exported): Written {
+export function toCurl({ title, steps, words }: ExportInput): ExportResult {
   const lines = [
     '#!/bin/sh',
-    comment(words(title)),
+    commentLine(words(title)),
     'set -eu',
-    ...needSecrets(steps),
-    ...endsOfPlaces(steps).map((end) => `: "\${PVE_URL${end}:?}" "\${PVE_TOKEN${end}:?}"`),
+    ...requireSecretsLines(steps),
+    ...connectionSuffixes(steps).map((end) => `: "\${PVE_URL${end}:?}" "\${PVE_TOKEN${end}:?}"`),
     helpers,
-    ...(blanksOf(steps).length > 0 ? [encode] : []),
-    ...(steps.some(({ before }) => before) ? ['read_config() { call GET "$1"; }', shellAsBefore] : []),
+    ...(placeholdersOf(steps).length > 0 ? [encode] : []),
+    ...(steps.some(({ before }) => before) ? ['read_config() { call GET "$1"; }', shellConfigGuard] : []),
     '',
-    ...steps.flatMap((step, at) => [...toLines(step, words), ...askFound(steps, at + 1), '']),
+    ...steps.flatMap((step, at) => [...toLines(step, words), ...promptForOutputsLines(steps, at + 1), '']),
   ]
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
     notes: [
       ...commonNotes(steps),
-      ...(steps.some((step) => isPve(step.act) && step.act.asRoot) ? [say('export.root-ticket')] : []),
+      ...(steps.some((step) => isPveAct(step.act) && step.act.asRoot) ? [say('export.root-ticket')] : []),
       ...(steps.some((step) => step.act.kind === 'shell') ? [say('export.shell-left-out')] : []),
     ],
   }
 }
 
-function toLines(step: ExportedStep, words: Exported['words']): string[] {
+function toLines(step: ExportedStep, words: ExportInput['words']): string[] {
   const { title, act } = step
-  const head = comment(words(title))
+  const head = commentLine(words(title))
   if (act.kind === 'look') return [head]
   if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
-  if (act.kind === 'shell') return [head, comment(`in a root shell of ${act.node}: ${act.command}`)]
-  const fields = parameterPairs(act).map(([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${word(value)}`)
+  if (act.kind === 'shell') return [head, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
+  const fields = parameterPairs(act).map(
+    ([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${shellArgument(value)}`,
+  )
   // PVE accepts the parameters of a DELETE only in the address (docs/pve-behaviour.md §2.3).
   const inAddress = act.method === 'DELETE' && fields.length > 0 ? ['--get'] : []
-  const path = write(act.path, (blank) => `"$(encode "$${variableOf(blank)}")"`, shellWord)
+  const path = formatPlannedText(act.path, (blank) => `"$(encode "$${placeholderVariable(blank)}")"`, shellWord)
   const call = ['run', act.method, path, ...inAddress, ...fields].join(' ')
-  const end = endOfPlace(step)
+  const end = connectionSuffix(step)
   const there = `PVE_URL=$PVE_URL${end} PVE_TOKEN=$PVE_TOKEN${end} PVE_CA=\${PVE_CA${end}:-}`
-  return [head, ...onlyAsBefore(step, end === '' ? call : `(${there}; ${call})`)]
+  return [head, ...withConfigGuard(step, end === '' ? call : `(${there}; ${call})`)]
 }

@@ -1,9 +1,9 @@
-import { keysOf } from '@steward/pve-format'
+import { decodeSshKeys } from '@steward/pve-format'
 import type { PlannedStep, PlannedText } from '@steward/contracts'
-import { isPve, variableOf, write } from './forms.ts'
+import { isPveAct, placeholderVariable, formatPlannedText } from './forms.ts'
 
 /** An image that PVE downloads to a storage. */
-export type KeptImage = {
+export type DeclaredImage = {
   node: string
   storage: string
   file: string
@@ -11,7 +11,7 @@ export type KeptImage = {
   sum: { algorithm: string; value: string } | null
 }
 /** A VM that a plan creates, in its final state. */
-export type KeptVm = {
+export type DeclaredVm = {
   name: string
   node: string
   /** The VMID; null for the next free one. */
@@ -24,16 +24,16 @@ export type KeptVm = {
   started: boolean
 }
 /** The final state after a plan, for declarative tools. */
-export type Lasting = {
+export type DeclaredState = {
   contents: readonly { storage: string; content: string }[]
-  images: readonly KeptImage[]
-  vms: readonly KeptVm[]
+  images: readonly DeclaredImage[]
+  vms: readonly DeclaredVm[]
 }
 
-type Draft = { contents: Lasting['contents'][number][]; images: KeptImage[]; vms: Map<string, KeptVm> }
+type Draft = { contents: DeclaredState['contents'][number][]; images: DeclaredImage[]; vms: Map<string, DeclaredVm> }
 type Sent = { found: readonly string[]; parameters: Readonly<Record<string, PlannedText>> }
 
-const plain = (text: PlannedText | undefined): string => write(text ?? '', variableOf)
+const plain = (text: PlannedText | undefined): string => formatPlannedText(text ?? '', placeholderVariable)
 
 /** Each call that creates an object, or changes one that the plan has created. */
 const effects: readonly [RegExp, (draft: Draft, sent: Sent) => boolean][] = [
@@ -107,7 +107,7 @@ const effects: readonly [RegExp, (draft: Draft, sent: Sent) => boolean][] = [
 ]
 const bare = { source: null, options: {}, grown: null, template: false, started: false }
 
-function change({ vms }: Draft, vmid: string, to: (vm: KeptVm) => Partial<KeptVm>): boolean {
+function change({ vms }: Draft, vmid: string, to: (vm: DeclaredVm) => Partial<DeclaredVm>): boolean {
   const vm = vms.get(vmid)
   if (vm) vms.set(vmid, { ...vm, ...to(vm) })
   return vm !== undefined
@@ -117,12 +117,12 @@ function change({ vms }: Draft, vmid: string, to: (vm: KeptVm) => Partial<KeptVm
  * The state that a plan creates; null for a plan that does more than create VMs, because exporting only some of it
  * would be a different plan.
  */
-export function lastingOf(steps: readonly PlannedStep[]): Lasting | null {
+export function declaredStateOf(steps: readonly PlannedStep[]): DeclaredState | null {
   const draft: Draft = { contents: [], images: [], vms: new Map() }
   for (const { act } of steps) {
     if (act.kind === 'look') continue
-    if (!isPve(act) || (act.at !== null && !('node' in act.at))) return null
-    const asked = `${act.method} ${write(act.path, variableOf)}`
+    if (!isPveAct(act) || (act.at !== null && !('node' in act.at))) return null
+    const asked = `${act.method} ${formatPlannedText(act.path, placeholderVariable)}`
     const understood = effects.some(([pattern, take]) => {
       const found = pattern.exec(asked)?.slice(1).map(decodeURIComponent)
       return found !== undefined && take(draft, { found, parameters: act.parameters })
@@ -134,21 +134,21 @@ export function lastingOf(steps: readonly PlannedStep[]): Lasting | null {
 }
 
 /** The VMs that a plan clones, without duplicates. */
-export const copiedBy = (steps: readonly PlannedStep[]): { node: string; vmid: string }[] => {
-  const sources = lastingOf(steps)?.vms.flatMap(({ source }) => source ?? []) ?? []
+export const vmsClonedBy = (steps: readonly PlannedStep[]): { node: string; vmid: string }[] => {
+  const sources = declaredStateOf(steps)?.vms.flatMap(({ source }) => source ?? []) ?? []
   return [...new Map(sources.map((source) => [source.vmid, source])).values()]
 }
 
-export const textIn = plain
+export const plainExportText = plain
 
 /** The variable of a secret, if the value consists of nothing else. */
-export function secretIn(text: PlannedText): string | null {
+export function secretVariableIn(text: PlannedText): string | null {
   const [only, ...more] = typeof text === 'string' ? [] : text
-  return typeof only === 'object' && more.length === 0 ? variableOf(only) : null
+  return typeof only === 'object' && more.length === 0 ? placeholderVariable(only) : null
 }
 
 /** A name that is valid in every language: letters, digits and underscores, not starting with a digit. */
 export const identifierOf = (name: string): string => name.replaceAll(/\W+/g, '_').replace(/^(?=\d)/, '_')
 
 /** PVE stores keys percent-encoded; the tools need them decoded. */
-export const keysIn = (encoded: string): string[] => keysOf(encoded).split('\n')
+export const keysIn = (encoded: string): string[] => decodeSshKeys(encoded).split('\n')

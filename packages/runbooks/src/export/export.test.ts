@@ -2,19 +2,19 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ExportForm, PlannedStep, Said } from '@steward/contracts'
+import type { ExportForm, PlannedStep, TranslatableMessage } from '@steward/contracts'
 import hcl from 'hcl2-parser'
 import { parse } from 'yaml'
 import { describe, expect, test } from 'vitest'
 import { commandText } from '../channel/commands.ts'
 import { exportPlan } from './export.ts'
-import type { Exported } from './forms.ts'
+import type { ExportInput } from './forms.ts'
 
-const words = ({ key, params = {} }: Said) => `${key} ${Object.values(params).join(' ')}`
+const words = ({ key, params = {} }: TranslatableMessage) => `${key} ${Object.values(params).join(' ')}`
 /** A hostile guest name, also used in notes. */
 const hostile = `it's "x" $(touch /tmp/owned) \`id\` \${path.module} {{ lookup('pipe','id') }} %{ if true }\n- rm -rf /`
 
-const planOf = (runbook: string, input: unknown, ...steps: PlannedStep[]): Exported => ({
+const planOf = (runbook: string, input: unknown, ...steps: PlannedStep[]): ExportInput => ({
   runbook,
   input,
   steps,

@@ -2,13 +2,13 @@ import type { ExportForm } from '@steward/contracts'
 import { toAnsible } from './ansible.ts'
 import { withoutDigest } from './config-guard.ts'
 import { toCurl } from './curl.ts'
-import type { Exported, Plan, Written } from './forms.ts'
+import type { ExportInput, ExportablePlan, ExportResult } from './forms.ts'
 import { toPulumi } from './pulumi.ts'
 import { toPython } from './python.ts'
 import { toShell } from './shell.ts'
 import { toTerraform } from './terraform.ts'
 
-const forms: Readonly<Record<ExportForm, (plan: Exported) => Written>> = {
+const forms: Readonly<Record<ExportForm, (plan: ExportInput) => ExportResult>> = {
   shell: toShell,
   curl: toCurl,
   ansible: toAnsible,
@@ -21,14 +21,14 @@ const forms: Readonly<Record<ExportForm, (plan: Exported) => Written>> = {
  * Steps of the network's rollback timer cannot be exported: they need a user's confirmation and the current state of a
  * file.
  */
-const isOfThisMoment = ({ act }: Plan['steps'][number]): boolean =>
+const isOfThisMoment = ({ act }: ExportablePlan['steps'][number]): boolean =>
   act.kind === 'shell' && act.command.endsWith(' /usr/local/sbin/steward-dispatch')
 
 /**
  * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
  * can express nothing.
  */
-export const exportPlan = (form: ExportForm, plan: Plan): Written =>
+export const exportPlan = (form: ExportForm, plan: ExportablePlan): ExportResult =>
   forms[form]({
     ...plan,
     steps: plan.steps.filter((step) => !isOfThisMoment(step)).map((step) => withoutDigest(step, plan.configs)),

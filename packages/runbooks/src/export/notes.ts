@@ -1,10 +1,10 @@
-import type { PlannedAct, PlannedStep, PlannedText, Said } from '@steward/contracts'
+import type { PlannedAction, PlannedStep, PlannedText, TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
-import type { Lasting } from './desired-state.ts'
-import { blanksOf, secretsOf, write } from './forms.ts'
+import type { DeclaredState } from './desired-state.ts'
+import { placeholdersOf, secretsOf, formatPlannedText } from './forms.ts'
 
 /** Notes that every format needs. */
-export function commonNotes(steps: readonly PlannedStep[]): Said[] {
+export function commonNotes(steps: readonly PlannedStep[]): TranslatableMessage[] {
   const acts = steps.map((step) => step.act)
   const secrets = secretsOf(steps)
   return [
@@ -12,20 +12,21 @@ export function commonNotes(steps: readonly PlannedStep[]): Said[] {
     ...(acts.some(runsInside) ? [say('export.inside')] : []),
     ...(acts.some((act) => act.kind === 'person') ? [say('export.person')] : []),
     ...(secrets.length > 0 ? [say('export.secrets', { names: secrets.join(', ') })] : []),
-    ...(blanksOf(steps).some((blank) => 'output' in blank) ? [say('export.asks')] : []),
+    ...(placeholdersOf(steps).some((blank) => 'output' in blank) ? [say('export.asks')] : []),
   ]
 }
 
 /** PVE answers when such a command has started, not when it has ended. */
-const runsInside = (act: PlannedAct) => act.kind === 'pve' && write(act.path, () => '?').endsWith('/agent/exec')
+const runsInside = (act: PlannedAction) =>
+  act.kind === 'pve' && formatPlannedText(act.path, () => '?').endsWith('/agent/exec')
 
-export const nodeOf = (path: PlannedText): string | null => {
-  const node = /^\/nodes\/([^/]+)/.exec(write(path, () => '?'))?.[1]
+export const nodeInPath = (path: PlannedText): string | null => {
+  const node = /^\/nodes\/([^/]+)/.exec(formatPlannedText(path, () => '?'))?.[1]
   return node === undefined ? null : decodeURIComponent(node)
 }
 
 /** Notes on what the provider for Terraform and Pulumi does not do by itself. */
-export const providerNotes = ({ contents, vms }: Lasting): Said[] => [
+export const providerNotes = ({ contents, vms }: DeclaredState): TranslatableMessage[] => [
   say('export.provider-environment'),
   ...contents.map(({ storage }) => say('export.import-by-hand', { storage })),
   ...(vms.some(({ options }) => options['ciupgrade'] === '0') ? [say('export.upgrades')] : []),

@@ -1,16 +1,22 @@
 import { say } from '../say.ts'
-import { isReference, resourcesOf, type Arguments, type Resource, type Value } from './bpg.ts'
-import { lastingOf } from './desired-state.ts'
-import type { Exported, Written } from './forms.ts'
+import {
+  isReference,
+  providerResourcesOf,
+  type ProviderArguments,
+  type ProviderResource,
+  type ProviderValue,
+} from './bpg.ts'
+import { declaredStateOf } from './desired-state.ts'
+import type { ExportInput, ExportResult } from './forms.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
 /**
  * Exports a plan as a program for Pulumi's provider `@muhlba91/pulumi-proxmoxve`, which reads PVE's address from its
  * own variables.
  */
-export function toPulumi({ title, steps, words, configs }: Exported): Written {
-  const lasting = lastingOf(steps)
-  const resources = lasting && resourcesOf(lasting, configs)
+export function toPulumi({ title, steps, words, configs }: ExportInput): ExportResult {
+  const lasting = declaredStateOf(steps)
+  const resources = lasting && providerResourcesOf(lasting, configs)
   if (!lasting || !resources) return { text: null, notes: [say('export.state-cannot')] }
   const { images, vms, secrets } = resources
   const lines = [
@@ -26,10 +32,10 @@ export function toPulumi({ title, steps, words, configs }: Exported): Written {
   return { text: `${lines.join('\n')}\n`, notes: [...commonNotes(steps), ...providerNotes(lasting)] }
 }
 
-const create = (kind: string, { name, arguments: given }: Resource): string =>
+const create = (kind: string, { name, arguments: given }: ProviderResource): string =>
   `new proxmox.${kind}(${JSON.stringify(name)}, ${inObject(given, '')})\n`
 
-function valueIn(value: Value, indent: string): string {
+function valueIn(value: ProviderValue, indent: string): string {
   if (typeof value !== 'object') return JSON.stringify(value)
   if (isList(value)) return `[${value.map((one) => valueIn(one, indent)).join(', ')}]`
   if (!isReference(value)) return inObject(value, indent)
@@ -37,9 +43,9 @@ function valueIn(value: Value, indent: string): string {
     ? `config.requireSecret(${JSON.stringify(value.secret.toLowerCase())})`
     : `image_${value.image}.id`
 }
-const isList = (value: object): value is readonly Value[] => Array.isArray(value)
+const isList = (value: object): value is readonly ProviderValue[] => Array.isArray(value)
 
-function inObject(given: Arguments, indent: string): string {
+function inObject(given: ProviderArguments, indent: string): string {
   const inner = `${indent}  `
   const lines = Object.entries(given).flatMap(([name, value]) =>
     value === undefined ? [] : [`${inner}${name}: ${valueIn(value, inner)},`],

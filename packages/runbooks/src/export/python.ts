@@ -1,18 +1,18 @@
 import type { PlannedStep, PlannedText } from '@steward/contracts'
 import { mapParameters } from '../list-parameters.ts'
 import { say } from '../say.ts'
-import { notAsBefore } from './config-guard.ts'
-import { lastingOf, type KeptVm, type Lasting } from './desired-state.ts'
+import { configChangedMessage } from './config-guard.ts'
+import { declaredStateOf, type DeclaredVm, type DeclaredState } from './desired-state.ts'
 import {
-  comment,
-  endOfPlace,
-  foundAt,
-  isPve,
+  commentLine,
+  connectionSuffix,
+  outputsUsedFromStep,
+  isPveAct,
   manualStepLines,
   secretsOf,
-  variableOf,
-  type Exported,
-  type Written,
+  placeholderVariable,
+  type ExportInput,
+  type ExportResult,
   type ExportedStep,
 } from './forms.ts'
 import { commonNotes } from './notes.ts'
@@ -63,7 +63,7 @@ def as_before(guest, lines):
         return False
     other = [key for key, line in lines.items() if config.get(key) != line]
     for key in other:
-        print(f"{key} ${notAsBefore}", file=sys.stderr)
+        print(f"{key} ${configChangedMessage}", file=sys.stderr)
     return not other
 `
 
@@ -157,12 +157,12 @@ print("changed" if changed else "nothing to change")`
  * Exports a plan as a Python program for `proxmoxer`. Permanent objects are created if they are missing; other calls
  * are made in order.
  */
-export function toPython(plan: Exported): Written {
+export function toPython(plan: ExportInput): ExportResult {
   const { title, steps, words } = plan
-  const lasting = lastingOf(steps)
+  const lasting = declaredStateOf(steps)
   const lines = [
     '#!/usr/bin/env python3',
-    comment(words(title)),
+    commentLine(words(title)),
     head + (!lasting && steps.some(({ before }) => before) ? asBefore : ''),
     ...secretsOf(steps).map((name) => `${name} = os.environ["${name}"]`),
     ...(lasting
@@ -174,27 +174,29 @@ export function toPython(plan: Exported): Written {
     notes: [
       ...commonNotes(steps),
       say('export.python-environment'),
-      ...(steps.some(({ act }) => isPve(act) && act.asRoot) ? [say('export.root-ticket')] : []),
+      ...(steps.some(({ act }) => isPveAct(act) && act.asRoot) ? [say('export.root-ticket')] : []),
       ...(steps.some(({ act }) => act.kind === 'shell') ? [say('export.shell-left-out')] : []),
-      ...(steps.some((step) => endOfPlace(step) !== '') ? [say('export.elsewhere')] : []),
+      ...(steps.some((step) => connectionSuffix(step) !== '') ? [say('export.elsewhere')] : []),
     ],
   }
 }
 
 const askFor = (steps: readonly PlannedStep[], at: number): string[] =>
-  foundAt(steps, at + 1).map((blank) => `${variableOf(blank)} = input("${variableOf(blank)}: ")`)
+  outputsUsedFromStep(steps, at + 1).map(
+    (blank) => `${placeholderVariable(blank)} = input("${placeholderVariable(blank)}: ")`,
+  )
 
-function callOf(step: ExportedStep, words: Exported['words']): string[] {
+function callOf(step: ExportedStep, words: ExportInput['words']): string[] {
   const { title, act } = step
-  const about = ['', comment(words(title))]
+  const about = ['', commentLine(words(title))]
   if (act.kind === 'look') return about
   if (act.kind === 'person') return [...about, ...manualStepLines(act, words)]
-  if (act.kind === 'shell') return [...about, comment(`in a root shell of ${act.node}: ${act.command}`)]
+  if (act.kind === 'shell') return [...about, commentLine(`in a root shell of ${act.node}: ${act.command}`)]
   const path = sum(act.path, (name) => `quote(${name}, safe="")`)
   const verb = act.method.toLowerCase()
   const parameters = mapParameters<PlannedText, Data>(act, { value: (value) => value, list: (list) => ({ list }) })
   const call = `run(pve(${path}).${verb}(**${literal(parameters)}))`
-  if (endOfPlace(step) !== '') return [...about, comment(call)]
+  if (connectionSuffix(step) !== '') return [...about, commentLine(call)]
   const { before } = step
   if (!before) return [...about, call]
   return [
@@ -208,7 +210,7 @@ function callOf(step: ExportedStep, words: Exported['words']): string[] {
 const sum = (text: PlannedText, say: (name: string) => string = (name) => name): string =>
   typeof text === 'string'
     ? JSON.stringify(text)
-    : text.map((part) => (typeof part === 'string' ? JSON.stringify(part) : say(variableOf(part)))).join(' + ')
+    : text.map((part) => (typeof part === 'string' ? JSON.stringify(part) : say(placeholderVariable(part)))).join(' + ')
 
 /** Data to print in Python's syntax. A text with placeholders becomes a concatenation of strings and variables. */
 type Data = PlannedText | number | boolean | null | Listed | { readonly [name: string]: Data | undefined }
@@ -233,7 +235,7 @@ function literal(value: Data, indent = ''): string {
     : [open, ...parts.map((part) => `${inner}${part},`), `${indent}${close}`].join('\n')
 }
 
-function dataOf({ contents, images, vms }: Lasting): string {
+function dataOf({ contents, images, vms }: DeclaredState): string {
   const files = images.map(({ node, storage, file, url, sum: checksum }) => ({
     node,
     storage,
@@ -250,7 +252,7 @@ function dataOf({ contents, images, vms }: Lasting): string {
   ].join('\n')
 }
 
-const dataOfVm = ({ name, node, vmid, source, options, grown, template, started }: KeptVm): Data => ({
+const dataOfVm = ({ name, node, vmid, source, options, grown, template, started }: DeclaredVm): Data => ({
   name,
   node,
   vmid,

@@ -1,24 +1,24 @@
-import type { PlannedAct } from '@steward/contracts'
+import type { PlannedAction } from '@steward/contracts'
 import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellLine, shellWord } from '../shell-words.ts'
-import { decoded } from '../text.ts'
-import { onlyAsBefore, shellAsBefore } from './config-guard.ts'
+import { decodePath } from '../text.ts'
+import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import {
-  askFound,
-  comment,
-  endOfPlace,
-  needSecrets,
+  promptForOutputsLines,
+  commentLine,
+  connectionSuffix,
+  requireSecretsLines,
   manualStepLines,
   shellSource,
-  word,
-  type Exported,
-  type Written,
+  shellArgument,
+  type ExportInput,
+  type ExportResult,
   type ExportedStep,
 } from './forms.ts'
-import { commonNotes, nodeOf } from './notes.ts'
+import { commonNotes, nodeInPath } from './notes.ts'
 
-type Sent = Exclude<PlannedAct, { kind: 'look' | 'person' }>
+type Sent = Exclude<PlannedAction, { kind: 'look' | 'person' }>
 const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 
 /**
@@ -42,22 +42,26 @@ const helper = `api() {
  * `pct`, which only know the guests of their own node; a plan for several nodes runs on any of them, because `pvesh`
  * forwards each call.
  */
-export function toShell({ title, steps, words }: Exported): Written {
-  const here = steps.filter((step) => endOfPlace(step) === '')
+export function toShell({ title, steps, words }: ExportInput): ExportResult {
+  const here = steps.filter((step) => connectionSuffix(step) === '')
   const sent = here.flatMap(({ act }) => (act.kind === 'look' || act.kind === 'person' ? [] : [act]))
   const nodes = new Set(sent.flatMap((act) => placeOf(act) ?? []))
   const [only] = nodes
   const own = nodes.size === 1 && only !== undefined ? only : null
-  const body = steps.flatMap((step, at) => [...toLines(step, { words, own }), ...askFound(steps, at + 1), ''])
+  const body = steps.flatMap((step, at) => [
+    ...toLines(step, { words, own }),
+    ...promptForOutputsLines(steps, at + 1),
+    '',
+  ])
   const lines = [
     '#!/bin/sh',
-    comment(words(title)),
+    commentLine(words(title)),
     'set -eu',
-    ...needSecrets(steps),
+    ...requireSecretsLines(steps),
     ...(own === null ? [] : [onlyOn(own)]),
     ...(body.some((line) => line.trimStart().startsWith('api ')) ? [helper] : []),
     ...(here.some(({ before }) => before)
-      ? ['read_config() { pvesh get "$1" --output-format json; }', shellAsBefore]
+      ? ['read_config() { pvesh get "$1" --output-format json; }', shellConfigGuard]
       : []),
     '',
     ...body,
@@ -68,24 +72,24 @@ export function toShell({ title, steps, words }: Exported): Written {
   }
 }
 
-const placeOf = (act: Sent): string | null => (act.kind === 'shell' ? act.node : nodeOf(act.path))
+const placeOf = (act: Sent): string | null => (act.kind === 'shell' ? act.node : nodeInPath(act.path))
 
 const onlyOn = (node: string): string =>
   `[ "$(hostname -s)" = ${shellWord(node)} ] || { echo ${shellWord(`Run this on ${node}.`)} >&2; exit 1; }`
 
-function toLines(step: ExportedStep, { words, own }: Pick<Exported, 'words'> & { own: string | null }): string[] {
+function toLines(step: ExportedStep, { words, own }: Pick<ExportInput, 'words'> & { own: string | null }): string[] {
   const { title, act } = step
-  const head = comment(words(title))
+  const head = commentLine(words(title))
   if (act.kind === 'look') return [head]
   if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
   const line = lineOf(act, own)
   // A shell only reaches its own cluster.
-  return [head, ...(endOfPlace(step) === '' ? onlyAsBefore(step, line) : [comment(line)])]
+  return [head, ...(connectionSuffix(step) === '' ? withConfigGuard(step, line) : [commentLine(line)])]
 }
 
 function lineOf(act: Sent, own: string | null): string {
   if (act.kind === 'shell') return own === null ? shellLine(['ssh', `root@${act.node}`, act.command]) : act.command
   if (own !== null && act.shell !== null) return shellSource(act.shell)
-  const options = parameterPairs(act).map(([name, value]) => `${shellWord(`--${name}`)} ${word(value)}`)
-  return ['api', verbs[act.method], word(decoded(act.path)), ...options].join(' ')
+  const options = parameterPairs(act).map(([name, value]) => `${shellWord(`--${name}`)} ${shellArgument(value)}`)
+  return ['api', verbs[act.method], shellArgument(decodePath(act.path)), ...options].join(' ')
 }

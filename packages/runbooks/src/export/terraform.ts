@@ -1,8 +1,15 @@
 import * as z from 'zod'
 import { say } from '../say.ts'
-import { cpuOf, isReference, memoryOf, resourcesOf, type Arguments, type Value } from './bpg.ts'
-import { lastingOf } from './desired-state.ts'
-import { comment, isPve, write, type Exported, type Written } from './forms.ts'
+import {
+  providerCpuBlock,
+  isReference,
+  providerMemoryBlock,
+  providerResourcesOf,
+  type ProviderArguments,
+  type ProviderValue,
+} from './bpg.ts'
+import { declaredStateOf } from './desired-state.ts'
+import { commentLine, isPveAct, formatPlannedText, type ExportInput, type ExportResult } from './forms.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
 const Power = z.object({ vmid: z.number(), action: z.string() })
@@ -11,19 +18,19 @@ const Power = z.object({ vmid: z.number(), action: z.string() })
  * Exports the attributes of an existing `proxmox_virtual_environment_vm` (bpg/proxmox) that a plan sets. Terraform
  * describes a state, not actions, so only plans that end in a permanent state can be exported.
  */
-export function toTerraform(plan: Exported): Written {
+export function toTerraform(plan: ExportInput): ExportResult {
   return newResources(plan) ?? partOfResource(plan)
 }
 
 /** Everything that a plan creates, complete enough for `terraform apply`. */
-function newResources({ title, steps, words, configs }: Exported): Written | null {
-  const lasting = lastingOf(steps)
-  const resources = lasting && resourcesOf(lasting, configs)
+function newResources({ title, steps, words, configs }: ExportInput): ExportResult | null {
+  const lasting = declaredStateOf(steps)
+  const resources = lasting && providerResourcesOf(lasting, configs)
   if (!lasting || !resources) return null
   const { images, vms, secrets } = resources
-  const block = (head: string, given: Arguments) => [`${head} {`, ...bodyOf(given, '  '), '}', '']
+  const block = (head: string, given: ProviderArguments) => [`${head} {`, ...bodyOf(given, '  '), '}', '']
   const lines = [
-    comment(words(title)),
+    commentLine(words(title)),
     'terraform {',
     '  required_providers {',
     '    proxmox = {',
@@ -50,7 +57,7 @@ function newResources({ title, steps, words, configs }: Exported): Written | nul
 const nameOf = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const repeatedOf = (name: string): string => nameOf(name).replace(/s$/, '')
 
-function bodyOf(given: Arguments, indent: string): string[] {
+function bodyOf(given: ProviderArguments, indent: string): string[] {
   const lines = Object.entries(given).flatMap(([name, value]): Line[] => {
     if (value === undefined) return []
     if (typeof value !== 'object' || (!isList(value) && isReference(value))) return [[nameOf(name), valueIn(value)]]
@@ -76,17 +83,17 @@ function aligned(lines: readonly Line[]): string[] {
     return `${line[0].padEnd(width)} = ${line[1]}`
   })
 }
-const isList = (value: Value): value is readonly Value[] => Array.isArray(value)
-const isArguments = (value: Value): value is Arguments =>
+const isList = (value: ProviderValue): value is readonly ProviderValue[] => Array.isArray(value)
+const isArguments = (value: ProviderValue): value is ProviderArguments =>
   typeof value === 'object' && !isList(value) && !isReference(value)
 
-function valueIn(value: Value): string {
+function valueIn(value: ProviderValue): string {
   if (typeof value === 'string') return quoted(value)
   if (typeof value !== 'object' || isList(value) || !isReference(value)) return JSON.stringify(value)
   return 'secret' in value ? `var.${value.secret.toLowerCase()}` : `proxmox_download_file.${value.image}.id`
 }
 
-function partOfResource(plan: Exported): Written {
+function partOfResource(plan: ExportInput): ExportResult {
   const wanted = attributesOf(plan)
   const place = placeOf(plan)
   if (wanted === null || place === null || place.kind !== 'qemu')
@@ -94,7 +101,7 @@ function partOfResource(plan: Exported): Written {
   const { node, vmid } = place
   const name = `vm${vmid}`
   const lines = [
-    comment(plan.words(plan.title)),
+    commentLine(plan.words(plan.title)),
     'import {',
     `  to = proxmox_virtual_environment_vm.${name}`,
     `  id = ${quoted(`${node}/${vmid}`)}`,
@@ -107,15 +114,17 @@ function partOfResource(plan: Exported): Written {
   return { text: `${lines.join('\n')}\n`, notes: [say('export.terraform-part')] }
 }
 
-function attributesOf({ runbook, input, steps, configs }: Exported): Arguments | null {
+function attributesOf({ runbook, input, steps, configs }: ExportInput): ProviderArguments | null {
   if (runbook === 'guest-power') {
     const { action } = Power.parse(input)
     if (action === 'start' || action === 'resume') return { started: true }
     return action === 'shutdown' || action === 'stop' ? { started: false } : null
   }
   if (runbook !== 'guest-config') return null
-  const act = steps.map((step) => step.act).find((one) => isPve(one) && write(one.path, () => '').endsWith('/config'))
-  const options = act && isPve(act) ? Object.entries(act.parameters).filter(([key]) => key !== 'digest') : []
+  const act = steps
+    .map((step) => step.act)
+    .find((one) => isPveAct(one) && formatPlannedText(one.path, () => '').endsWith('/config'))
+  const options = act && isPveAct(act) ? Object.entries(act.parameters).filter(([key]) => key !== 'digest') : []
   const set = Object.fromEntries(options.map(([key, value]) => [key, typeof value === 'string' ? value : '']))
   // An option that the provider does not support, or that is removed, would be lost silently.
   if (options.length === 0 || options.some(([key, value]) => typeof value !== 'string' || !sayable.test(key)))
@@ -128,8 +137,8 @@ function attributesOf({ runbook, input, steps, configs }: Exported): Arguments |
     tags: tags?.split(/[;,\s]+/).filter(Boolean),
     onBoot: onboot === undefined ? undefined : onboot === '1',
     protection: protection === undefined ? undefined : protection === '1',
-    cpu: cpuOf(set, config),
-    memory: memoryOf(set, config),
+    cpu: providerCpuBlock(set, config),
+    memory: providerMemoryBlock(set, config),
     agent: agent === undefined ? undefined : { enabled: /^(1|enabled=1)/.test(agent) },
   }
 }
@@ -146,9 +155,10 @@ const quoted = (text: string): string =>
     .replaceAll('${', () => '$${')
     .replaceAll('%{', () => '%%{')
 
-function placeOf({ steps }: Pick<Exported, 'steps'>): { node: string; kind: string; vmid: number } | null {
+function placeOf({ steps }: Pick<ExportInput, 'steps'>): { node: string; kind: string; vmid: number } | null {
   for (const { act } of steps) {
-    const match = act.kind === 'pve' ? /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)/.exec(write(act.path, () => '?')) : null
+    const match =
+      act.kind === 'pve' ? /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)/.exec(formatPlannedText(act.path, () => '?')) : null
     if (match?.[1] && match[2]) return { node: decodeURIComponent(match[1]), kind: match[2], vmid: Number(match[3]) }
   }
   return null

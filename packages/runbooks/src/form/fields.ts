@@ -1,23 +1,23 @@
-import type { GuestRow, NodeRow, Said, StorageRow } from '@steward/contracts'
-import { catalog } from '@steward/images'
+import type { GuestRow, NodeRow, TranslatableMessage, StorageRow } from '@steward/contracts'
+import { imageCatalog } from '@steward/images'
 import {
   isHostAddress,
   isPublicKeyLine,
-  plainAddress,
-  readBackupName,
+  normalizeAddress,
+  parseBackupName,
   type ConfigValues,
   type SizeUnit,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { say, type RunKey } from '../say.ts'
+import { say, type RunMessageKey } from '../say.ts'
 import { containsPrivateKey } from './private-key.ts'
 
 /** The value of a form field, before its schema has parsed it. */
-export type Typed = string | boolean | readonly string[]
+export type FieldValue = string | boolean | readonly string[]
 
 /** The data that a form has while it is filled in. The server applies the same rules to freshly read data. */
-export type About = {
-  typed: Readonly<Record<string, Typed>>
+export type FormContext = {
+  typed: Readonly<Record<string, FieldValue>>
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
@@ -26,13 +26,13 @@ export type About = {
   /** The configuration of that guest, for forms with a field that needs it. */
   config: ConfigValues | null
   /** The disk image that is chosen in the form. */
-  inside: Inside | null
+  inside: DiskImageDetails | null
   /** Private addresses to which Steward may connect. */
   privateHosts?: readonly string[]
 }
 
 /** Details of a disk image before it is imported; null if they are not known. */
-export type Inside = {
+export type DiskImageDetails = {
   name: string | null
   cores: number | null
   /** The memory in MiB. */
@@ -51,7 +51,7 @@ export type SourceGuest = {
   guests: readonly Pick<GuestRow, 'name'>[]
 }
 
-export type Choice = { value: string; label: RunKey; help?: RunKey }
+export type Choice = { value: string; label: RunMessageKey; help?: RunMessageKey }
 
 /** Where an uploaded file goes; null until that is chosen. */
 export type UploadPlace = {
@@ -64,89 +64,94 @@ export type UploadPlace = {
 
 /** The control of a field, with its choices. */
 export type FieldKind =
-  | { kind: 'text'; lines?: number; empty?: Said }
+  | { kind: 'text'; lines?: number; empty?: TranslatableMessage }
   | { kind: 'name' | 'keys' | 'secret' | 'switch' | 'tags' | 'pool' | 'vmid' }
   /** The gateway is suggested from another address, if a node has one in the same network. */
-  | { kind: 'address'; gatewayOf?: (about: About) => { node: string | null; address: string } }
+  | { kind: 'address'; gatewayOf?: (about: FormContext) => { node: string | null; address: string } }
   /** A network card of the guest that is chosen in the form. */
   | { kind: 'nic' }
   /** A disk of the guest that is chosen in the form, or of another one. */
-  | { kind: 'disk'; of?: (about: About) => GuestRow | null }
+  | { kind: 'disk'; of?: (about: FormContext) => GuestRow | null }
   /** The devices of the guest that is chosen in the form, in the order in which it tries to boot from them. */
   | { kind: 'boot-order' }
   /** A size may be typed with any unit. `typedIn`: the unit of a plain number, if it is not that of the input. */
   | { kind: 'number'; min: number; max: number; unit?: string; typedIn?: SizeUnit }
   | { kind: 'choice'; choices: readonly Choice[] }
-  | { kind: 'guest' | 'guests'; fits?: (row: GuestRow, about: About) => boolean }
-  | { kind: 'node'; fits?: (row: NodeRow, about: About) => boolean }
-  | { kind: 'storage'; fits?: (row: StorageRow, about: About) => boolean }
+  | { kind: 'guest' | 'guests'; fits?: (row: GuestRow, about: FormContext) => boolean }
+  | { kind: 'node'; fits?: (row: NodeRow, about: FormContext) => boolean }
+  | { kind: 'storage'; fits?: (row: StorageRow, about: FormContext) => boolean }
   /** A container template from the list that PVE keeps on a node. */
-  | { kind: 'listed-template'; node: (about: About) => string | null }
-  | { kind: 'bridge'; node: (about: About) => string | null }
+  | { kind: 'listed-template'; node: (about: FormContext) => string | null }
+  | { kind: 'bridge'; node: (about: FormContext) => string | null }
   /** Network cards and bonds of a node: the ports of a bridge or a bond, or the interface below a VLAN. */
-  | { kind: 'ports' | 'interface'; node: (about: About) => string | null }
+  | { kind: 'ports' | 'interface'; node: (about: FormContext) => string | null }
   /** A USB or PCI device of a node, or a mapping of one. */
-  | { kind: 'device'; node: (about: About) => string | null }
+  | { kind: 'device'; node: (about: FormContext) => string | null }
   /** One of the addresses that a node has. */
-  | { kind: 'own-address'; node: (about: About) => string | null }
+  | { kind: 'own-address'; node: (about: FormContext) => string | null }
   /** The fingerprint of a node's certificate; the form also needs the fields `address` and `port`. */
   | { kind: 'certificate' }
   /** More nodes, one on each line: address, port, and the fingerprint that was compared. */
   | { kind: 'more-nodes' }
-  | { kind: 'file'; to: (about: About) => UploadPlace | null }
+  | { kind: 'file'; to: (about: FormContext) => UploadPlace | null }
   /** One of the backups that a node can read. */
-  | { kind: 'backup'; node: (about: About) => string | null }
+  | { kind: 'backup'; node: (about: FormContext) => string | null }
   /** A cloud image from the catalogue, or one of the choices in `more`. */
   | { kind: 'image'; more: readonly Choice[] }
 
 type Asking = {
-  label: RunKey
+  label: RunMessageKey
   /** While this returns false, the field is left out of the form and the input. */
-  shown?: (about: About) => boolean
-  help?: RunKey
+  shown?: (about: FormContext) => boolean
+  help?: RunMessageKey
   /** Label for "nothing chosen". */
-  none?: RunKey
+  none?: RunMessageKey
   /** Initial value, if the schema has no default; `now` is in milliseconds. */
-  first?: (now: number) => Typed
+  first?: (now: number) => FieldValue
   /** Suggests a value from earlier fields, until the user enters something else. Returns null for no suggestion. */
-  suggest?: (about: About) => string | boolean | null
+  suggest?: (about: FormContext) => string | boolean | null
   /** The page that links to the form has already chosen the value. */
   given?: boolean
   /** Rarely changed: the field is in "all settings". */
-  rare?: boolean | ((about: About) => boolean)
+  rare?: boolean | ((about: FormContext) => boolean)
   /** The value from the guest's configuration: shown at first, and only sent if it was changed. */
-  now?: (config: ConfigValues) => Typed
+  now?: (config: ConfigValues) => FieldValue
   /** An empty field is sent as null, which removes the setting. */
   clears?: true
   /** The field's choices or checks need the guest's configuration, which the form then reads first. */
   byConfig?: true
   /** A check that needs data of the cluster: why this value is refused. */
-  refused?: (value: string, about: About) => Said | null
+  refused?: (value: string, about: FormContext) => TranslatableMessage | null
   /** The reason for the current value; shown in place of `help`. */
-  why?: (value: string, about: About) => Said | null
+  why?: (value: string, about: FormContext) => TranslatableMessage | null
   /** A note on the value that does not prevent it. */
-  remark?: (value: string, about: About) => Said | null
+  remark?: (value: string, about: FormContext) => TranslatableMessage | null
 }
 
 /**
  * Describes a value of a runbook's input beyond its type: forms use it to draw the field, and show `rule` if the value
  * is invalid.
  */
-export type Field = FieldKind & Asking & { rule: Said }
+export type Field = FieldKind & Asking & { rule: TranslatableMessage }
 
 /** The schemas made by the functions of this file. */
-export const fields = z.registry<Field>()
+export const fieldRegistry = z.registry<Field>()
 
-export type Ask = Partial<Asking>
+export type FieldOptions = Partial<Asking>
 
-function ask<Schema extends z.ZodType>(schema: Schema, kind: FieldKind, rule: Said, asking: Ask): Schema {
-  fields.add(schema, { label: `field.${kind.kind}`, ...kind, ...asking, rule })
+function ask<Schema extends z.ZodType>(
+  schema: Schema,
+  kind: FieldKind,
+  rule: TranslatableMessage,
+  asking: FieldOptions,
+): Schema {
+  fieldRegistry.add(schema, { label: `field.${kind.kind}`, ...kind, ...asking, rule })
   return schema
 }
 
 /** The description of a schema, also if it is optional or has a default. */
 export function fieldOf(schema: z.core.$ZodType): Field | null {
-  const field = fields.get(schema)
+  const field = fieldRegistry.get(schema)
   if (field) return field
   const isWrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodNullable || schema instanceof z.ZodDefault
   return isWrapped ? fieldOf(schema.unwrap()) : null
@@ -156,7 +161,7 @@ const storageId = /^[A-Za-z][A-Za-z0-9._-]*$/
 const nodeName = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
 export const Vmid = z.number().int().min(100).max(999_999_999)
 
-type Text = { min?: number; max?: number; lines?: number; form?: RegExp; rule?: Said }
+type Text = { min?: number; max?: number; lines?: number; form?: RegExp; rule?: TranslatableMessage }
 export const text = ({
   min = 0,
   max = 2000,
@@ -165,7 +170,7 @@ export const text = ({
   rule,
   empty,
   ...asking
-}: Text & { empty?: Said } & Ask = {}) => {
+}: Text & { empty?: TranslatableMessage } & FieldOptions = {}) => {
   const schema = z.string().min(min).max(max)
   return ask(
     form ? schema.regex(form) : schema,
@@ -175,7 +180,7 @@ export const text = ({
   )
 }
 
-export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & Ask) =>
+export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & FieldOptions) =>
   ask(
     z.number().int().min(min).max(max),
     { kind: 'number', min, max, ...(unit !== undefined && { unit }) },
@@ -184,58 +189,64 @@ export const number = ({ min, max, unit, ...asking }: { min: number; max: number
   )
 
 /** Size of a disk in GiB. */
-export const size = ({ min = 1, max = 131_072, ...asking }: { min?: number; max?: number } & Ask = {}) =>
+export const size = ({ min = 1, max = 131_072, ...asking }: { min?: number; max?: number } & FieldOptions = {}) =>
   number({ min, max, unit: 'GiB', label: 'field.size', ...asking })
 
-export const toggle = (asking: Ask = {}) => ask(z.boolean(), { kind: 'switch' }, say('rule.wrong'), asking)
+export const toggle = (asking: FieldOptions = {}) => ask(z.boolean(), { kind: 'switch' }, say('rule.wrong'), asking)
 
 export const choice = <const Value extends string>(
-  choices: readonly { value: Value; label: RunKey; help?: RunKey }[],
-  asking: Ask = {},
+  choices: readonly { value: Value; label: RunMessageKey; help?: RunMessageKey }[],
+  asking: FieldOptions = {},
 ) => ask(z.enum(choices.map(({ value }) => value)), { kind: 'choice', choices }, say('rule.choose'), asking)
 
-type Fits<Row> = { fits?: (row: Row, about: About) => boolean }
+type Fits<Row> = { fits?: (row: Row, about: FormContext) => boolean }
 
-export const guest = ({ fits, ...asking }: Fits<GuestRow> & Ask = {}) =>
+export const guest = ({ fits, ...asking }: Fits<GuestRow> & FieldOptions = {}) =>
   // The schema is cloned, because `Vmid` is also used for values without a field.
   ask(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), asking)
 
-export const guests = ({ fits, max = 50, ...asking }: Fits<GuestRow> & { max?: number } & Ask = {}) =>
+export const guests = ({ fits, max = 50, ...asking }: Fits<GuestRow> & { max?: number } & FieldOptions = {}) =>
   ask(z.array(Vmid).min(1).max(max), { kind: 'guests', ...(fits && { fits }) }, say('rule.guests', { max }), asking)
 
-export const node = ({ fits, ...asking }: Fits<NodeRow> & Ask = {}) =>
+export const node = ({ fits, ...asking }: Fits<NodeRow> & FieldOptions = {}) =>
   ask(z.string().regex(nodeName), { kind: 'node', ...(fits && { fits }) }, say('rule.choose'), asking)
 
-export const storage = ({ fits, ...asking }: Fits<StorageRow> & Ask = {}) =>
+export const storage = ({ fits, ...asking }: Fits<StorageRow> & FieldOptions = {}) =>
   ask(z.string().regex(storageId), { kind: 'storage', ...(fits && { fits }) }, say('rule.choose'), asking)
 
 /** PVE's own form creates stricter names, but a guest may use any bridge of its node. */
 export const bridgeName = /^\w[\w.-]{0,31}$/
 
-export const bridge = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const bridge = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.string().regex(bridgeName), { kind: 'bridge', node: of }, say('rule.choose'), asking)
 
 /** pve-common: src/PVE/JSONSchema.pm, pve_verify_iface; the kernel allows 15 characters. */
 const interfaceName = /^(?=.{2,15}$)[A-Za-z][A-Za-z0-9_]+([:.]\d+)?$/
 
-export const ports = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const ports = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.array(z.string().regex(interfaceName)).max(32), { kind: 'ports', node: of }, say('rule.choose'), asking)
 
-export const networkInterface = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const networkInterface = ({
+  node: of,
+  ...asking
+}: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.string().regex(interfaceName), { kind: 'interface', node: of }, say('rule.choose'), asking)
 
-export const listedTemplate = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const listedTemplate = ({
+  node: of,
+  ...asking
+}: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.string().regex(/^[\w.+-]{1,200}$/), { kind: 'listed-template', node: of }, say('rule.choose'), asking)
 
 const deviceId =
   /^(usb:[0-9a-f]{4}:[0-9a-f]{4}|pci:([0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|(usb|pci)-mapping:[A-Za-z][A-Za-z0-9_-]{1,99})$/
-export const device = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const device = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.string().regex(deviceId), { kind: 'device', node: of }, say('rule.choose'), asking)
 
-export const ownAddress = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const ownAddress = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(z.union([z.ipv4(), z.ipv6()]), { kind: 'own-address', node: of }, say('rule.choose'), asking)
 
-export const certificate = (asking: Ask = {}) =>
+export const certificate = (asking: FieldOptions = {}) =>
   ask(
     z
       .string()
@@ -246,7 +257,7 @@ export const certificate = (asking: Ask = {}) =>
     asking,
   )
 
-export const moreNodes = (asking: Ask = {}) =>
+export const moreNodes = (asking: FieldOptions = {}) =>
   ask(
     z.array(z.string().regex(/^[A-Za-z0-9:][A-Za-z0-9.:-]{0,252} \d{1,5} ([0-9A-F]{2}:){31}[0-9A-F]{2}$/)).max(30),
     { kind: 'more-nodes' },
@@ -254,7 +265,7 @@ export const moreNodes = (asking: Ask = {}) =>
     asking,
   )
 
-export const disk = ({ of, ...asking }: { of?: (about: About) => GuestRow | null } & Ask = {}) =>
+export const disk = ({ of, ...asking }: { of?: (about: FormContext) => GuestRow | null } & FieldOptions = {}) =>
   ask(
     z.string().regex(/^(scsi|virtio|sata|ide|efidisk|tpmstate)\d{1,2}$|^rootfs$|^mp\d{1,3}$/),
     { kind: 'disk', ...(of && { of }) },
@@ -262,7 +273,7 @@ export const disk = ({ of, ...asking }: { of?: (about: About) => GuestRow | null
     asking,
   )
 
-export const bootOrder = (asking: Ask = {}) =>
+export const bootOrder = (asking: FieldOptions = {}) =>
   ask(
     z
       .array(z.string().regex(/^(scsi|virtio|sata|ide|net|usb|hostpci)\d{1,2}$/))
@@ -273,26 +284,26 @@ export const bootOrder = (asking: Ask = {}) =>
     asking,
   )
 
-export const nic = (asking: Ask = {}) =>
+export const nic = (asking: FieldOptions = {}) =>
   ask(z.string().regex(/^net\d{1,2}$/), { kind: 'nic' }, say('rule.choose'), asking)
 
 /** A name that PVE accepts for a guest (pve-common: src/PVE/JSONSchema.pm, dns-name). */
 const dnsName =
   /^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/
-export const dotInName = (name: string): Said | null =>
+export const dottedNameRemark = (name: string): TranslatableMessage | null =>
   name.includes('.') ? say('rule.name-dot', { name: name.split('.')[0] ?? '' }) : null
-export const guestName = (asking: Ask = {}) =>
+export const guestName = (asking: FieldOptions = {}) =>
   ask(z.string().regex(dnsName), { kind: 'name' }, say('rule.name'), {
-    remark: dotInName,
+    remark: dottedNameRemark,
     ...asking,
   })
 
 /** A user account inside the guest. */
-export const userName = (asking: Ask = {}) =>
+export const userName = (asking: FieldOptions = {}) =>
   text({ max: 32, label: 'field.user', form: /^[a-z_][a-z0-9_-]*$/, rule: say('rule.user'), ...asking })
 
 /** An unused VMID. */
-export const freeVmid = (asking: Ask = {}) =>
+export const freeVmid = (asking: FieldOptions = {}) =>
   ask(Vmid.clone(), { kind: 'vmid' }, say('rule.vmid'), {
     refused(vmid, { guests: all }) {
       const owner = all.find(({ id }) => id === vmid)
@@ -303,7 +314,7 @@ export const freeVmid = (asking: Ask = {}) =>
 
 type Address = { prefix?: boolean } & Pick<Extract<FieldKind, { kind: 'address' }>, 'gatewayOf'>
 /** An IPv4 or IPv6 address; with `prefix` it includes the prefix length. */
-export const address = ({ prefix = false, gatewayOf, ...asking }: Address & Ask = {}) =>
+export const address = ({ prefix = false, gatewayOf, ...asking }: Address & FieldOptions = {}) =>
   ask(
     prefix
       ? z.union([z.cidrv4(), z.cidrv6()]).refine(isHostAddress, { params: { says: say('rule.machine-address') } })
@@ -314,7 +325,7 @@ export const address = ({ prefix = false, gatewayOf, ...asking }: Address & Ask 
   )
 
 /** One or more addresses in PVE's format: separated by spaces. */
-export const nameservers = (asking: Ask = {}) =>
+export const nameservers = (asking: FieldOptions = {}) =>
   ask(
     z
       .string()
@@ -324,7 +335,7 @@ export const nameservers = (asking: Ask = {}) =>
           .filter(Boolean)
           .join(' '),
       )
-      .refine((text) => text !== '' && text.split(' ').every((one) => plainAddress(one) !== null)),
+      .refine((text) => text !== '' && text.split(' ').every((one) => normalizeAddress(one) !== null)),
     { kind: 'text' },
     say('rule.addresses'),
     asking,
@@ -342,11 +353,11 @@ const PublicKey = z
   })
   .refine(isPublicKeyLine)
 /** Public SSH keys, one on each line. */
-export const sshKeys = ({ min = 0, ...asking }: { min?: number } & Ask = {}) =>
+export const sshKeys = ({ min = 0, ...asking }: { min?: number } & FieldOptions = {}) =>
   ask(z.array(PublicKey).min(min).max(50), { kind: 'keys' }, say('rule.keys'), asking)
 
 /** pve-common: src/PVE/JSONSchema.pm, pve-tag */
-export const tags = (asking: Ask = {}) =>
+export const tags = (asking: FieldOptions = {}) =>
   ask(
     z.array(z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_+.-]{0,123}$/)).max(50),
     { kind: 'tags' },
@@ -354,22 +365,22 @@ export const tags = (asking: Ask = {}) =>
     asking,
   )
 
-export const pool = (asking: Ask = {}) =>
+export const pool = (asking: FieldOptions = {}) =>
   ask(z.string().regex(/^[A-Za-z0-9._/-]{1,100}$/), { kind: 'pool' }, say('rule.choose'), asking)
 
-export const backup = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+export const backup = ({ node: of, ...asking }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   ask(
     z
       .string()
       .max(400)
-      .refine((volid) => readBackupName(volid) !== null),
+      .refine((volid) => parseBackupName(volid) !== null),
     { kind: 'backup', node: of },
     say('rule.choose'),
     asking,
   )
 
 /** A volume that is uploaded in the form, or that already exists. */
-export const file = ({ to, ...asking }: { to: (about: About) => UploadPlace | null } & Ask) =>
+export const file = ({ to, ...asking }: { to: (about: FormContext) => UploadPlace | null } & FieldOptions) =>
   ask(
     // PVE lists files whatever their names, including names with spaces; a comma would break the drive's line.
     z.string().regex(/^[A-Za-z][\w.-]*:(iso|vztmpl|import)\/[^\p{Cc}/,]+$/u),
@@ -379,13 +390,13 @@ export const file = ({ to, ...asking }: { to: (about: About) => UploadPlace | nu
   )
 
 /** An image by its id in the catalogue, or one of `more`. */
-export const image = ({ more, ...asking }: { more: readonly Choice[] } & Ask) => {
-  const known = new Set([...catalog, ...more.map(({ value }) => ({ id: value }))].map(({ id }) => id))
+export const image = ({ more, ...asking }: { more: readonly Choice[] } & FieldOptions) => {
+  const known = new Set([...imageCatalog, ...more.map(({ value }) => ({ id: value }))].map(({ id }) => id))
   return ask(
     z.string().refine((id) => known.has(id)),
     { kind: 'image', more },
     say('rule.choose'),
-    { first: () => catalog[0]?.id ?? '', ...asking },
+    { first: () => imageCatalog[0]?.id ?? '', ...asking },
   )
 }
 
@@ -426,7 +437,7 @@ const Kept = z.strictObject({ secret: z.string().min(1).max(200), id: z.string()
  * Accepts the typed text, or the reference that the plan made of it. A runbook passes the value on to an act and never
  * sees the text.
  */
-export function secret({ min = 1, max = 4096, ...asking }: { min?: number; max?: number } & Ask = {}) {
+export function secret({ min = 1, max = 4096, ...asking }: { min?: number; max?: number } & FieldOptions = {}) {
   const typed = z
     .string()
     .min(min)

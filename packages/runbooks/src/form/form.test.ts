@@ -15,12 +15,29 @@ import {
   secret,
   sshKeys,
   tags,
-  type About,
+  type FormContext,
 } from './fields.ts'
-import { fieldsOf, fillIn, firstTyped, formOf, needsConfig, problemsIn, withoutSecrets, wrong } from './form.ts'
+import {
+  fieldsOf,
+  parseForm,
+  initialFieldValues,
+  formOf,
+  needsConfig,
+  validationMessages,
+  withoutSecrets,
+  refinementError,
+} from './form.ts'
 
 const web = { id: '101', vmid: 101, name: 'web', node: 'alder', kind: 'qemu', state: 'running' } as GuestRow
-const nothing: About = { typed: {}, guests: [web], nodes: [], storages: [], guest: null, config: null, inside: null }
+const nothing: FormContext = {
+  typed: {},
+  guests: [web],
+  nodes: [],
+  storages: [],
+  guest: null,
+  config: null,
+  inside: null,
+}
 
 const formFor = (id: string) => {
   const book = findRunbook(id)
@@ -40,7 +57,7 @@ const Toy = z
     password: secret({ min: 5 }).optional(),
     hidden: z.string().default('not asked'),
   })
-  .refine(({ keys, password }) => keys.length > 0 || password !== undefined, wrong(say('rule.keys'), 'keys'))
+  .refine(({ keys, password }) => keys.length > 0 || password !== undefined, refinementError(say('rule.keys'), 'keys'))
 const toy = formOf({
   id: 'toy' as never,
   input: Toy,
@@ -60,7 +77,7 @@ test('a form has the fields that its schema describes, in steps, with the schema
     ['name', 'cores'],
     ['keys', 'password', 'marks', 'vmid', 'ip'],
   ])
-  expect(firstTyped(toy, nothing, 0)).toMatchObject({ name: '', cores: '2', password: '' })
+  expect(initialFieldValues(toy, nothing, 0)).toMatchObject({ name: '', cores: '2', password: '' })
   expect(
     fieldsOf(toy)
       .filter(({ optional }) => !optional)
@@ -69,7 +86,7 @@ test('a form has the fields that its schema describes, in steps, with the schema
 })
 
 test('the typed values become the input that the server accepts', () => {
-  const { input, problems } = fillIn(toy, { ...nothing, typed })
+  const { input, problems } = parseForm(toy, { ...nothing, typed })
   expect(problems).toEqual({})
   expect(input).toEqual({ name: 'db', cores: 4, password: 'secret', marks: ['a', 'b'] })
 })
@@ -84,14 +101,14 @@ test.each([
   [{ keys: 'hello' }, 'keys', 'rule.keys'],
   [{ password: '' }, 'keys', 'rule.keys'],
 ])('%j is refused at %s', (change, field, rule) => {
-  const { problems } = fillIn(toy, { ...nothing, typed: { ...typed, ...change } })
+  const { problems } = parseForm(toy, { ...nothing, typed: { ...typed, ...change } })
   expect(problems).toMatchObject({ [field]: { key: rule } })
 })
 
 test('browser and server report the same problems', () => {
-  const { input, problems } = fillIn(toy, { ...nothing, typed: { ...typed, cores: '99' } })
+  const { input, problems } = parseForm(toy, { ...nothing, typed: { ...typed, cores: '99' } })
   const parsed = Toy.safeParse(input)
-  expect(parsed.success ? null : problemsIn(Toy, parsed.error)).toEqual(problems)
+  expect(parsed.success ? null : validationMessages(Toy, parsed.error)).toEqual(problems)
 })
 
 test('choices from the cluster become PVE’s values', () => {
@@ -99,11 +116,11 @@ test('choices from the cluster become PVE’s values', () => {
   const form = formOf({ id: 'chosen' as never, input: schema, form: { title: 'config.title' } })
   if (!form) throw new Error('no form')
   const chosen = { friends: ['101', '102'], net: 'vmbr0', pool: '' }
-  expect(fillIn(form, { ...nothing, typed: chosen })).toEqual({
+  expect(parseForm(form, { ...nothing, typed: chosen })).toEqual({
     input: { friends: [101, 102], net: 'vmbr0' },
     problems: {},
   })
-  const { problems } = fillIn(form, { ...nothing, typed: { ...chosen, friends: [], net: '' } })
+  const { problems } = parseForm(form, { ...nothing, typed: { ...chosen, friends: [], net: '' } })
   expect(problems).toMatchObject({ friends: { key: 'rule.guests' }, net: { key: 'rule.choose' } })
 })
 
@@ -115,11 +132,11 @@ test('only changed settings are sent, and an emptied field removes its setting',
   const form = formFor('guest-config')
   const config = { name: 'web', cores: '2', tags: 'a;b', onboot: '1', agent: '1,fstrim_cloned_disks=1' }
   const about = { ...nothing, guest: web, config }
-  const first = { ...firstTyped(form, about, 0), vmid: '101' }
+  const first = { ...initialFieldValues(form, about, 0), vmid: '101' }
   expect(needsConfig(form)).toBe(true)
   expect(first).toMatchObject({ name: 'web', cores: '2', memory: '512', tags: 'a b', onboot: true, agent: true })
-  expect(fillIn(form, { ...about, typed: first }).problems).toEqual({ '': { key: 'config.none' } })
-  expect(fillIn(form, { ...about, typed: { ...first, cores: '4', tags: '', onboot: false } })).toEqual({
+  expect(parseForm(form, { ...about, typed: first }).problems).toEqual({ '': { key: 'config.none' } })
+  expect(parseForm(form, { ...about, typed: { ...first, cores: '4', tags: '', onboot: false } })).toEqual({
     input: { vmid: 101, cores: 4, tags: null, onboot: false },
     problems: {},
   })
@@ -128,13 +145,13 @@ test('only changed settings are sent, and an emptied field removes its setting',
 test('a disk can only grow', () => {
   const about = { ...nothing, guest: web, config: { scsi0: 'local-lvm:vm-101-disk-0,size=32G' } }
   const at = (gib: string) =>
-    fillIn(formFor('guest-disk-grow'), { ...about, typed: { vmid: '101', disk: 'scsi0', gib } })
+    parseForm(formFor('guest-disk-grow'), { ...about, typed: { vmid: '101', disk: 'scsi0', gib } })
   expect(at('32').problems).toMatchObject({ gib: { key: 'disk.larger', params: { gib: 32 } } })
   expect(at('64')).toMatchObject({ input: { vmid: 101, disk: 'scsi0', gib: 64 }, problems: {} })
 })
 
 const withLimit = (cpulimit: string, limit: string) =>
-  fillIn(formFor('guest-cpu-limit'), { ...nothing, guest: web, config: { cpulimit }, typed: { vmid: '101', limit } })
+  parseForm(formFor('guest-cpu-limit'), { ...nothing, guest: web, config: { cpulimit }, typed: { vmid: '101', limit } })
 
 test('a CPU limit may be a fraction of a core, and an empty field removes it', () => {
   expect(withLimit('1.5', '0.25')).toEqual({ input: { vmid: 101, limit: '0.25' }, problems: {} })
@@ -148,7 +165,7 @@ test.each(['0', '0.0', '-1', '128.5', '1,5', 'two'])('%s is not a CPU limit', (l
 })
 
 test('the suggested name of a snapshot is one that PVE accepts', () => {
-  const { name } = firstTyped(formFor('guest-snapshot'), nothing, Date.UTC(2026, 0, 2))
+  const { name } = initialFieldValues(formFor('guest-snapshot'), nothing, Date.UTC(2026, 0, 2))
   expect(isSnapshotName(String(name))).toBe(true)
 })
 
@@ -158,8 +175,8 @@ test.each([
   ['1st', 'snapshot.name-rule'],
 ])('a snapshot name %s is refused with its own reason', (name, key) => {
   const form = formFor('guest-snapshot')
-  const given = { ...firstTyped(form, nothing, 0), vmid: '101', name }
-  expect(fillIn(form, { ...nothing, typed: given }).problems).toMatchObject({ name: { key } })
+  const given = { ...initialFieldValues(form, nothing, 0), vmid: '101', name }
+  expect(parseForm(form, { ...nothing, typed: given }).problems).toMatchObject({ name: { key } })
 })
 
 test('a guest that cannot have snapshots is reported when the form opens', () => {
@@ -172,7 +189,12 @@ test('a guest that cannot have snapshots is reported when the form opens', () =>
   const said = (scsi0: string) =>
     // Contains only the rows that are used.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    name?.remark?.('s1', { ...nothing, guest: { node: 'alder' }, storages, config: { scsi0 } } as unknown as About)
+    name?.remark?.('s1', {
+      ...nothing,
+      guest: { node: 'alder' },
+      storages,
+      config: { scsi0 },
+    } as unknown as FormContext)
   expect(said('nas:101/vm-101-disk-0.raw,size=8G')).toMatchObject({ params: { disks: 'scsi0' } })
   expect(said('nas:101/vm-101-disk-0.qcow2,size=8G')).toBeNull()
   expect(said('tank:vm-101-disk-0,size=8G')).toBeNull()
@@ -219,20 +241,20 @@ test.each([
   ['without its first line', pem.split('\n').slice(1).join('\n')],
 ])('a private key %s is not sent, and the problem names it', (_, text) => {
   const given = { ...typed, keys: text }
-  const { input, problems } = fillIn(toy, { ...nothing, typed: given })
+  const { input, problems } = parseForm(toy, { ...nothing, typed: given })
   expect(problems).toEqual({ keys: { key: 'rule.private-key' } })
   expect(input).not.toHaveProperty('keys')
   const kept = String(withoutSecrets(toy, given)['keys'])
   expect(['', key]).toContain(kept)
   // A request from elsewhere than this form.
   const parsed = Toy.safeParse({ name: 'db', keys: text.split('\n') })
-  const says = parsed.success ? {} : problemsIn(Toy, parsed.error)
+  const says = parsed.success ? {} : validationMessages(Toy, parsed.error)
   expect(Object.values(says)).toContainEqual({ key: 'rule.private-key' })
   expect(JSON.stringify(says)).not.toMatch(/b3Bl|AAAA/)
 })
 
 test('public keys of all kinds are not mistaken for private ones', () => {
-  const { input, problems } = fillIn(toy, { ...nothing, typed: { ...typed, keys: `# at home\r\n${key}\r\n` } })
+  const { input, problems } = parseForm(toy, { ...nothing, typed: { ...typed, keys: `# at home\r\n${key}\r\n` } })
   expect(problems).toEqual({})
   expect(input['keys']).toEqual([key])
   expect(withoutSecrets(toy, { ...typed, keys: key })['keys']).toBe(key)

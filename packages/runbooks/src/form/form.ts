@@ -1,9 +1,9 @@
-import type { Said } from '@steward/contracts'
-import { bytesIn, parseTypedSize, sizeText, type SizeUnit } from '@steward/pve-format'
+import type { TranslatableMessage } from '@steward/contracts'
+import { bytesPerUnit, parseSizeInput, formatDisplaySize, type SizeUnit } from '@steward/pve-format'
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
-import { say, type RunKey } from '../say.ts'
-import { fieldOf, isPublicKey, type About, type Field, type Typed } from './fields.ts'
+import { say, type RunMessageKey } from '../say.ts'
+import { fieldOf, isPublicKey, type FormContext, type Field, type FieldValue } from './fields.ts'
 import { containsPrivateKey } from './private-key.ts'
 
 export type FormField = Field & {
@@ -12,14 +12,14 @@ export type FormField = Field & {
   /** Whether the field may be empty. */
   optional: boolean
   /** The schema's own default. */
-  standard: Typed | null
+  standard: FieldValue | null
 }
 
 /** The form of a runbook: the fields of its schema, in the steps that the runbook defines. */
 export type RunForm = {
   runbook: Runbook['id']
-  title: RunKey
-  steps: readonly { title: RunKey; fields: readonly FormField[] }[]
+  title: RunMessageKey
+  steps: readonly { title: RunMessageKey; fields: readonly FormField[] }[]
   schema: z.ZodType
   like: NonNullable<Runbook['form']>['like']
 }
@@ -48,7 +48,7 @@ function describe(name: string, schema: z.core.$ZodType): FormField[] {
   return [{ ...field, name, optional: left.success, standard: left.success ? toTyped(left.data) : null }]
 }
 
-function toTyped(value: unknown): Typed | null {
+function toTyped(value: unknown): FieldValue | null {
   if (typeof value === 'string' || typeof value === 'boolean') return value
   if (typeof value === 'number') return String(value)
   return Array.isArray(value) ? value.map(String) : null
@@ -56,7 +56,7 @@ function toTyped(value: unknown): Typed | null {
 
 export const fieldsOf = (form: Pick<RunForm, 'steps'>): FormField[] => form.steps.flatMap(({ fields }) => fields)
 
-export const isShown = (field: Field, about: About): boolean => field.shown?.(about) ?? true
+export const isShown = (field: Field, about: FormContext): boolean => field.shown?.(about) ?? true
 
 /** Whether the form needs the configuration of its guest. */
 export const needsConfig = (form: RunForm): boolean =>
@@ -66,10 +66,14 @@ export const needsConfig = (form: RunForm): boolean =>
   )
 
 /** The initial values of a new form. */
-export const firstTyped = (form: RunForm, about: Pick<About, 'config'>, now: number): Record<string, Typed> =>
+export const initialFieldValues = (
+  form: RunForm,
+  about: Pick<FormContext, 'config'>,
+  now: number,
+): Record<string, FieldValue> =>
   Object.fromEntries(fieldsOf(form).map((field) => [field.name, firstOf(field, about, now)]))
 
-function firstOf(field: FormField, { config }: Pick<About, 'config'>, now: number): Typed {
+function firstOf(field: FormField, { config }: Pick<FormContext, 'config'>, now: number): FieldValue {
   const known = (config && field.now?.(config)) ?? field.first?.(now) ?? field.standard
   if (known !== null) return known
   if (field.kind === 'choice') return field.choices[0]?.value ?? ''
@@ -77,17 +81,17 @@ function firstOf(field: FormField, { config }: Pick<About, 'config'>, now: numbe
 }
 
 /** A suggestion, and the values of the earlier fields on which it was based. */
-export type Suggested = { value: Typed; after: string }
+export type Suggestion = { value: FieldValue; after: string }
 
 /**
  * Updates the suggestions in fields that the user has not edited. A suggested node or storage is kept while it exists
  * and no earlier field has changed: the one with the most free space may differ with every reading.
  */
-export function suggestIn(
+export function updateSuggestions(
   form: Pick<RunForm, 'steps'>,
-  about: About,
-  { written, before }: { written: ReadonlySet<string>; before: ReadonlyMap<string, Suggested> },
-): Map<string, Suggested> {
+  about: FormContext,
+  { written, before }: { written: ReadonlySet<string>; before: ReadonlyMap<string, Suggestion> },
+): Map<string, Suggestion> {
   const fields = fieldsOf(form)
   return new Map(
     fields.flatMap((field, at) => {
@@ -102,14 +106,14 @@ export function suggestIn(
   )
 }
 
-function isStillThere({ kind }: Field, value: Typed, { nodes, storages }: About): boolean {
+function isStillThere({ kind }: Field, value: FieldValue, { nodes, storages }: FormContext): boolean {
   if (kind === 'node')
     return nodes.some(({ name, state, maintenance }) => name === value && state === 'online' && !maintenance)
   return kind === 'storage' && storages.some(({ storage, state }) => storage === value && state === 'available')
 }
 
 /** A draft is saved without passwords, and only with public SSH keys: even a part of a private key is secret. */
-export const withoutSecrets = <Value extends Typed>(
+export const withoutSecrets = <Value extends FieldValue>(
   form: Pick<RunForm, 'steps'>,
   typed: Readonly<Record<string, Value>>,
 ): Record<string, Value | string> =>
@@ -129,18 +133,18 @@ const linesOf = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
 
-export type Filled = {
+export type ParsedForm = {
   /** The input to plan with. */
   input: Record<string, unknown>
   /** By field name; problems of the whole input are under ''. */
-  problems: Readonly<Record<string, Said>>
+  problems: Readonly<Record<string, TranslatableMessage>>
 }
 
 /** Parses the typed values, and checks them with the same schema as the server. */
-export function fillIn(form: RunForm, about: About): Filled {
+export function parseForm(form: RunForm, about: FormContext): ParsedForm {
   const shown = fieldsOf(form).filter((field) => isShown(field, about))
   /** Fields that contain a private key stay in the browser, even if the rest is sent. */
-  const leaks: [string, Said][] = []
+  const leaks: [string, TranslatableMessage][] = []
   const input = Object.fromEntries(
     shown.flatMap((field) => {
       const value = read(field, about)
@@ -156,7 +160,7 @@ export function fillIn(form: RunForm, about: About): Filled {
     const says = judge?.(String(value ?? ''), about) ?? null
     return says === null ? [] : [[name, says] as const]
   })
-  const wrong = parsed.success ? {} : problemsIn(form.schema, parsed.error)
+  const wrong = parsed.success ? {} : validationMessages(form.schema, parsed.error)
   const byField = Object.entries(wrong).map(([path, says]) => [path.split('.')[0] ?? '', says] as const)
   const empty = shown.flatMap((field) =>
     field.kind === 'text' && field.empty && !(field.name in input) ? [[field.name, field.empty] as const] : [],
@@ -166,7 +170,7 @@ export function fillIn(form: RunForm, about: About): Filled {
 }
 
 /** Parses the typed value of one field. Returns `undefined` if the field is left out. */
-function read(field: FormField, { typed, config }: About): unknown {
+function read(field: FormField, { typed, config }: FormContext): unknown {
   const value = typed[field.name]
   if (value === undefined) return undefined
   if (field.now && config) {
@@ -200,33 +204,42 @@ function read(field: FormField, { typed, config }: About): unknown {
 const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
 
 /** Only forms take units, so only they name the limits with units. */
-function sizeProblem(field: FormField, says: Said | undefined): [string, Said][] {
+function sizeProblem(field: FormField, says: TranslatableMessage | undefined): [string, TranslatableMessage][] {
   if (says !== field.rule || field.kind !== 'number' || !isSizeUnit(field.unit)) return []
   const { name, min, max, unit } = field
-  return [[name, say('rule.size', { min: sizeText(min * bytesIn(unit)), max: sizeText(max * bytesIn(unit)), unit })]]
+  return [
+    [
+      name,
+      say('rule.size', {
+        min: formatDisplaySize(min * bytesPerUnit(unit)),
+        max: formatDisplaySize(max * bytesPerUnit(unit)),
+        unit,
+      }),
+    ],
+  ]
 }
 
 /** Text that is no size is left for the schema to report. Memory is rounded to MiB, but a disk never to GiB. */
 function readSize(text: string, unit: SizeUnit, typedIn = unit): number | string {
-  const bytes = parseTypedSize(text, typedIn)
+  const bytes = parseSizeInput(text, typedIn)
   if (bytes === null) return text
-  return unit === 'MiB' ? Math.round(bytes / bytesIn(unit)) : bytes / bytesIn(unit)
+  return unit === 'MiB' ? Math.round(bytes / bytesPerUnit(unit)) : bytes / bytesPerUnit(unit)
 }
 
 /** The error of a schema's refinement: `.refine(…, wrong(say(…)))`. */
-export const wrong = (says: Said, field?: string) => ({
+export const refinementError = (says: TranslatableMessage, field?: string) => ({
   params: { says },
   ...(field !== undefined && { path: [field] }),
 })
 
-export const isSaid = (value: unknown): value is Said =>
+export const isSaid = (value: unknown): value is TranslatableMessage =>
   typeof value === 'object' && value !== null && 'key' in value && typeof value.key === 'string'
 
 /**
  * The validation errors of an input by path, as translatable messages. Values without a form field have no message of
  * their own: they come from scripts, for which zod's message is more useful.
  */
-export function problemsIn(schema: z.ZodType, error: z.ZodError): Record<string, Said> {
+export function validationMessages(schema: z.ZodType, error: z.ZodError): Record<string, TranslatableMessage> {
   const shape: Readonly<Record<string, z.core.$ZodType>> = schema instanceof z.ZodObject ? schema.shape : {}
   const found = error.issues.flatMap((issue) => {
     const own = issue.code === 'custom' ? issue.params?.['says'] : null

@@ -1,9 +1,9 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import * as z from 'zod'
-import { node, storage, type About, type Typed } from './fields.ts'
-import { formOf, suggestIn, type Suggested } from './form.ts'
-import { bestNode, bestStorage, chosen } from './suggest.ts'
+import { node, storage, type FormContext, type FieldValue } from './fields.ts'
+import { formOf, updateSuggestions, type Suggestion } from './form.ts'
+import { bestNode, bestStorage, fieldValueOf } from './suggest.ts'
 
 const gib = 1024 ** 3
 
@@ -21,7 +21,7 @@ const storageRow = (name: string, on: string, free: number) =>
     max: 100 * gib,
   }) as StorageRow
 
-const about = (rows: Partial<About>): About => ({
+const about = (rows: Partial<FormContext>): FormContext => ({
   typed: {},
   guests: [],
   nodes: [],
@@ -47,17 +47,17 @@ test('a suggestion is kept while free space changes, and follows the choices bef
     form: { title: 'config.title' },
     input: z.object({
       node: node({ suggest: bestNode }),
-      storage: storage({ suggest: (now) => bestStorage(now, chosen(now, 'node'), 'images') }),
+      storage: storage({ suggest: (now) => bestStorage(now, fieldValueOf(now, 'node'), 'images') }),
     }),
   })
   if (!form) throw new Error('the toy has no form')
-  let typed: Record<string, Typed> = {}
-  let before: ReadonlyMap<string, Suggested> = new Map()
+  let typed: Record<string, FieldValue> = {}
+  let before: ReadonlyMap<string, Suggestion> = new Map()
   const written = new Set<string>()
-  const shows = (rows: Partial<About>) => {
+  const shows = (rows: Partial<FormContext>) => {
     // As on the page: later fields depend on earlier suggestions.
     for (let round = 0; round < 2; round += 1) {
-      before = suggestIn(form, about({ ...rows, typed }), { written, before })
+      before = updateSuggestions(form, about({ ...rows, typed }), { written, before })
       typed = { ...typed, ...Object.fromEntries([...before].map(([name, { value }]) => [name, value])) }
     }
     return typed

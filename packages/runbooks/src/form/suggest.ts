@@ -1,17 +1,17 @@
-import { freeOf } from '@steward/pve-format'
-import type { About } from './fields.ts'
+import { availableSpaceOf } from '@steward/pve-format'
+import type { FormContext } from './fields.ts'
 
 /** The value that was typed into another field of the form. */
-export const chosen = ({ typed }: About, name: string): string => String(typed[name] ?? '')
+export const fieldValueOf = ({ typed }: FormContext, name: string): string => String(typed[name] ?? '')
 
-const free = (room: Parameters<typeof freeOf>[0]) => freeOf(room) ?? 0
+const free = (room: Parameters<typeof availableSpaceOf>[0]) => availableSpaceOf(room) ?? 0
 
 /** Breaks ties between candidates by name, because PVE's order changes from one reading to the next. */
-export const byName = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
+export const compareNames = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1)
 
 /** Suggests a storage. In a cluster, shared storage is preferred, because a disk there can be cloned to each node. */
 export function bestStorage(
-  about: About,
+  about: FormContext,
   node: string,
   content: 'images' | 'import' | 'rootdir' | 'iso' | 'vztmpl' | 'backup',
   /** Storages to avoid, because their data must not be lost together with the new data. */
@@ -20,16 +20,16 @@ export function bestStorage(
   const here = about.storages.filter((row) => row.node === node && row.state === 'available')
   const fitting = here.filter((row) => row.content.includes(content) && !others.includes(row.storage))
   const best = fitting.toSorted(
-    (a, b) => Number(b.shared) - Number(a.shared) || free(b) - free(a) || byName(a.storage, b.storage),
+    (a, b) => Number(b.shared) - Number(a.shared) || free(b) - free(a) || compareNames(a.storage, b.storage),
   )
   return best[0]?.storage ?? null
 }
 
-export const bestNode = ({ nodes }: About): string | null =>
+export const bestNode = ({ nodes }: FormContext): string | null =>
   nodes
     .filter(({ state, maintenance }) => state === 'online' && !maintenance)
     .toSorted(
       (a, b) =>
         free({ used: b.memory, max: b.memoryMax }) - free({ used: a.memory, max: a.memoryMax }) ||
-        byName(a.name, b.name),
+        compareNames(a.name, b.name),
     )[0]?.name ?? null

@@ -1,20 +1,20 @@
 import type { RunCheck } from '@steward/contracts'
-import { baseOf, isDataDisk, isEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
+import { baseTemplateVmid, isDataDisk, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { PveAway, ReadRefused } from '../engine/ports.ts'
+import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { clearStep, creationLocks, readLock, unreadLock, type LockReadings } from './power/clear-lock.ts'
-import { exists, lockFileChecks, unlocked } from './shared/checks.ts'
-import { beforeRemoval, isStill, type BeforeRemoval } from './shared/identity.ts'
-import { displayName, nameWithVmid, present, Vmid } from './shared/read-guest.ts'
-import { guestStake } from './shared/target-state.ts'
+import { unlockGuestStep, creationLocks, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
+import { guestExistsCheck, lockFileChecks, unlockedChecks } from './shared/checks.ts'
+import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from './shared/identity.ts'
+import { displayName, nameWithVmid, requireGuest, Vmid } from './shared/read-guest.ts'
+import { guestTargetState } from './shared/target-state.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -24,7 +24,7 @@ const Input = z.object({
 type Readings = LockReadings & {
   protectedNow: boolean
   tasks: readonly LiveTask[]
-  doomed: BeforeRemoval | null
+  doomed: GuestFingerprint | null
   /** Linked clones that depend on this template's disks. */
   neededBy: readonly string[]
 }
@@ -44,24 +44,24 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
     const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
     return {
       ...readings,
-      doomed: beforeRemoval(config),
-      protectedNow: isEnabled(values, 'protection'),
+      doomed: guestFingerprint(config),
+      protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
-      neededBy: guest.template ? await clonesOn(guest, storages, pve) : [],
+      neededBy: guest.template ? await findLinkedClones(guest, storages, pve) : [],
     }
   },
-  stored: withDefaults(2, { ...unreadLock, doomed: null }),
+  stored: upgradeWithDefaults(2, { ...lockReadingDefaults, doomed: null }),
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
   checks: (input, readings) => [
-    exists(readings),
+    guestExistsCheck(readings),
     ...(input.halfMade && readings.guest && !creationLocks.has(readings.guest.lock ?? '')
       ? [block('whole', say('delete.whole', { name: readings.guest.name }))]
       : []),
     ...(readings.guest ? checksFor(readings, readings.guest) : []),
   ],
   steps: (_, readings) => {
-    const guest = present(readings)
-    return [...(guest.lock ? [clearStep(readings, guest)] : []), destroyStep(guest, readings.doomed)]
+    const guest = requireGuest(readings)
+    return [...(guest.lock ? [unlockGuestStep(readings, guest)] : []), destroyStep(guest, readings.doomed)]
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
@@ -88,7 +88,7 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
  * The linked clones of a template. They are checked first, because PVE would destroy all other disks before it fails at
  * one that a clone needs.
  */
-export async function clonesOn(
+export async function findLinkedClones(
   { node, kind, vmid }: GuestLocation,
   storages: readonly string[],
   pve: PveReader,
@@ -99,13 +99,13 @@ export async function clonesOn(
   )
   const clones = volumes
     .flat()
-    .flatMap(({ volid }) => (baseOf(volid) === vmid ? (ownerOfVolume(volid)?.toString() ?? []) : []))
+    .flatMap(({ volid }) => (baseTemplateVmid(volid) === vmid ? (ownerOfVolume(volid)?.toString() ?? []) : []))
   return Promise.all([...new Set(clones)].toSorted().map(async (id) => (await pve.guest.find(Number(id)))?.name ?? id))
 }
 
 /** The storage is hidden, or cannot be reached now: PVE checks it itself, which the plan mentions. */
 function whenUnseen(error: unknown): [] {
-  if (error instanceof ReadRefused || error instanceof PveAway) return []
+  if (error instanceof ReadRefused || error instanceof PveUnreachable) return []
   throw error
 }
 
@@ -118,7 +118,7 @@ function lockChecks(readings: Readings, guest: GuestNow): RunCheck[] {
     creationLocks.has(guest.lock) && ownerless.has(readings.stuck?.verdict ?? '') && readings.elsewhere === null
   return leftOver && readings.unasked.length === 0
     ? [warn('lock', say('delete.half-made', { lock: guest.lock })), ...lockFileChecks(readings)]
-    : unlocked(readings)
+    : unlockedChecks(readings)
 }
 
 /**
@@ -140,7 +140,7 @@ async function isGone(pve: PveReader, guest: GuestNow): Promise<boolean> {
  * The step that destroys a guest. `doomed` is the guest as it was when its removal was decided; another guest, or one
  * with other disks, is not touched.
  */
-export function destroyStep(guest: GuestNow, doomed: BeforeRemoval | null = null): Step {
+export function destroyStep(guest: GuestNow, doomed: GuestFingerprint | null = null): Step {
   const { node, kind, vmid } = guest
   return {
     id: 'destroy',
@@ -154,13 +154,14 @@ export function destroyStep(guest: GuestNow, doomed: BeforeRemoval | null = null
     effects: [{ kind: 'deletes-disks', guest, by: 'removal' }],
     ...(doomed && { deletes: [doomed.digest] }),
     isAlreadyDone: async (pve) => (await pve.guest.find(vmid)) === null,
-    targetState: guestStake(guest),
+    targetState: guestTargetState(guest),
     async guard(pve) {
       const now = await pve.guest.find(vmid)
       // The VMID may belong to another guest since the run began to wait: the confirmed name decides.
       if (now && (now.status !== 'stopped' || now.node !== node || now.name !== guest.name))
         return say('delete.changed')
-      if (now && doomed && !isStill(doomed, (await pve.guest.config(now)).values)) return say('delete.changed')
+      if (now && doomed && !matchesFingerprint(doomed, (await pve.guest.config(now)).values))
+        return say('delete.changed')
       return (await pve.cluster.quorate(node)) === true ? null : say('delete.no-quorum')
     },
     verify: async (pve) => ((await isGone(pve, guest)) ? null : say('delete.still-there')),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { withSafetyChecks } from '../effects/guards.ts'
-import { knownTo } from '../engine/record.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import type { Step } from '../step.ts'
@@ -8,7 +8,7 @@ import { restoreStep } from './backup/restore.ts'
 import { guestDelete } from './delete.ts'
 import { guestForceStop } from './power/force-stop.ts'
 import { powerStep } from './power/power.ts'
-import { exists } from './shared/checks.ts'
+import { guestExistsCheck } from './shared/checks.ts'
 import { guest } from './testing/guest.ts'
 
 const waiting: LiveTask = { upid: 'UPID:one', type: 'qmshutdown', id: '101', user: 'lena@pve', startedAt: 1 }
@@ -24,7 +24,7 @@ function lookAt(now: GuestNow | null, tasks: readonly LiveTask[] = [waiting]): P
 
 test('a process that a backup has started does not count as a running guest', () => {
   const readings = { quorate: true, self: false, stuck: null }
-  const said = (now: GuestNow) => exists({ ...readings, guest: now }).says.key
+  const said = (now: GuestNow) => guestExistsCheck({ ...readings, guest: now }).says.key
   expect(said(guest)).toBe('check.guest-running')
   expect(said({ ...guest, qmp: 'prelaunch', lock: 'backup' })).toBe('check.guest-process-only')
   expect(said({ ...guest, status: 'stopped', qmp: 'stopped' })).toBe('check.guest-off')
@@ -48,7 +48,7 @@ const forceStopStep = (overrule: boolean, id: string) => {
     overrule,
     agentOn: false,
   }
-  return stepOf(guestForceStop.steps({ vmid: 101, after: 'off' }, readings, knownTo({ steps: [] })), id)
+  return stepOf(guestForceStop.steps({ vmid: 101, after: 'off' }, readings, outputLookupFor({ steps: [] })), id)
 }
 
 describe.each([
@@ -81,7 +81,7 @@ test('one call does not end a later attempt by another user', async () => {
 test('a VMID that belongs to another guest by now is not deleted', async () => {
   const off = { ...guest, status: 'stopped', qmp: null, uptime: 0 }
   const readings = { guest: off, quorate: true, self: false, stuck: null }
-  const step = stepOf(guestDelete.steps({ vmid: 101 }, readings, knownTo({ steps: [] })), 'destroy')
+  const step = stepOf(guestDelete.steps({ vmid: 101 }, readings, outputLookupFor({ steps: [] })), 'destroy')
   expect(await step.guard?.(lookAt(off))).toBeNull()
   expect(await step.guard?.(lookAt({ ...off, name: 'database' }))).toMatchObject({ key: 'delete.changed' })
 })

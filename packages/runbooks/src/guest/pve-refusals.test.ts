@@ -2,15 +2,15 @@ import type { ConfigValues } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import type { Runbook } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
-import { firstTyped, formOf } from '../form/form.ts'
+import { initialFieldValues, formOf } from '../form/form.ts'
 import { vmCreate } from '../new-guest/vm.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { downloadChecks } from '../storage/download.ts'
-import { fetchNeeds, mayFetchAt } from '../storage/fetch-right.ts'
+import { networkAccessPermissions, mayDownloadAt } from '../storage/fetch-right.ts'
 import { templateCreate } from '../template/create.ts'
 import { guestBackup } from './backup/backup.ts'
-import { sourceNeeds } from './clone/clone.ts'
+import { cloneSourcePermissions } from './clone/clone.ts'
 import { guestClones } from './clone/clones.ts'
 import { guestCloudInitSettings } from './config/cloud-init-settings.ts'
 import { guestDelete } from './delete.ts'
@@ -90,7 +90,7 @@ test('a snapshot of a VM with a PCI device or a shared directory cannot include 
 })
 
 test('a clone requires permissions for everything that its source has, even if it gets something else', () => {
-  const needs = sourceNeeds(101, {
+  const needs = cloneSourcePermissions(101, {
     scsi0: 'nas:101/vm-101-disk-0.qcow2,size=8G',
     ide2: 'iso:iso/debian.iso,media=cdrom',
     net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=20',
@@ -108,12 +108,14 @@ test('a clone requires permissions for everything that its source has, even if i
 
 test('a download requires Sys.AccessNetwork on the node, or the two permissions on everything', () => {
   const may = (...held: string[]) =>
-    mayFetchAt({ may: (path, privilege) => held.includes(`${privilege} ${path}`) }, '/nodes/alder')
+    mayDownloadAt({ may: (path, privilege) => held.includes(`${privilege} ${path}`) }, '/nodes/alder')
   expect(may('Sys.AccessNetwork /nodes/alder')).toBe(true)
   expect(may('Sys.Modify /nodes/alder')).toBe(false)
   expect(may('Sys.Modify /', 'Sys.Audit /')).toBe(true)
   expect(may('Sys.Modify /')).toBe(false)
-  expect(fetchNeeds('/nodes/alder', false)).toEqual([{ path: '/nodes/alder', privilege: 'Sys.AccessNetwork' }])
+  expect(networkAccessPermissions('/nodes/alder', false)).toEqual([
+    { path: '/nodes/alder', privilege: 'Sys.AccessNetwork' },
+  ])
 })
 
 const linesOf = async (typed: object, values: ConfigValues) => {
@@ -140,7 +142,7 @@ test('keys with a Latin-1 comment do not prevent a form from opening', () => {
   for (const book of [guestCloudInitSettings, guestClones]) {
     const form = formOf(book)
     if (!form) throw new Error('no form')
-    expect(() => firstTyped(form, { config }, 0)).not.toThrow()
+    expect(() => initialFieldValues(form, { config }, 0)).not.toThrow()
   }
 })
 

@@ -1,14 +1,28 @@
 import type { RunCheck } from '@steward/contracts'
-import { isOn } from '@steward/pve-format'
+import { isPveTrue } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
 import { takesSpace, type EffectGuest, type TakesSpace } from '../effects/effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../form/fields.ts'
 import { bestStorage } from '../form/suggest.ts'
 import { attachStep } from '../guest/config/attach.ts'
-import { busOf, formatOn, freeMount, freeSlots, takenIn, usualOptions } from '../guest/config/slots.ts'
-import { exists, notATemplate, quorum, responsive, unlocked, unprotected } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import {
+  bootBusOf,
+  formatOptionFor,
+  freeMountSlot,
+  freeSlots,
+  configKeysInUse,
+  defaultDiskOptions,
+} from '../guest/config/slots.ts'
+import {
+  guestExistsCheck,
+  notTemplateChecks,
+  quorateCheck,
+  qemuRespondsChecks,
+  unlockedChecks,
+  unprotectedChecks,
+} from '../guest/shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -66,31 +80,32 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
     if (!guest) return { ...readings, digest: '', to: null, slot: null, isProtected: false, controller: '' }
     const [config, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
     const { values, digest } = config
-    const taken = takenIn(config)
-    const slot = guest.kind === 'lxc' ? freeMount(taken) : freeSlots(taken, bus === 'auto' ? busOf(values) : bus)[0]
+    const taken = configKeysInUse(config)
+    const slot =
+      guest.kind === 'lxc' ? freeMountSlot(taken) : freeSlots(taken, bus === 'auto' ? bootBusOf(values) : bus)[0]
     const to = storages.find((one) => one.storage === storage)
     return {
       ...readings,
       digest,
       to: to ? { ...to, content: [...to.content] } : null,
       slot: slot ?? null,
-      isProtected: isOn(values['protection']),
+      isProtected: isPveTrue(values['protection']),
       // PVE's default (qemu-server: src/PVE/QemuServer.pm, scsihw).
       controller: values['scsihw'] ?? 'lsi',
     }
   },
-  title: ({ vmid, gib }, { guest }) => say('hardware.add-disk-title', { ...titleParams(vmid, guest), gib }),
+  title: ({ vmid, gib }, { guest }) => say('hardware.add-disk-title', { ...guestTitleParams(vmid, guest), gib }),
   checks: (input, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
-    ...notATemplate(readings),
-    ...unprotected(readings.isProtected && readings.guest?.kind === 'lxc'),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
+    ...notTemplateChecks(readings),
+    ...unprotectedChecks(readings.isProtected && readings.guest?.kind === 'lxc'),
     ...(readings.guest ? placeChecks(input, readings) : []),
   ],
   steps(input, readings) {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const slot = readings.slot ?? ''
     return [
       attachStep({
@@ -102,7 +117,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
       }),
     ]
   },
-  effects: (input, readings) => [spaceForDisk(present(readings), input)],
+  effects: (input, readings) => [spaceForDisk(requireGuest(readings), input)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -122,18 +137,18 @@ function lineFor(
   const isMount = slot.startsWith('mp')
   // By default, backups include a VM's disks but not a container's mount points.
   const marks = isMount ? `,mp=${path}${backup ? ',backup=1' : ''}` : backup ? '' : ',backup=0'
-  return `${storage}:${gib}${isMount ? '' : formatOn(to?.kind ?? null)}${usualOptions(slot, controller)}${marks}`
+  return `${storage}:${gib}${isMount ? '' : formatOptionFor(to?.kind ?? null)}${defaultDiskOptions(slot, controller)}${marks}`
 }
 
 const gibibyte = 1024 ** 3
 
 function placeChecks(wanted: Wanted, { guest, to, slot }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc' && wanted.path === undefined) return [block('path', say('hardware.path-rule'))]
-  return slot === null ? [block('slot', say('import.no-place'))] : storageChecks(wanted, to)
+  return slot === null ? [block('slot', say('import.no-place'))] : newDiskStorageChecks(wanted, to)
 }
 
 /** Whether a storage accepts a new disk. */
-export function storageChecks({ storage }: Pick<Wanted, 'storage'>, to: StorageNow | null): RunCheck[] {
+export function newDiskStorageChecks({ storage }: Pick<Wanted, 'storage'>, to: StorageNow | null): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
   return []

@@ -2,17 +2,23 @@ import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
 import { choice, file, guest as guestField, storage as storageField, text, toggle } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { bestStorage, chosen } from '../form/suggest.ts'
-import { bootFirst, orderStep } from '../guest/config/boot-order.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
-import { changeStep, noChange } from '../guest/config/config-change.ts'
+import { refinementError } from '../form/form.ts'
+import { bestStorage, fieldValueOf } from '../form/suggest.ts'
+import { bootOrderWithFirst, bootOrderStep } from '../guest/config/boot-order.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
+import { configChangeStep, noChange } from '../guest/config/config-change.ts'
 import { freeSlots } from '../guest/config/slots.ts'
-import { present, titleParams } from '../guest/shared/read-guest.ts'
+import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 
-const inserts = (about: Parameters<typeof chosen>[0]) => chosen(about, 'media') !== 'none'
+const inserts = (about: Parameters<typeof fieldValueOf>[0]) => fieldValueOf(about, 'media') !== 'none'
 
 const Input = z
   .object({
@@ -22,7 +28,7 @@ const Input = z
       form: /^(ide|sata|scsi)\d{1,2}$/,
       label: 'field.disk',
       given: true,
-      shown: (about) => chosen(about, 'drive') !== '',
+      shown: (about) => fieldValueOf(about, 'drive') !== '',
     }).optional(),
     media: choice(
       [
@@ -41,17 +47,20 @@ const Input = z
       label: 'hardware.cd-file',
       shown: inserts,
       to(about) {
-        const [node, storage] = [about.guest?.node ?? '', chosen(about, 'source')]
+        const [node, storage] = [about.guest?.node ?? '', fieldValueOf(about, 'source')]
         return node === '' || storage === '' ? null : { node, storage, content: 'iso' }
       },
       refused: (volid) => (volid === '' ? say('rule.file') : null),
     }).optional(),
     boot: toggle({ label: 'hardware.cd-boot', help: 'hardware.cd-boot-why', shown: inserts }).default(false),
   })
-  .refine(({ media, file: volid }) => media === 'none' || volid !== undefined, wrong(say('rule.file'), 'file'))
+  .refine(
+    ({ media, file: volid }) => media === 'none' || volid !== undefined,
+    refinementError(say('rule.file'), 'file'),
+  )
 type Wanted = z.infer<typeof Input>
 type Readings = ConfigReadings & { drive: string | null; order: string | null }
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Inserts an ISO image into a VM's CD drive, or ejects it. A VM without a drive gets one. */
 export const guestCd = defineRunbook<Wanted, Readings>({
@@ -63,7 +72,7 @@ export const guestCd = defineRunbook<Wanted, Readings>({
   async read({ vmid, drive: named, media, file: volid = '', boot }, pve) {
     let drive: string | null = null
     let order: string | null = null
-    const readings = await readChange(
+    const readings = await readConfigChange(
       vmid,
       (config) => {
         drive =
@@ -73,7 +82,7 @@ export const guestCd = defineRunbook<Wanted, Readings>({
             : (parseDisks(config).find(({ key, role }) => key === named && role === 'cdrom')?.key ?? null)
         if (drive === null) return noChange
         const line = media === 'iso' ? `${volid},media=cdrom` : 'none,media=cdrom'
-        if (boot && media === 'iso') order = bootFirst(config, drive)
+        if (boot && media === 'iso') order = bootOrderWithFirst(config, drive)
         return { ...noChange, set: { [drive]: line } }
       },
       pve,
@@ -81,12 +90,14 @@ export const guestCd = defineRunbook<Wanted, Readings>({
     return { ...readings, drive, order }
   },
   steps: (_, readings) => [
-    changeStep(present(readings), readings),
-    ...(readings.order === null ? [] : [orderStep(present(readings), readings.order, say('hardware.cd-boot-why'))]),
+    configChangeStep(requireGuest(readings), readings),
+    ...(readings.order === null
+      ? []
+      : [bootOrderStep(requireGuest(readings), readings.order, say('hardware.cd-boot-why'))]),
   ],
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, media }, { guest }) =>
-    say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', titleParams(vmid, guest)),
+    say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
     ...book.checks(input, readings),
     ...(readings.guest && readings.drive === null ? [block('drive', say('hardware.cd-missing'))] : []),

@@ -1,15 +1,21 @@
 import type { RunCheck } from '@steward/contracts'
-import type { Device } from '@steward/pve-format'
+import type { PassthroughDevice } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
-import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
-import { freeDevice } from '../guest/config/slots.ts'
-import { present, titleParams } from '../guest/shared/read-guest.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
+import { configChangeStep, noChange, asRootStep } from '../guest/config/config-change.ts'
+import { freeDeviceSlot } from '../guest/config/slots.ts'
+import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 
 const ofVm = guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template })
 const Input = z.object({
@@ -19,11 +25,11 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 type Readings = ConfigReadings & {
   key: string | null
-  device: Device | null
+  device: PassthroughDevice | null
   /** Other devices of the same IOMMU group, which can only be passed through together. */
   group: readonly string[]
 }
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /**
  * Passes a USB or PCI device of the node through to a VM, and reports the drawbacks: no migration, and the node loses
@@ -39,10 +45,10 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
     const devices = node === undefined ? [] : await pve.node.devices(node)
     const device = devices.find((one) => one.id === id) ?? null
     let key: string | null = null
-    const readings = await readChange(
+    const readings = await readConfigChange(
       vmid,
       (config, _, taken) => {
-        key = (device && freeDevice(taken, device.kind)) ?? null
+        key = (device && freeDeviceSlot(taken, device.kind)) ?? null
         return device && key ? { ...noChange, set: { [key]: lineFor(device, config['machine'] ?? '') } } : noChange
       },
       pve,
@@ -58,11 +64,13 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
     )
     return { ...readings, key, device: device && { ...device }, group: group.map(({ name }) => name) }
   },
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid }, { guest, device }) =>
-    say('device.title', { ...titleParams(vmid, guest), device: device?.name ?? '?' }),
+    say('device.title', { ...guestTitleParams(vmid, guest), device: device?.name ?? '?' }),
   checks: (input, readings) => [...book.checks(input, readings), ...(readings.guest ? deviceChecks(readings) : [])],
-  steps: (_, readings) => [asOwner(changeStep(present(readings), readings), readings.device?.nodes === null)],
+  steps: (_, readings) => [
+    asOwner(configChangeStep(requireGuest(readings), readings), readings.device?.nodes === null),
+  ],
   impact: (input, readings) => ({ ...book.impact(input, readings), says: say('device.costs') }),
   permissions: [
     { privilege: 'VM.Config.HWType' },
@@ -79,13 +87,13 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
 /** A PCI card is passed through with all its functions. */
 const cardOf = (id: string) => id.replace(/\.\d$/, '')
 
-function lineFor({ id, kind, nodes, name }: Device, machine: string): string {
+function lineFor({ id, kind, nodes, name }: PassthroughDevice, machine: string): string {
   const source = nodes ? `mapping=${name}` : kind === 'usb' ? `host=${id.slice(4)}` : cardOf(id.slice(4))
   return kind === 'pci' && machine.includes('q35') ? `${source},pcie=1` : source
 }
 
 /** Only root@pam may attach or detach a device without a mapping (qemu-server: src/PVE/API2/Qemu.pm). */
-const asOwner = (step: Step, isRaw: boolean): Step => (isRaw ? withRoot(step) : step)
+const asOwner = (step: Step, isRaw: boolean): Step => (isRaw ? asRootStep(step) : step)
 
 /** PCI classes that the node itself usually needs (pci.ids, list of classes). */
 const missed = [
@@ -120,7 +128,7 @@ function deviceChecks({ guest, device, key, group }: Readings): RunCheck[] {
 
 const RemoveInput = z.object({ vmid: ofVm, key: z.string().regex(/^((usb|hostpci)\d{1,2}|dev\d{1,3})$/) })
 type Removing = z.infer<typeof RemoveInput>
-const removeBook = configBook<Removing>()
+const removeBook = configRunbookBase<Removing>()
 
 export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
@@ -128,13 +136,13 @@ export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
   permissions: [{ privilege: 'VM.Config.HWType' }, configPermissions],
   input: RemoveInput,
   async read({ vmid, key }, pve) {
-    const readings = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
+    const readings = await readConfigChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
     // No permission is enough: only root@pam may change a container's devices.
     return readings.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...readings, impossible: [] } : readings
   },
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, key }, { guest }) => say('device.remove', { ...titleParams(vmid, guest), key }),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, key }, { guest }) => say('device.remove', { ...guestTitleParams(vmid, guest), key }),
   steps: ({ key }, readings) => [
-    asOwner(changeStep(present(readings), readings), !/mapping=|spice/.test(readings.before[key] ?? '')),
+    asOwner(configChangeStep(requireGuest(readings), readings), !/mapping=|spice/.test(readings.before[key] ?? '')),
   ],
 })

@@ -1,6 +1,6 @@
-import { readInterface } from '@steward/pve-format'
+import { parseNodeInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { formOf, suggestIn } from '../form/form.ts'
+import { formOf, updateSuggestions } from '../form/form.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../pve-reader.ts'
 import { guestDiskAdd } from './add-disk.ts'
@@ -35,8 +35,8 @@ function holding(
     node: {
       bridges: async () => ({
         all: [
-          readInterface({ iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }),
-          readInterface({ iface: 'vmbr1', type: 'bridge', bridge_ports: '' }),
+          parseNodeInterface({ iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }),
+          parseNodeInterface({ iface: 'vmbr1', type: 'bridge', bridge_ports: '' }),
         ],
         isFresh: true,
       }),
@@ -130,5 +130,5 @@ test('changing the bridge keeps the card’s firewall setting, and a new card ge
   if (!form) throw new Error('no form')
   const about = { config: { net0: `${mac},bridge=vmbr0` }, typed: { nic: 'net0' }, nodes: [], guests: [], storages: [] }
   const known = { ...about, guest: null, inside: null }
-  expect(suggestIn(form, known, { written: new Set(), before: new Map() }).get('firewall')?.value).toBe(false)
+  expect(updateSuggestions(form, known, { written: new Set(), before: new Map() }).get('firewall')?.value).toBe(false)
 })

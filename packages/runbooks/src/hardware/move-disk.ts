@@ -5,17 +5,17 @@ import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
-import { chosen } from '../form/suggest.ts'
+import { fieldValueOf } from '../form/suggest.ts'
 import { needsQcow2 } from '../guest/config/slots.ts'
-import { endAct } from '../guest/power/end-task.ts'
-import { exists, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { stopTaskAct } from '../guest/power/end-task.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { path } from '../text.ts'
-import { snapshotsWith } from './remove-disk.ts'
+import { snapshotsContainingVolume } from './remove-disk.ts'
 
 const Input = z.object({
   vmid: guestField(),
@@ -25,7 +25,7 @@ const Input = z.object({
     fits: (row, { guest, config, ...about }) =>
       row.node === guest?.node &&
       row.content.includes(guest.kind === 'lxc' ? 'rootdir' : 'images') &&
-      row.storage !== parseDisk('scsi0', config?.[chosen({ guest, config, ...about }, 'disk')] ?? '').storage,
+      row.storage !== parseDisk('scsi0', config?.[fieldValueOf({ guest, config, ...about }, 'disk')] ?? '').storage,
   }),
 })
 type Wanted = z.infer<typeof Input>
@@ -64,17 +64,17 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
       ...(isHostPath({ volume }) && { hostPath: volume }),
       format: /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1] ?? null,
       size,
-      snapshots: volume === '' ? [] : await snapshotsWith(guest, volume, pve),
+      snapshots: volume === '' ? [] : await snapshotsContainingVolume(guest, volume, pve),
       to: to ? { ...to, content: [...to.content] } : null,
     }
   },
   title: ({ vmid, disk, storage }, { guest }) =>
-    say('hardware.move-title', { ...titleParams(vmid, guest), disk, storage }),
+    say('hardware.move-title', { ...guestTitleParams(vmid, guest), disk, storage }),
   checks: (input, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
     ...(readings.guest ? moveChecks(input, readings, readings.guest) : []),
   ],
   steps: (input, readings) => [moveStep(input, readings)],
@@ -107,7 +107,7 @@ function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestN
 }
 
 function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
-  const guest = present(readings)
+  const guest = requireGuest(readings)
   const lies = async (pve: PveReader) => parseDisk(disk, (await pve.guest.config(guest)).values[disk] ?? '').storage
   return {
     id: 'move',
@@ -118,7 +118,7 @@ function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
     isAlreadyDone: async (pve) => (await lies(pve)) === storage,
     guard: async (pve) => ((await pve.guest.config(guest)).digest === readings.digest ? null : say('config.changed')),
     capture: lies,
-    stopTask: (upid) => endAct(guest.node, upid),
+    stopTask: (upid) => stopTaskAct(guest.node, upid),
     isUnchanged: async (pve) => (await lies(pve)) === readings.from,
     explainFailure: ({ words }) =>
       /No space left|out of space|insufficient free space/i.test(words) ? say('storage.ran-full', { storage }) : null,

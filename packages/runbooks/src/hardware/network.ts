@@ -1,4 +1,4 @@
-import { isOn, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
 import {
@@ -10,15 +10,21 @@ import {
   text,
   toggle,
 } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { refinementError } from '../form/form.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
 import { noChange } from '../guest/config/config-change.ts'
-import { freeCard, isWindows } from '../guest/config/slots.ts'
-import { titleParams } from '../guest/shared/read-guest.ts'
+import { freeNetworkSlot, isWindows } from '../guest/config/slots.ts'
+import { guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { textOf, withProperties } from '../settings/lines.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { addressParts, addressShape, cardIn, hasItsAddresses } from './card-addresses.ts'
+import { numberAsOption, withProperties } from '../settings/lines.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { cardAddressOptions, cardAddressShape, formCardSettings, hasRequiredAddresses } from './card-addresses.ts'
 
 const Input = z
   .object({
@@ -26,14 +32,14 @@ const Input = z
     nic: nicField({ none: 'hardware.new-nic' }).optional(),
     bridge: bridgeField({
       node: ({ guest }) => guest?.node ?? null,
-      suggest: (about) => cardIn(about)?.bridge ?? null,
+      suggest: (about) => formCardSettings(about)?.bridge ?? null,
     }),
     vlan: number({
       min: 1,
       max: 4094,
       label: 'hardware.vlan',
       help: 'hardware.vlan-why',
-      suggest: (about) => cardIn(about)?.options['tag'] ?? '',
+      suggest: (about) => formCardSettings(about)?.options['tag'] ?? '',
     }).optional(),
     model: choice(
       [
@@ -44,7 +50,7 @@ const Input = z
       {
         label: 'hardware.model',
         rare: true,
-        shown: (about) => about.guest?.kind !== 'lxc' && cardIn(about) === null,
+        shown: (about) => about.guest?.kind !== 'lxc' && formCardSettings(about) === null,
         suggest: ({ config }) => (isWindows(config?.['ostype'] ?? '') ? 'e1000' : 'virtio'),
       },
     ).default('virtio'),
@@ -53,16 +59,16 @@ const Input = z
       help: 'hardware.firewall-why',
       // A card without this option has no firewall; a new card gets one.
       suggest: (about) => {
-        const card = cardIn(about)
-        return card === null || isOn(card.options['firewall'])
+        const card = formCardSettings(about)
+        return card === null || isPveTrue(card.options['firewall'])
       },
     }).optional(),
     connected: toggle({
       label: 'hardware.connected',
-      shown: (about) => cardIn(about) !== null,
-      suggest: (about) => !isOn(cardIn(about)?.options['link_down']),
+      shown: (about) => formCardSettings(about) !== null,
+      suggest: (about) => !isPveTrue(formCardSettings(about)?.options['link_down']),
     }).optional(),
-    ...addressShape,
+    ...cardAddressShape,
     /** The rate limit; null for none. */
     rate: text({
       form: /^\d{1,6}(\.\d{1,3})?$/,
@@ -71,7 +77,7 @@ const Input = z
       help: 'setting.rate-why',
       rare: true,
       clears: true,
-      suggest: (about) => cardIn(about)?.options['rate'] ?? '',
+      suggest: (about) => formCardSettings(about)?.options['rate'] ?? '',
     })
       .nullable()
       .optional(),
@@ -88,15 +94,15 @@ const Input = z
           : null,
       rare: true,
       clears: true,
-      suggest: (about) => cardIn(about)?.options['mtu'] ?? '',
+      suggest: (about) => formCardSettings(about)?.options['mtu'] ?? '',
     })
       .nullable()
       .optional(),
   })
-  .refine(hasItsAddresses, wrong(say('rule.cidr')))
+  .refine(hasRequiredAddresses, refinementError(say('rule.cidr')))
 type Wanted = z.infer<typeof Input>
 type Readings = ConfigReadings & { key: string | null }
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Adds a network card, or changes the bridge, VLAN or state of an existing one, whose MAC address is kept. */
 export const guestNetwork = defineRunbook<Wanted, Readings>({
@@ -107,21 +113,21 @@ export const guestNetwork = defineRunbook<Wanted, Readings>({
   form: { title: 'hardware.network' },
   async read(input, pve) {
     let key: string | null = null
-    const readings = await readChange(
+    const readings = await readConfigChange(
       input.vmid,
       (_, guest, taken, next) => {
-        key = input.nic ?? freeCard(taken) ?? null
+        key = input.nic ?? freeNetworkSlot(taken) ?? null
         return key === null ? noChange : { ...noChange, set: { [key]: lineFor(input, key, next, guest.kind) } }
       },
       pve,
     )
     return { ...readings, key }
   },
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, nic }, { guest }) =>
     nic === undefined
-      ? say('hardware.network-add-title', titleParams(vmid, guest))
-      : say('hardware.network-title', { ...titleParams(vmid, guest), nic }),
+      ? say('hardware.network-add-title', guestTitleParams(vmid, guest))
+      : say('hardware.network-title', { ...guestTitleParams(vmid, guest), nic }),
   checks: (input, readings) => [
     ...book.checks(input, readings),
     ...(readings.guest && readings.key === null ? [block('slot', say('hardware.no-card'))] : []),
@@ -146,18 +152,18 @@ function lineFor(
     ...((firewall !== undefined || before === undefined) && { firewall: firewall === false ? null : '1' }),
     ...(connected !== undefined && { link_down: connected ? null : '1' }),
     rate,
-    mtu: textOf(mtu),
+    mtu: numberAsOption(mtu),
   }
   const line = before ?? fresh
   return withProperties(line, {
     ...options,
-    ...(kind === 'lxc' && addressParts(addresses, parseProperty(line).options)),
+    ...(kind === 'lxc' && cardAddressOptions(addresses, parseProperty(line).options)),
   })
 }
 
 const RemoveInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), nic: nicField() })
 type Removing = z.infer<typeof RemoveInput>
-const removeBook = configBook<Removing>()
+const removeBook = configRunbookBase<Removing>()
 
 export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
@@ -165,8 +171,8 @@ export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
   permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
   input: RemoveInput,
   form: { title: 'hardware.network-remove' },
-  read: ({ vmid, nic }, pve) => readChange(vmid, () => ({ ...noChange, remove: [nic] }), pve),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, nic }, { guest }) => say('hardware.network-remove-title', { ...titleParams(vmid, guest), nic }),
+  read: ({ vmid, nic }, pve) => readConfigChange(vmid, () => ({ ...noChange, remove: [nic] }), pve),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, nic }, { guest }) => say('hardware.network-remove-title', { ...guestTitleParams(vmid, guest), nic }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('hardware.network-gone') }),
 })

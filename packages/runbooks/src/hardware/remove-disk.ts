@@ -1,23 +1,36 @@
-import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
+import { bootDevices, isPveTrue, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
-import { noChange, writeLines } from '../guest/config/config-change.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
+import { noChange, writeConfigAct } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../guest/config/drive-line.ts'
-import { busOf, freeSlots, usualOptions } from '../guest/config/slots.ts'
-import { exists, quorum, unlocked, unprotected } from '../guest/shared/checks.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { bootBusOf, freeSlots, defaultDiskOptions } from '../guest/config/slots.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks, unprotectedChecks } from '../guest/shared/checks.ts'
+import {
+  displayName,
+  requireGuest,
+  readGuest,
+  guestTitleParams,
+  Vmid,
+  type GuestReadings,
+} from '../guest/shared/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 
 const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
 type Detaching = z.infer<typeof DetachInput>
 type DetachReadings = ConfigReadings & { boots: boolean; isProtected: boolean }
-const detachBook = configBook<Detaching>()
+const detachBook = configRunbookBase<Detaching>()
 
 /** Detaches a disk, which stays on its storage with its data and is listed as unused. */
 export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
@@ -29,22 +42,22 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
   async read({ vmid, disk }, pve) {
     let boots = false
     let isProtected = false
-    const readings = await readChange(
+    const readings = await readConfigChange(
       vmid,
       (config) => {
         boots = disk === 'rootfs' || bootDevices(config)[0] === disk
-        isProtected = isOn(config['protection'])
+        isProtected = isPveTrue(config['protection'])
         return { ...noChange, remove: [disk] }
       },
       pve,
     )
     return { ...readings, boots, isProtected }
   },
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...titleParams(vmid, guest), disk }),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...guestTitleParams(vmid, guest), disk }),
   checks: (input, readings) => [
     ...detachBook.checks(input, readings),
-    ...unprotected(readings.isProtected),
+    ...unprotectedChecks(readings.isProtected),
     ...(input.disk === 'rootfs' ? [block('root', say('hardware.root'))] : []),
     ...(readings.boots && input.disk !== 'rootfs' ? [warn('boots', say('hardware.boots'))] : []),
   ],
@@ -61,7 +74,7 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
 
 const AttachInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
 type Attaching = z.infer<typeof AttachInput>
-const attachBook = configBook<Attaching>()
+const attachBook = configRunbookBase<Attaching>()
 
 /** Attaches an unused disk of the same VM again. */
 export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
@@ -70,19 +83,19 @@ export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
   permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: AttachInput,
   read: ({ vmid, disk }, pve) =>
-    readChange(
+    readConfigChange(
       vmid,
       (config, { kind }, taken) => {
         const { volume } = parseDisk(disk, config[disk] ?? '')
-        const [slot] = kind === 'qemu' ? freeSlots(taken, busOf(config)) : []
+        const [slot] = kind === 'qemu' ? freeSlots(taken, bootBusOf(config)) : []
         return volume === '' || slot === undefined
           ? noChange
-          : { ...noChange, set: { [slot]: `${volume}${usualOptions(slot, config['scsihw'] ?? 'lsi')}` } }
+          : { ...noChange, set: { [slot]: `${volume}${defaultDiskOptions(slot, config['scsihw'] ?? 'lsi')}` } }
       },
       pve,
     ),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...titleParams(vmid, guest), disk }),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...guestTitleParams(vmid, guest), disk }),
   checks: ({ disk, ...input }, readings) => [
     ...attachBook.checks({ disk, ...input }, readings),
     ...(readings.guest && Object.keys(readings.wanted).length === 0
@@ -114,16 +127,16 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
       ...readings,
       digest,
       volume,
-      usedBy: volume === '' ? [] : await snapshotsWith(readings.guest, volume, pve),
-      isProtected: isOn(values['protection']),
+      usedBy: volume === '' ? [] : await snapshotsContainingVolume(readings.guest, volume, pve),
+      isProtected: isPveTrue(values['protection']),
     }
   },
-  title: ({ vmid }, { guest, volume }) => say('hardware.delete-title', { ...titleParams(vmid, guest), volume }),
+  title: ({ vmid }, { guest, volume }) => say('hardware.delete-title', { ...guestTitleParams(vmid, guest), volume }),
   checks: ({ disk }, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
-    ...unprotected(readings.isProtected),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...unprotectedChecks(readings.isProtected),
     readings.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
     ...(readings.usedBy.length > 0
       ? [block('snapshots', say('hardware.in-snapshots', { names: readings.usedBy.join(', ') }))]
@@ -141,14 +154,14 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
 })
 
 function deleteStep(disk: string, readings: DeleteReadings): Step {
-  const guest = present(readings)
+  const guest = requireGuest(readings)
   const { volume, digest } = readings
   const isThere = async (pve: PveReader) =>
     Object.entries((await pve.guest.config(guest)).values).some(([key, line]) => parseDisk(key, line).volume === volume)
   return {
     id: 'delete',
     title: say('hardware.delete-step', { volume }),
-    act: writeLines(guest, { [disk]: null }, digest),
+    act: writeConfigAct(guest, { [disk]: null }, digest),
     effects: [{ kind: 'deletes-disks', guest, by: 'unused', keys: [disk] }],
     isAlreadyDone: async (pve) => !(await isThere(pve)),
     guard: async (pve) => ((await pve.guest.config(guest)).digest === digest ? null : say('config.changed')),
@@ -158,7 +171,11 @@ function deleteStep(disk: string, readings: DeleteReadings): Step {
 }
 
 /** Snapshots whose configuration contains a volume. */
-export async function snapshotsWith(guest: GuestLocation, volume: string, pve: PveReader): Promise<string[]> {
+export async function snapshotsContainingVolume(
+  guest: GuestLocation,
+  volume: string,
+  pve: PveReader,
+): Promise<string[]> {
   const names = (await pve.guest.snapshots(guest)).map(({ name }) => name).filter((name) => name !== 'current')
   const configs = await Promise.all(names.map((name) => pve.guest.snapshotConfig(guest, name)))
   return names.filter((_, at) =>

@@ -1,19 +1,19 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { ownValue, readNetworkChanges, type Interface, type InterfaceChange } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { getOwnProperty, parseNetworkDiff, type NodeInterface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { call } from '../template/calls.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
-import { someOf } from './change.ts'
+import { abbreviateNames } from './change.ts'
 import {
   findInterface,
   networkPermission,
-  onlineCheck,
+  nodeOnlineCheck,
   readNetwork,
   connectionInterfaces,
   type NetworkReadings,
@@ -22,23 +22,23 @@ import { revertCommands } from './revert-commands.ts'
 import {
   rollbackAfterSec,
   armRollbackStep,
-  keepStep,
-  protectedBy,
-  readTimer,
-  returnedSec,
-  type Timer,
+  keepNetworkStep,
+  rollbackTimerMembers,
+  readRollbackTimer,
+  rollbackDoneSec,
+  type RollbackTimer,
 } from './rollback.ts'
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
 type Readings = NetworkReadings & {
   self: boolean
-  timer: Timer
+  timer: RollbackTimer
   /** The cluster has HA resources and other nodes. */
   hasHa: boolean | null
 }
 
-const changesOf = ({ changes }: NetworkReadings): InterfaceChange[] => readNetworkChanges(changes ?? '')
+const changesOf = ({ changes }: NetworkReadings): InterfaceChange[] => parseNetworkDiff(changes ?? '')
 
 const changesExisting = (readings: NetworkReadings) => changesOf(readings).some(({ kind }) => kind !== 'new')
 
@@ -64,13 +64,17 @@ async function isApplied(node: string, readings: NetworkReadings, pve: PveReader
   return now.changes === null && names.every((name) => settingsOf(name, now) === settingsOf(name, readings))
 }
 
-const changedIn = (network: NetworkNow, readings: NetworkReadings): Interface[] =>
+const changedIn = (network: NetworkNow, readings: NetworkReadings): NodeInterface[] =>
   changesOf(readings).flatMap(({ name }) => findInterface(name ?? '', network) ?? [])
 
-const startsByItself = ({ settings }: Interface): boolean => settings['autostart'] === '1'
+const startsByItself = ({ settings }: NodeInterface): boolean => settings['autostart'] === '1'
 
 /** PVE shows the settings of its file, whether or not the interface has come up with them. */
-async function checkActive(node: string, readings: NetworkReadings, pve: PveReader): Promise<Said | null> {
+async function checkActive(
+  node: string,
+  readings: NetworkReadings,
+  pve: PveReader,
+): Promise<TranslatableMessage | null> {
   const down = changedIn(await pve.node.network(node), readings).filter((one) => startsByItself(one) && !one.active)
   return down.length === 0 ? null : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
 }
@@ -113,18 +117,18 @@ export const networkApply = defineRunbook<Input, Readings>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
     const network = await readNetwork(node, pve)
-    const timer = network.online && network.changes !== null ? await readTimer(node, pve) : null
+    const timer = network.online && network.changes !== null ? await readRollbackTimer(node, pve) : null
     const side = network.online && changesExisting(network) ? await pve.node.side(node) : null
     const hasHa = side !== null && side.ha.length > 0 && side.members.length > 1
     return { ...network, self: pve.self.node === node, timer, hasHa }
   },
-  stored: withDefaults(2, { timer: null, hasHa: null }),
+  stored: upgradeWithDefaults(2, { timer: null, hasHa: null }),
   title: ({ node }) => say('network.apply-title', { node }),
   checks({ node }, readings) {
-    if (!readings.online) return [onlineCheck(node, readings)]
+    if (!readings.online) return [nodeOnlineCheck(node, readings)]
     if (readings.changes === null) return [block('changes', say('network.nothing', { node }))]
     return [
-      onlineCheck(node, readings),
+      nodeOnlineCheck(node, readings),
       ...timerChecks(node, readings),
       ...riskChecks(node, readings),
       ...autostartChecks(readings),
@@ -134,7 +138,7 @@ export const networkApply = defineRunbook<Input, Readings>({
     const digest = formerOf(readings)
     if (digest === null) return [applyStep(node, readings)]
     const held = { node, digest, isApplied: (pve: PveReader) => isApplied(node, readings, pve) }
-    const { guard, ...rest } = protectedBy(held)
+    const { guard, ...rest } = rollbackTimerMembers(held)
     const step = applyStep(node, readings)
     return [
       armRollbackStep(held),
@@ -142,9 +146,9 @@ export const networkApply = defineRunbook<Input, Readings>({
         ...step,
         ...rest,
         guard: async (pve) => (await step.guard?.(pve)) ?? guard(pve),
-        waitSec: returnedSec,
+        waitSec: rollbackDoneSec,
       },
-      keepStep(held),
+      keepNetworkStep(held),
     ]
   },
   impact: (_, readings) => ({
@@ -169,7 +173,7 @@ function timerChecks(node: string, { timer }: Readings): RunCheck[] {
 function riskChecks(node: string, readings: Readings): RunCheck[] {
   const cut = cutAt(readings)
   const isHeld = formerOf(readings) !== null
-  const guests = changesOf(readings).flatMap(({ name }) => ownValue(readings.guests, name ?? '') ?? [])
+  const guests = changesOf(readings).flatMap(({ name }) => getOwnProperty(readings.guests, name ?? '') ?? [])
   return [
     ...(cut.length > 0
       ? [
@@ -189,7 +193,7 @@ function riskChecks(node: string, readings: Readings): RunCheck[] {
     // Not only nodes with HA guests have an armed watchdog: so has the HA manager, which may be any node.
     ...(readings.hasHa ? [warn('watchdog', say('network.apply-ha', { node }))] : []),
     ...(guests.length > 0
-      ? [warn('guests', say('network.apply-guests', { count: guests.length, names: someOf(guests) }))]
+      ? [warn('guests', say('network.apply-guests', { count: guests.length, names: abbreviateNames(guests) }))]
       : []),
   ]
 }
@@ -198,7 +202,7 @@ function applyStep(node: string, readings: Readings): Step {
   return {
     id: 'apply',
     title: say('network.apply-step'),
-    act: call('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
+    act: pveshAct('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
     change: shown(readings),
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
     provenByTask: true,
@@ -229,13 +233,13 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   title: ({ node }) => say('network.discard-title', { node }),
   checks({ node }, readings) {
     const isEmpty = readings.online && readings.changes === null
-    return [onlineCheck(node, readings), ...(isEmpty ? [block('changes', say('network.nothing', { node }))] : [])]
+    return [nodeOnlineCheck(node, readings), ...(isEmpty ? [block('changes', say('network.nothing', { node }))] : [])]
   },
   steps: ({ node }, readings) => [
     {
       id: 'discard',
       title: say('network.discard-step'),
-      act: call('DELETE', path`/nodes/${node}/network`, { node }),
+      act: pveshAct('DELETE', path`/nodes/${node}/network`, { node }),
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
       isAlreadyDone: (pve) => nothingWaits(node, pve),
       verify: async (pve) => ((await nothingWaits(node, pve)) ? null : say('network.still-waits', { node })),

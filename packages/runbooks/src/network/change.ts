@@ -1,38 +1,38 @@
 import type { RunCheck } from '@steward/contracts'
-import { ownValue, usersOf } from '@steward/pve-format'
+import { getOwnProperty, dependentInterfaces } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../form/fields.ts'
+import { networkInterface, node as nodeField, ports as portsField, toggle, type FormContext } from '../form/fields.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
+import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
 import {
-  applyNext,
+  suggestNetworkApply,
   findInterface,
   networkPermission,
-  onlineCheck,
+  nodeOnlineCheck,
   readNetwork,
   removeInterface,
-  saveStep,
-  settingsChecks,
+  saveInterfaceStep,
+  interfaceSettingsChecks,
   connectionCheck,
   writeInterface,
   type NetworkReadings,
-  type Settings,
+  type InterfaceSettings,
 } from './readings.ts'
 
 /** The form has the interface's settings under their API names, together with its `type`. */
 const is =
   (...types: readonly string[]) =>
-  ({ config }: About) =>
+  ({ config }: FormContext) =>
     types.includes(config?.['type'] ?? '')
-const stands = (key: string) => ({ now: (config: Settings) => config[key] ?? '' })
+const stands = (key: string) => ({ now: (config: InterfaceSettings) => config[key] ?? '' })
 
 const Input = z.object({
   node: nodeField({ given: true }),
-  name: networkInterface({ node: nodeOf, given: true, label: 'network.name' }),
+  name: networkInterface({ node: chosenNode, given: true, label: 'network.name' }),
   ports: portsField({
-    node: nodeOf,
+    node: chosenNode,
     label: 'network.ports',
     help: 'network.ports-why',
     shown: is('bridge', 'bond'),
@@ -56,13 +56,16 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-export const isEditable = (type: string): boolean => ['bridge', 'bond', 'vlan', 'eth'].includes(type)
+export const isEditableInterfaceType = (type: string): boolean => ['bridge', 'bond', 'vlan', 'eth'].includes(type)
 
 /** The interface after the change; settings that are left out are kept. */
-function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted, readings: NetworkReadings): Settings {
+function wantedOf(
+  { node: _node, name, ports, mode, vlanAware, ...rest }: Wanted,
+  readings: NetworkReadings,
+): InterfaceSettings {
   const now = findInterface(name, readings)
   const getsAddress = (['cidr', 'cidr6'] as const).some((key) => rest[key] && now?.settings[key] === undefined)
-  return withSettings(now?.settings ?? {}, {
+  return mergeInterfaceSettings(now?.settings ?? {}, {
     // The installer's network cards have no `auto` line, without which their address is never set.
     ...(getsAddress && { autostart: '1' }),
     [now?.type === 'bond' ? 'slaves' : 'bridge_ports']: ports,
@@ -85,29 +88,31 @@ export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
     const { node, name } = input
     const now = findInterface(name, readings)
     const to = wantedOf(input, readings)
-    if (!readings.online) return [onlineCheck(node, readings)]
+    if (!readings.online) return [nodeOnlineCheck(node, readings)]
     if (now === null) return [block('name', say('network.missing', { name }))]
-    if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
+    if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
     return [
-      onlineCheck(node, readings),
+      nodeOnlineCheck(node, readings),
       // PVE would replace DHCP by "manual", and the address would be lost.
       ...(now.automatic && to['cidr'] === undefined ? [block('dhcp', say('network.dhcp', { name }))] : []),
       ...(now.automatic6 && to['cidr6'] === undefined ? [warn('auto6', say('network.automatic6', { name }))] : []),
-      ...settingsChecks({ name, type: now.type, to }, readings),
+      ...interfaceSettingsChecks({ name, type: now.type, to }, readings),
       ...connectionCheck(node, [name], readings),
     ]
   },
   steps(input, readings) {
     const { node, name } = input
     const now = findInterface(name, readings)
-    return now ? [saveStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, readings) })] : []
+    return now
+      ? [saveInterfaceStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, readings) })]
+      : []
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   permissions: [networkPermission],
-  next: ({ node }) => applyNext(node),
+  next: ({ node }) => suggestNetworkApply(node),
 })
 
-const RemoveInput = z.object({ node: nodeField(), name: networkInterface({ node: nodeOf }) })
+const RemoveInput = z.object({ node: nodeField(), name: networkInterface({ node: chosenNode }) })
 type Removing = z.infer<typeof RemoveInput>
 
 export const networkRemove = defineRunbook<Removing, NetworkReadings>({
@@ -117,41 +122,41 @@ export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node, name }) => say('network.remove-title', { node, name }),
   checks(input, readings) {
-    if (!readings.online) return [onlineCheck(input.node, readings)]
+    if (!readings.online) return [nodeOnlineCheck(input.node, readings)]
     return [
-      onlineCheck(input.node, readings),
-      ...removeChecks(input, readings),
+      nodeOnlineCheck(input.node, readings),
+      ...removeInterfaceChecks(input, readings),
       ...connectionCheck(input.node, [input.name], readings),
     ]
   },
-  steps: (input, readings) => [removeStep(input, readings)],
+  steps: (input, readings) => [removeInterfaceStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   permissions: [networkPermission],
-  next: ({ node }) => applyNext(node),
+  next: ({ node }) => suggestNetworkApply(node),
 })
 
-export function removeChecks({ name }: Removing, readings: NetworkReadings): RunCheck[] {
+export function removeInterfaceChecks({ name }: Removing, readings: NetworkReadings): RunCheck[] {
   const now = findInterface(name, readings)
   if (now === null) return [block('name', say('network.missing', { name }))]
-  if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
-  const users = usersOf(name, readings.interfaces).map((one) => one.name)
-  const guests = ownValue(readings.guests, name) ?? []
+  if (!isEditableInterfaceType(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
+  const users = dependentInterfaces(name, readings.interfaces).map((one) => one.name)
+  const guests = getOwnProperty(readings.guests, name) ?? []
   return [
     ...(users.length > 0 ? [block('users', say('network.in-use', { name, users: users.join(', ') }))] : []),
     ...(now.type === 'bridge'
       ? [
           guests.length > 0
-            ? warn('guests', say('network.guests', { name, count: guests.length, names: someOf(guests) }))
+            ? warn('guests', say('network.guests', { name, count: guests.length, names: abbreviateNames(guests) }))
             : ok('guests', say('network.no-guests', { name })),
         ]
       : []),
   ]
 }
 
-export const someOf = (names: readonly string[]): string =>
+export const abbreviateNames = (names: readonly string[]): string =>
   names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
 
-export function removeStep({ node, name }: Removing, readings: NetworkReadings): Step {
+export function removeInterfaceStep({ node, name }: Removing, readings: NetworkReadings): Step {
   const now = findInterface(name, readings)
   const back = { node, name, type: now?.type ?? 'eth', from: null, to: now?.settings ?? {} }
   return {

@@ -1,28 +1,28 @@
 import * as z from 'zod'
 import { block, defineRunbook, type Runbook } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../form/fields.ts'
-import { say, type RunKey } from '../say.ts'
-import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
+import { say, type RunMessageKey } from '../say.ts'
+import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, chosenNode, mergeInterfaceSettings } from './inputs.ts'
 import {
-  applyNext,
+  suggestNetworkApply,
   findInterface,
   networkPermission,
-  onlineCheck,
+  nodeOnlineCheck,
   readNetwork,
-  saveStep,
-  settingsChecks,
+  saveInterfaceStep,
+  interfaceSettingsChecks,
   type NetworkReadings,
-  type Settings,
+  type InterfaceSettings,
 } from './readings.ts'
 
 /** The name of a new interface, and its settings. */
-type NewInterface = { name: string; type: string; to: Settings }
+type NewInterface = { name: string; type: string; to: InterfaceSettings }
 
 /** Creates an interface of one type. Like all network changes in PVE, it stays pending until it is applied. */
 function creating<Input extends { node: string }>(given: {
   id: string
   input: z.ZodType<Input>
-  form: RunKey
+  form: RunMessageKey
   make: (input: Input) => NewInterface
 }): Runbook {
   const { id, input: schema, form, make } = given
@@ -35,20 +35,20 @@ function creating<Input extends { node: string }>(given: {
     title: (input) => say('network.create-title', { node: input.node, name: make(input).name }),
     checks(input, readings) {
       const made = make(input)
-      const online = onlineCheck(input.node, readings)
+      const online = nodeOnlineCheck(input.node, readings)
       if (!readings.online) return [online]
       const taken = findInterface(made.name, readings) !== null
       return [
         online,
         ...(taken ? [block('name', say('network.taken', { name: made.name }))] : []),
         ...(made.name.length > 15 ? [block('name', say('network.too-long', { name: made.name }))] : []),
-        ...settingsChecks(made, readings),
+        ...interfaceSettingsChecks(made, readings),
       ]
     },
-    steps: (input) => [saveStep({ ...make(input), node: input.node, from: null })],
+    steps: (input) => [saveInterfaceStep({ ...make(input), node: input.node, from: null })],
     impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
     permissions: [networkPermission],
-    next: ({ node }) => applyNext(node),
+    next: ({ node }) => suggestNetworkApply(node),
   })
 }
 
@@ -73,7 +73,7 @@ export const networkBridge = creating({
       rule: say('network.name-rule'),
       suggest: () => 'vmbr1',
     }),
-    ports: portsField({ node: nodeOf, label: 'network.ports', help: 'network.ports-why' }).default([]),
+    ports: portsField({ node: chosenNode, label: 'network.ports', help: 'network.ports-why' }).default([]),
     vlanAware: toggle({ label: 'network.vlan-aware', help: 'network.vlan-aware-why' }).default(false),
     ...addresses,
     ...others,
@@ -81,7 +81,7 @@ export const networkBridge = creating({
   make: ({ node: _node, name, ports, vlanAware, ...rest }) => ({
     name,
     type: 'bridge',
-    to: withSettings({ autostart: '1' }, { bridge_ports: ports, bridge_vlan_aware: vlanAware, ...rest }),
+    to: mergeInterfaceSettings({ autostart: '1' }, { bridge_ports: ports, bridge_vlan_aware: vlanAware, ...rest }),
   }),
 })
 
@@ -98,7 +98,7 @@ export const networkBond = creating({
       rule: say('network.bond-rule'),
       suggest: () => 'bond0',
     }),
-    ports: portsField({ node: nodeOf, label: 'network.slaves', help: 'network.slaves-why' }),
+    ports: portsField({ node: chosenNode, label: 'network.slaves', help: 'network.slaves-why' }),
     mode: bondMode(),
     ...addresses,
     ...others,
@@ -106,7 +106,7 @@ export const networkBond = creating({
   make: ({ node: _node, name, ports, mode, ...rest }) => ({
     name,
     type: 'bond',
-    to: withSettings({ autostart: '1' }, { slaves: ports, bond_mode: mode, ...rest }),
+    to: mergeInterfaceSettings({ autostart: '1' }, { slaves: ports, bond_mode: mode, ...rest }),
   }),
 })
 
@@ -115,7 +115,7 @@ export const networkVlan = creating({
   form: 'network.vlan-form',
   input: z.object({
     node: nodeField({ given: true }),
-    device: networkInterface({ node: nodeOf, label: 'network.device', help: 'network.device-why' }),
+    device: networkInterface({ node: chosenNode, label: 'network.device', help: 'network.device-why' }),
     tag: number({ min: 1, max: 4094, label: 'hardware.vlan' }),
     ...addresses,
     ...others,
@@ -127,7 +127,7 @@ export const networkVlan = creating({
     return {
       name: short ? `vlan${tag}` : name,
       type: 'vlan',
-      to: withSettings({ autostart: '1', 'vlan-raw-device': device }, rest),
+      to: mergeInterfaceSettings({ autostart: '1', 'vlan-raw-device': device }, rest),
     }
   },
 })

@@ -1,12 +1,12 @@
 import { parseCidr, parseIpv4 } from '@steward/pve-format'
 import * as z from 'zod'
-import { choice, number, text, type About } from '../form/fields.ts'
-import { chosen } from '../form/suggest.ts'
+import { choice, number, text, type FormContext } from '../form/fields.ts'
+import { fieldValueOf } from '../form/suggest.ts'
 import { say } from '../say.ts'
-import type { Settings } from './readings.ts'
+import type { InterfaceSettings } from './readings.ts'
 
 type Ask = NonNullable<Parameters<typeof text>[0]>
-export const nodeOf = (about: About): string | null => chosen(about, 'node') || null
+export const chosenNode = (about: FormContext): string | null => fieldValueOf(about, 'node') || null
 
 const isIpv6 = (given: string) => z.ipv6().safeParse(given).success
 
@@ -45,13 +45,15 @@ export const bondMode = (asking: Parameters<typeof choice>[1] = {}) =>
     { label: 'network.mode', ...asking },
   )
 
-export type Given = Readonly<Record<string, string | number | boolean | readonly string[] | null | undefined>>
+export type InterfaceFormValues = Readonly<
+  Record<string, string | number | boolean | readonly string[] | null | undefined>
+>
 
 /**
  * Settings in PVE's format: `undefined` keeps one; null, an empty text or "off" removes it. Options that are off must
  * not be sent: PVE writes `bridge-vlan-aware yes` for a 0.
  */
-export function withSettings(before: Settings, given: Given): Settings {
+export function mergeInterfaceSettings(before: InterfaceSettings, given: InterfaceFormValues): InterfaceSettings {
   const next = Object.entries(given).flatMap(([key, value]): [string, string | null][] => {
     if (value === undefined) return []
     if (typeof value === 'boolean') return [[key, value ? '1' : null]]

@@ -1,6 +1,6 @@
-import { readInterface, type NetworkInterface } from '@steward/pve-format'
+import { parseNodeInterface, type NetworkInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { knownTo } from '../engine/record.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import type { NetworkNow } from '../pve-reader.ts'
 import { linesOfNetwork, networkRevert } from '../revert/network.ts'
 import { networkApply } from './apply.ts'
@@ -24,7 +24,7 @@ const usual: NetworkInterface[] = [
   },
 ]
 const network = (more: Partial<NetworkNow> = {}, rows = usual) => ({
-  interfaces: rows.map(readInterface),
+  interfaces: rows.map(parseNodeInterface),
   changes: null,
   address: '192.0.2.11',
   guests: {},
@@ -50,7 +50,7 @@ test('an interface keeps its address when it is edited, which PVE would drop', (
   const [step] = networkEdit.steps(
     { node, name: 'vmbr0', ports: ['enp2s0', 'enp3s0'] },
     network(),
-    knownTo({ steps: [] }),
+    outputLookupFor({ steps: [] }),
   )
   expect(step?.act).toMatchObject({
     method: 'PUT',
@@ -130,7 +130,7 @@ test('an automatic address is neither reverted to none nor lost without a warnin
   const judge = (lines: Record<string, string | null>, rows = usual) =>
     against(networkRevert.checks({ node, lines, replaced: {} }, network({}, rows)))
   const bridge = { iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }
-  const marked = linesOfNetwork([readInterface({ ...bridge, method: 'dhcp' })])
+  const marked = linesOfNetwork([parseNodeInterface({ ...bridge, method: 'dhcp' })])
   expect(judge({ ...marked, 'vmbr0.cidr': null, 'vmbr0.gateway': null })).toContain('block dhcp-vmbr0')
   const comment = { 'vmbr0.comments': 'house' }
   expect(judge(comment, [...usual.slice(0, 3), { ...bridge, method: 'dhcp' }])).toContain('block dhcp-vmbr0')

@@ -1,16 +1,22 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { hasAddress, isWireless, usersOf, withUnder, type Interface } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import {
+  hasAddress,
+  isWireless,
+  dependentInterfaces,
+  interfaceWithDependencies,
+  type NodeInterface,
+} from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
 import { block, ok, warn, type RequiredPrivilege, type NextRun } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
 
 export type NetworkReadings = NetworkNow & { online: boolean }
-export type Settings = Readonly<Record<string, string>>
+export type InterfaceSettings = Readonly<Record<string, string>>
 
 export async function readNetwork(node: string, pve: PveReader): Promise<NetworkReadings> {
   const online = (await pve.cluster.nodes()).some((one) => one.name === node && one.online)
@@ -19,17 +25,17 @@ export async function readNetwork(node: string, pve: PveReader): Promise<Network
     : { online, interfaces: [], changes: null, address: null, guests: {} }
 }
 
-export const findInterface = (name: string, { interfaces }: Pick<NetworkNow, 'interfaces'>): Interface | null =>
+export const findInterface = (name: string, { interfaces }: Pick<NetworkNow, 'interfaces'>): NodeInterface | null =>
   interfaces.find((one) => one.name === name) ?? null
 
-export const onlineCheck = (node: string, { online }: NetworkReadings): RunCheck =>
+export const nodeOnlineCheck = (node: string, { online }: NetworkReadings): RunCheck =>
   online ? ok('node', say('node-power.online', { node })) : block('node', say('node-power.away', { node }))
 
 /** Interfaces that the connection to the node depends on: the one with its address, and all below it. */
 export function connectionInterfaces({ interfaces, address }: NetworkNow): string[] {
   const holder = interfaces.find((one) => address !== null && hasAddress(one, address))
   const found = holder ?? interfaces.find(({ settings }) => settings['gateway'] !== undefined)
-  return found ? withUnder(found.name, interfaces) : []
+  return found ? interfaceWithDependencies(found.name, interfaces) : []
 }
 
 /**
@@ -49,28 +55,28 @@ export const networkPermission: RequiredPrivilege<{ node: string }> = {
   beforeReading: true,
 }
 
-export const applyNext = (node: string): NextRun[] => [
+export const suggestNetworkApply = (node: string): NextRun[] => [
   { runbook: 'network-apply', input: { node }, title: say('network.apply-title', { node }) },
 ]
 
 const addressKeys = ['cidr', 'gateway', 'cidr6', 'gateway6']
 
-export type Write = {
+export type InterfaceWrite = {
   node: string
   name: string
   type: string
-  /** null: the interface is new. */ from: Settings | null
-  to: Settings
+  /** null: the interface is new. */ from: InterfaceSettings | null
+  to: InterfaceSettings
 }
 
 /**
  * The call that sets an interface. PVE removes the address of an interface if the call names none, and keeps every
  * other option unless it is listed for deletion (pve-manager: PVE/API2/Network.pm, update_network).
  */
-export function writeInterface({ node, name, type, from, to }: Write): PveAct {
+export function writeInterface({ node, name, type, from, to }: InterfaceWrite): PveAct {
   const set = Object.entries(to).filter(([key, value]) => addressKeys.includes(key) || from?.[key] !== value)
   const gone = Object.keys(from ?? {}).filter((key) => to[key] === undefined)
-  return call(from ? 'PUT' : 'POST', from ? path`/nodes/${node}/network/${name}` : path`/nodes/${node}/network`, {
+  return pveshAct(from ? 'PUT' : 'POST', from ? path`/nodes/${node}/network/${name}` : path`/nodes/${node}/network`, {
     node,
     parameters: {
       ...(from === null && { iface: name }),
@@ -82,18 +88,18 @@ export function writeInterface({ node, name, type, from, to }: Write): PveAct {
 }
 
 export const removeInterface = (node: string, name: string): PveAct =>
-  call('DELETE', path`/nodes/${node}/network/${name}`, { node })
+  pveshAct('DELETE', path`/nodes/${node}/network/${name}`, { node })
 
 /** PVE sorts lists of ports. */
 const sameText = (a: string | undefined, b: string | undefined) =>
   a === b || (a !== undefined && b !== undefined && a.split(' ').toSorted().join() === b.split(' ').toSorted().join())
 
 /** Ignores options that PVE adds by itself. */
-const standsAs = (now: Interface | null, { from, to }: Pick<Write, 'from' | 'to'>): boolean =>
+const standsAs = (now: NodeInterface | null, { from, to }: Pick<InterfaceWrite, 'from' | 'to'>): boolean =>
   now !== null && [...Object.keys(to), ...Object.keys(from ?? {})].every((key) => sameText(now.settings[key], to[key]))
 
 /** The step that saves an interface as a pending change. */
-export function saveStep(write: Write): Step {
+export function saveInterfaceStep(write: InterfaceWrite): Step {
   const { node, name, from, to } = write
   const now = async (pve: PveReader) => findInterface(name, await pve.node.network(node))
   const keys = [...new Set([...Object.keys(from ?? {}), ...Object.keys(to)])]
@@ -131,9 +137,13 @@ export function saveStep(write: Write): Step {
 }
 
 /** Why an interface cannot be a port of a bridge or a bond; null if it can. */
-export function portTrouble(port: string, of: string, interfaces: readonly Interface[]): Said | null {
+export function whyNotAPort(
+  port: string,
+  of: string,
+  interfaces: readonly NodeInterface[],
+): TranslatableMessage | null {
   const found = interfaces.find((one) => one.name === port)
-  const user = usersOf(port, interfaces).find((one) => one.name !== of && one.ports.includes(port))
+  const user = dependentInterfaces(port, interfaces).find((one) => one.name !== of && one.ports.includes(port))
   if (isWireless(port)) return say('network.wireless', { port })
   if (user) return say('network.port-used', { port, name: user.name })
   if (!found && !port.includes('.')) return say('network.port-missing', { port })
@@ -142,8 +152,8 @@ export function portTrouble(port: string, of: string, interfaces: readonly Inter
 }
 
 /** Problems with the new settings of an interface; PVE also refuses them, except for the wireless card. */
-export function settingsChecks(
-  { name, type, to }: Pick<Write, 'name' | 'type' | 'to'>,
+export function interfaceSettingsChecks(
+  { name, type, to }: Pick<InterfaceWrite, 'name' | 'type' | 'to'>,
   readings: NetworkReadings,
 ): RunCheck[] {
   const { interfaces } = readings
@@ -151,10 +161,11 @@ export function settingsChecks(
   const twice = interfaces.find(
     (one) => one.name !== name && to['gateway'] !== undefined && one.settings['gateway'] !== undefined,
   )
-  const isBridged = to['cidr'] !== undefined && usersOf(name, interfaces).some((one) => one.ports.includes(name))
+  const isBridged =
+    to['cidr'] !== undefined && dependentInterfaces(name, interfaces).some((one) => one.ports.includes(name))
   return [
     ...ports.flatMap((port) => {
-      const says = portTrouble(port, name, interfaces)
+      const says = whyNotAPort(port, name, interfaces)
       return says === null ? [] : [block(`port-${port}`, says)]
     }),
     ...(type === 'bond' && ports.length === 0 ? [block('ports', say('network.no-slaves'))] : []),

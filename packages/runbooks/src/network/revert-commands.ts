@@ -1,8 +1,8 @@
-import { readNetworkChanges, type InterfaceChange } from '@steward/pve-format'
-import { complete } from '../acts.ts'
+import { parseNetworkDiff, type InterfaceChange } from '@steward/pve-format'
+import { requireResolvedText } from '../acts.ts'
 import type { NetworkNow } from '../pve-reader.ts'
-import { shellText, type Text } from '../text.ts'
-import { findInterface, removeInterface, writeInterface, type Settings } from './readings.ts'
+import { shellText, type ActText } from '../text.ts'
+import { findInterface, removeInterface, writeInterface, type InterfaceSettings } from './readings.ts'
 
 /** Options of /etc/network/interfaces and their API names. */
 const settingOf: Readonly<Record<string, string>> = {
@@ -45,14 +45,14 @@ function readLines(lines: readonly string[]): Lines {
   }
 }
 
-const typeOf = (name: string, settings: Settings, before: readonly string[]): string => {
+const typeOf = (name: string, settings: InterfaceSettings, before: readonly string[]): string => {
   if (before.some((line) => /^bridge[-_]ports/.test(line))) return 'bridge'
   if (settings['slaves'] !== undefined) return 'bond'
   return name.includes('.') || settings['vlan-raw-device'] !== undefined ? 'vlan' : 'eth'
 }
 
 type Step = {
-  command: Text
+  command: ActText
   /** It needs a port or a gateway that another interface has to release first. */ takes: boolean
 }
 
@@ -88,9 +88,9 @@ const takenBack = ({ settings }: Lines): string[] =>
  * no copy of the old file, so they are made from PVE's own diff; if that is not enough, the file has to be edited.
  */
 export function revertCommands(node: string, network: NetworkNow): string[] {
-  const steps = readNetworkChanges(network.changes ?? '').map((change) => stepBack(node, change, network))
+  const steps = parseNetworkDiff(network.changes ?? '').map((change) => stepBack(node, change, network))
   const known = steps.filter((step) => step !== null)
   if (known.length < steps.length) return ['nano /etc/network/interfaces', 'ifreload -a']
   const inOrder = known.toSorted((a, b) => Number(a.takes) - Number(b.takes))
-  return [...inOrder.map(({ command }) => complete(command)), `pvesh set /nodes/${node}/network`]
+  return [...inOrder.map(({ command }) => requireResolvedText(command)), `pvesh set /nodes/${node}/network`]
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { ShellCommand } from '../channel/commands.ts'
-import { knownTo } from '../engine/record.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { networkApply } from './apply.ts'
-import { keepStep } from './rollback.ts'
+import { keepNetworkStep } from './rollback.ts'
 
 const node = 'alder'
 const digest = 'a'.repeat(64)
@@ -32,7 +32,7 @@ async function planWith(prints: Prints) {
   const pve = readerWith(readerOf(prints))
   const readings = await networkApply.read({ node }, pve)
   const timer = networkApply.checks({ node }, readings).find(({ id }) => id === 'timer')
-  const steps = networkApply.steps({ node }, readings, knownTo({ steps: [] }))
+  const steps = networkApply.steps({ node }, readings, outputLookupFor({ steps: [] }))
   return { timer: timer && `${timer.level} ${timer.says.key}`, steps: steps.map(({ id }) => id) }
 }
 
@@ -58,7 +58,7 @@ test('without SSH access it is applied as before', async () => {
 })
 
 test('a change that the node has kept counts as kept, although another one is pending by now', async () => {
-  const step = keepStep({ node, digest, isApplied: async () => false })
+  const step = keepNetworkStep({ node, digest, isApplied: async () => false })
   const isKept = (state: string) => {
     const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
     return step.isAlreadyDone?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))

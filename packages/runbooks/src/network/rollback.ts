@@ -1,6 +1,6 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { ShellAct } from '../acts.ts'
-import { heldNetworkIn, type HeldNetwork } from '../channel/answers.ts'
+import { parseNetworkRollbackState, type NetworkRollbackState } from '../channel/answers.ts'
 import type { ShellCommand } from '../channel/commands.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -11,23 +11,23 @@ export const rollbackAfterSec = 90
 /** How many seconds must be left on the rollback timer for the change to be applied. */
 const enoughSec = 60
 /** After this many seconds, the node has restored its former settings if it can. */
-export const returnedSec = 240
+export const rollbackDoneSec = 240
 
 /**
  * Whether the node can roll the change back by itself, with the digest of its current file. `old`: its SSH script is of
  * an earlier release; null: Steward has no SSH access.
  */
-export type Timer = { digest: string; waits: boolean } | 'old' | null
+export type RollbackTimer = { digest: string; waits: boolean } | 'old' | null
 
-export async function readTimer(node: string, pve: PveReader): Promise<Timer> {
-  const held = await heldOn(node, pve)
+export async function readRollbackTimer(node: string, pve: PveReader): Promise<RollbackTimer> {
+  const held = await readNetworkRollbackState(node, pve)
   if (held) return { digest: held.file, waits: held.state === 'waiting' || held.state === 'returning' }
   return (await pve.node.printed({ name: 'interfaces-read' }, node)) === null ? null : 'old'
 }
 
-export async function heldOn(node: string, pve: PveReader): Promise<HeldNetwork | null> {
+export async function readNetworkRollbackState(node: string, pve: PveReader): Promise<NetworkRollbackState | null> {
   const printed = await pve.node.printed({ name: 'interfaces-held' }, node)
-  return printed === null ? null : heldNetworkIn(printed.output)
+  return printed === null ? null : parseNetworkRollbackState(printed.output)
 }
 
 type Held = {
@@ -43,14 +43,15 @@ const shell = (node: string, command: ShellCommand): ShellAct => ({ kind: 'shell
 /** Starts the timer on the node. If nothing was applied, it is ended again. */
 export function armRollbackStep({ node, digest }: Held): Step {
   const waits = async (pve: PveReader) => {
-    const held = await heldOn(node, pve)
+    const held = await readNetworkRollbackState(node, pve)
     return held?.state === 'waiting' && held.digest === digest
   }
   return {
     id: 'hold',
     title: say('network.hold-step', { node, seconds: rollbackAfterSec }),
     act: shell(node, { name: 'interfaces-hold', digest, seconds: rollbackAfterSec }),
-    guard: async (pve) => ((await heldOn(node, pve))?.file === digest ? null : say('network.file-changed', { node })),
+    guard: async (pve) =>
+      (await readNetworkRollbackState(node, pve))?.file === digest ? null : say('network.file-changed', { node }),
     verify: async (pve) => ((await waits(pve)) ? null : say('network.not-held', { node })),
     undo: {
       says: say('network.return-undo', { node }),
@@ -63,15 +64,17 @@ export function armRollbackStep({ node, digest }: Held): Step {
 }
 
 /** The members that the step which applies a network change needs to rely on the rollback timer. */
-export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { guard: NonNullable<Step['guard']> } {
+export function rollbackTimerMembers(
+  held: Held,
+): Pick<Step, 'abortReason' | 'undo'> & { guard: NonNullable<Step['guard']> } {
   const { node, digest } = held
   return {
     guard: async (pve) => {
-      const now = await heldOn(node, pve)
+      const now = await readNetworkRollbackState(node, pve)
       const isEnough = now?.state === 'waiting' && now.digest === digest && now.leftSec >= enoughSec
       return isEnough ? null : say('network.hold-over', { node })
     },
-    abortReason: async (pve) => hasReturned(node, await heldOn(node, pve)),
+    abortReason: async (pve) => hasReturned(node, await readNetworkRollbackState(node, pve)),
     undo: {
       says: say('network.return-undo', { node }),
       act: () => shell(node, { name: 'interfaces-return', digest }),
@@ -85,17 +88,17 @@ export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { 
 /** Whether the node has rolled back: PVE responds on it again, and its file is the former one. */
 async function isBack({ node, digest, isApplied }: Held, pve: PveReader): Promise<boolean> {
   const applied = await isApplied(pve)
-  const now = await heldOn(node, pve)
+  const now = await readNetworkRollbackState(node, pve)
   return now === null ? !applied : now.file === digest && now.state !== 'returning'
 }
 
-const hasReturned = (node: string, held: HeldNetwork | null): Said | null =>
+const hasReturned = (node: string, held: NetworkRollbackState | null): TranslatableMessage | null =>
   held?.state !== 'returned' ? null : say(held.reloaded ? 'network.returned' : 'network.returned-errors', { node })
 
 /** Ends the timer after a user has confirmed that the network works. */
-export function keepStep({ node, digest, isApplied }: Held): Step {
+export function keepNetworkStep({ node, digest, isApplied }: Held): Step {
   const isKept = async (pve: PveReader) => {
-    const held = await heldOn(node, pve)
+    const held = await readNetworkRollbackState(node, pve)
     // The node's own record is enough: another user may have saved a further change in PVE meanwhile.
     if (held?.state === 'kept' && held.digest === digest) return true
     return (held?.state === 'kept' || held?.state === 'none') && (await isApplied(pve))
@@ -111,7 +114,7 @@ export function keepStep({ node, digest, isApplied }: Held): Step {
       unreachable: say('network.keep-unreachable', { node }),
       async over(pve, late) {
         const applied = await isApplied(pve)
-        const held = await heldOn(node, pve)
+        const held = await readNetworkRollbackState(node, pve)
         const says = hasReturned(node, held)
         if (says) return { says, doubtful: false }
         // Without SSH access, PVE still shows which settings are in use.

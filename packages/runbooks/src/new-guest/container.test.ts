@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from '../engine/record.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import { containerCreate } from './container.ts'
 
 test('only root@pam can enable features of a privileged container', () => {
@@ -23,7 +23,9 @@ test('only root@pam can enable features of a privileged container', () => {
       start: false,
     }
     const readings = { online: true, quorate: true, to: null, today: '2026-01-01', there: true }
-    const step = containerCreate.steps(input, readings, knownTo({ steps: [] })).find(({ id }) => id === 'create')
+    const step = containerCreate
+      .steps(input, readings, outputLookupFor({ steps: [] }))
+      .find(({ id }) => id === 'create')
     return step?.act?.kind === 'pve' && step.act.asRoot
   }
   expect([needsRoot(true, true), needsRoot(true, false), needsRoot(false, true)]).toEqual([true, false, false])

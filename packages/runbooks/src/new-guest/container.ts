@@ -2,37 +2,43 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
-import type { About } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
+import type { FormContext } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
 import {
   addressChecks,
   addressLocks,
-  isOutside,
+  isGatewayOutsideSubnet,
   isOwnGateway,
-  outsideGateway,
-  ownGateway,
-  readAddresses,
+  outsideGatewayError,
+  ownGatewayError,
+  readAddressConflicts,
   type AddressReadings,
 } from '../guest/clone/addresses.ts'
-import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
+import { createGuestStep, allocatedVmid, startNewGuestStep } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep, permissionsAtVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { isThere, type FileLocation, volidOf } from '../storage/files.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { call } from '../template/calls.ts'
+import { fileExists, type FileLocation, volidOf } from '../storage/files.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path, text } from '../text.ts'
-import { placeChecks, readPlacement, spaceForGuest, unreadPlacement, type PlacementReadings } from './placement.ts'
+import {
+  placementChecks,
+  readPlacement,
+  spaceForGuest,
+  placementReadingDefaults,
+  type PlacementReadings,
+} from './placement.ts'
 
-const nodeOf = (about: About) => chosen(about, 'node')
-const fromList = (about: About) => chosen(about, 'from') !== 'file'
-const isFixed = (about: About) => chosen(about, 'network') === 'fixed'
+const nodeOf = (about: FormContext) => fieldValueOf(about, 'node')
+const fromList = (about: FormContext) => fieldValueOf(about, 'from') !== 'file'
+const isFixed = (about: FormContext) => fieldValueOf(about, 'network') === 'fixed'
 
 /** Either a key or a password is enough. */
-const needsAccess = (_: string, about: About) =>
-  chosen(about, 'password') === '' && chosen(about, 'keys').trim() === '' ? say('new.ct-no-access') : null
+const needsAccess = (_: string, about: FormContext) =>
+  fieldValueOf(about, 'password') === '' && fieldValueOf(about, 'keys').trim() === '' ? say('new.ct-no-access') : null
 
 const Input = z
   .object({
@@ -65,14 +71,14 @@ const Input = z
         shown: (about) => !fromList(about),
         refused: (volid) => (volid === '' ? say('rule.file') : null),
         to(about) {
-          const [node, storage] = [nodeOf(about), chosen(about, 'source')]
+          const [node, storage] = [nodeOf(about), fieldValueOf(about, 'source')]
           return node === '' || storage === '' ? null : { node, storage, content: 'vztmpl' }
         },
       })
       .optional(),
     name: field.guestName({
       remark: (name, { guests }) =>
-        guests.some((row) => row.name === name) ? say('template.name-taken') : field.dotInName(name),
+        guests.some((row) => row.name === name) ? say('template.name-taken') : field.dottedNameRemark(name),
     }),
     newid: vmidField(),
     password: field
@@ -112,12 +118,18 @@ const Input = z
     nesting: field.toggle({ label: 'new.ct-nesting', help: 'new.ct-nesting-why', rare: true }).default(true),
     start: field.toggle({ label: 'new.start' }).default(true),
   })
-  .refine(({ from, file }) => from === 'list' || file !== undefined, wrong(say('rule.file'), 'file'))
-  .refine(({ from, listed }) => from === 'file' || listed !== undefined, wrong(say('rule.choose'), 'listed'))
-  .refine(({ password, keys }) => password !== undefined || keys.length > 0, wrong(say('new.ct-no-access'), 'password'))
-  .refine(({ network, address }) => network === 'dhcp' || address !== undefined, wrong(say('rule.cidr'), 'address'))
-  .refine((input) => !isOutside(input), outsideGateway)
-  .refine((input) => !isOwnGateway(input), ownGateway)
+  .refine(({ from, file }) => from === 'list' || file !== undefined, refinementError(say('rule.file'), 'file'))
+  .refine(({ from, listed }) => from === 'file' || listed !== undefined, refinementError(say('rule.choose'), 'listed'))
+  .refine(
+    ({ password, keys }) => password !== undefined || keys.length > 0,
+    refinementError(say('new.ct-no-access'), 'password'),
+  )
+  .refine(
+    ({ network, address }) => network === 'dhcp' || address !== undefined,
+    refinementError(say('rule.cidr'), 'address'),
+  )
+  .refine((input) => !isGatewayOutsideSubnet(input), outsideGatewayError)
+  .refine((input) => !isOwnGateway(input), ownGatewayError)
 type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
   there: boolean
@@ -157,21 +169,21 @@ export const containerCreate = defineRunbook<Input, Readings>({
     const place = await readPlacement(input, pve)
     return {
       ...place,
-      there: place.online && (await isThere(pve, templateOf(input))),
-      addresses: input.network === 'fixed' ? await readAddresses([input.address ?? ''], pve) : null,
+      there: place.online && (await fileExists(pve, templateOf(input))),
+      addresses: input.network === 'fixed' ? await readAddressConflicts([input.address ?? ''], pve) : null,
     }
   },
-  stored: withDefaults(2, { ...unreadPlacement, addresses: null }),
+  stored: upgradeWithDefaults(2, { ...placementReadingDefaults, addresses: null }),
   title: ({ name }) => say('new.ct-title', { name }),
   checks: (input, readings) => [
-    ...placeChecks(input, readings),
+    ...placementChecks(input, readings),
     ...(readings.online ? templateChecks(input, readings) : []),
     ...(readings.addresses ? addressChecks(readings.addresses) : []),
   ],
   steps: (input, readings, known) => [
     ...(readings.there ? [] : [fetchTemplate(input)]),
-    allocate({ vmid: input.newid, node: input.node, known }),
-    createGuest({
+    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    createGuestStep({
       kind: 'lxc',
       node: input.node,
       name: input.name,
@@ -188,15 +200,24 @@ export const containerCreate = defineRunbook<Input, Readings>({
       asRoot: input.privileged && input.nesting,
       failure: ({ words }) => (/already exists on node/.test(words) ? say('import.vmid-taken') : null),
     }),
-    ...(input.start ? [startGuest({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
+    ...(input.start ? [startNewGuestStep({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
   ],
   effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  permissions: [{ privilege: 'VM.Allocate' }, (input, readings) => atVmid(input.newid, needsOf(input, readings))],
+  permissions: [
+    { privilege: 'VM.Allocate' },
+    (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),
+  ],
   next: ({ name, start }) =>
     start
       ? []
-      : [{ runbook: 'guest-power', input: { vmid: made, action: 'start' }, title: say('import.start', { name }) }],
+      : [
+          {
+            runbook: 'guest-power',
+            input: { vmid: allocatedVmid, action: 'start' },
+            title: say('import.start', { name }),
+          },
+        ],
 })
 
 function templateChecks(input: Input, { there }: Readings): RunCheck[] {
@@ -215,11 +236,11 @@ function templateChecks(input: Input, { there }: Readings): RunCheck[] {
 function fetchTemplate(input: Input): Step {
   const place = templateOf(input)
   const { node, storage, file } = place
-  const has = (pve: PveReader) => isThere(pve, place)
+  const has = (pve: PveReader) => fileExists(pve, place)
   return {
     id: 'template',
     title: say('storage.download', { file }),
-    act: call('POST', path`/nodes/${node}/aplinfo`, {
+    act: pveshAct('POST', path`/nodes/${node}/aplinfo`, {
       node,
       parameters: { storage, template: file },
       task: { types: ['download'], id: file },

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { readVmid, vmidChecks, type VmidReadings } from '../guest/clone/vmid.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -20,7 +20,7 @@ export type PlacementReadings = {
 }
 
 /** The readings of a new guest's place that version 1 may lack. */
-export const unreadPlacement = { threads: null, hvm: null, number: null } satisfies Partial<PlacementReadings>
+export const placementReadingDefaults = { threads: null, hvm: null, number: null } satisfies Partial<PlacementReadings>
 
 type Place = { node: string; storage: string; gib: number; newid?: number | undefined }
 type Machine = { node: string; cores: number }
@@ -47,16 +47,16 @@ export const coresCheck = ({ node, cores }: Machine, { threads }: Pick<Placement
 
 const gibibyte = 1024 ** 3
 
-export const placeChecks = (place: Place, readings: PlacementReadings): RunCheck[] =>
+export const placementChecks = (place: Place, readings: PlacementReadings): RunCheck[] =>
   readings.online
     ? [...storageChecks(place, readings), ...vmidChecks(place.newid, readings.number)]
     : [block('node', say('template.node-offline', { node: place.node }))]
 
 function storageChecks({ storage }: Place, readings: PlacementReadings): RunCheck[] {
   const { to } = readings
-  if (!to) return [quorum(readings), block('storage', say('template.no-storage', { storage }))]
-  if (!to.active) return [quorum(readings), block('storage', say('template.storage-away', { storage }))]
-  return [quorum(readings)]
+  if (!to) return [quorateCheck(readings), block('storage', say('template.no-storage', { storage }))]
+  if (!to.active) return [quorateCheck(readings), block('storage', say('template.storage-away', { storage }))]
+  return [quorateCheck(readings)]
 }
 
 export const spaceForGuest = (place: Place): TakesSpace => takesSpace(place, 'disk', place.gib * gibibyte)

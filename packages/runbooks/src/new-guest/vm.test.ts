@@ -1,12 +1,12 @@
 import type { NodeRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import type { About, Typed } from '../form/fields.ts'
-import { fieldsOf, formOf, suggestIn } from '../form/form.ts'
+import type { FormContext, FieldValue } from '../form/fields.ts'
+import { fieldsOf, formOf, updateSuggestions } from '../form/form.ts'
 import { vmCreate } from './vm.ts'
 
 const form = formOf(vmCreate)
 if (!form) throw new Error('no form')
-const about = (typed: Record<string, Typed>, hvm: boolean | null = true): About => ({
+const about = (typed: Record<string, FieldValue>, hvm: boolean | null = true): FormContext => ({
   typed: { node: 'ash', from: 'iso', ...typed },
   nodes: [{ name: 'ash', hvm, state: 'online' } as NodeRow],
   guests: [],
@@ -15,8 +15,8 @@ const about = (typed: Record<string, Typed>, hvm: boolean | null = true): About 
   config: null,
   inside: null,
 })
-const suggested = (name: string, known: About) =>
-  suggestIn(form, known, { written: new Set(), before: new Map() }).get(name)?.value
+const suggested = (name: string, known: FormContext) =>
+  updateSuggestions(form, known, { written: new Set(), before: new Map() }).get(name)?.value
 
 test.each([
   ['Windows 11 24H2 English.iso', 'windows'],
@@ -35,7 +35,7 @@ test.each([
 
 test('KVM is suggested as off, and shown, if the node does not support it', () => {
   const kvm = fieldsOf(form).find(({ name }) => name === 'kvm')
-  const rare = (known: About) => (typeof kvm?.rare === 'function' ? kvm.rare(known) : kvm?.rare)
+  const rare = (known: FormContext) => (typeof kvm?.rare === 'function' ? kvm.rare(known) : kvm?.rare)
   const without = about({}, false)
   expect([suggested('kvm', without), rare(without)]).toEqual([false, false])
   expect(kvm?.why?.('', without)).toMatchObject({ key: 'kvm.proposed-off', params: { node: 'ash' } })

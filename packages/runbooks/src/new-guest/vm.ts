@@ -1,54 +1,54 @@
 import type { RunCheck } from '@steward/contracts'
-import { readChecksum } from '@steward/images'
+import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook, ok, warn } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
-import type { About } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
-import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
+import type { FormContext } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
+import { createGuestStep, allocatedVmid, startNewGuestStep } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep, permissionsAtVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
 import { kvmChecks, kvmField } from '../guest/config/kvm.ts'
-import { formatOn, usualOptions } from '../guest/config/slots.ts'
+import { formatOptionFor, defaultDiskOptions } from '../guest/config/slots.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
-import { privateHost } from '../outside.ts'
+import { privateHostRemark } from '../outside.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import {
   downloadChecks,
-  downloadNeeds,
+  downloadPermissions,
   downloadSteps,
-  nameIn,
-  placeIn,
+  downloadFileName,
+  downloadLocation,
   readDownload,
   upgradeDownload,
-  type Download,
+  type DownloadInput,
   type DownloadReadings,
 } from '../storage/download.ts'
-import { fetchedVolume } from '../storage/files.ts'
-import { takesTpmFormat } from '../storage/versions.ts'
-import type { Before } from '../stored-readings.ts'
-import { cpuFor, readCpus, type Cpu } from '../template/read.ts'
-import { text, type Known, type Output, type Text } from '../text.ts'
+import { downloadedVolume } from '../storage/files.ts'
+import { supportsQcow2Tpm } from '../storage/versions.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { chooseCpuType, readCpus, type NodeCpu } from '../template/read.ts'
+import { text, type OutputLookup, type Output, type ActText } from '../text.ts'
 import {
   coresCheck,
-  placeChecks,
+  placementChecks,
   readPlacement,
   spaceForGuest,
-  unreadPlacement,
+  placementReadingDefaults,
   type PlacementReadings,
 } from './placement.ts'
 
-const nodeOf = (about: About) => chosen(about, 'node')
-const isWindows = (about: About) => chosen(about, 'system') === 'windows'
-const hasCd = (about: About) => chosen(about, 'from') !== 'nothing'
-const isFetched = (about: About) => chosen(about, 'from') === 'url'
+const nodeOf = (about: FormContext) => fieldValueOf(about, 'node')
+const isWindows = (about: FormContext) => fieldValueOf(about, 'system') === 'windows'
+const hasCd = (about: FormContext) => fieldValueOf(about, 'from') !== 'nothing'
+const isFetched = (about: FormContext) => fieldValueOf(about, 'from') === 'url'
 
 /** Most images are named after their system; null: not recognized. */
-function systemByFile(about: About): string | null {
+function systemByFile(about: FormContext): string | null {
   const file =
-    chosen(about, isFetched(about) ? 'url' : 'iso')
+    fieldValueOf(about, isFetched(about) ? 'url' : 'iso')
       .split('/')
       .at(-1) ?? ''
   if (/^(en[-_.]|zh[-_.])?(us[-_.])?win(dows)?[-_. ]?(1[01]|[78]|server|20\d\d|\d\dh\d)/i.test(file)) return 'windows'
@@ -57,8 +57,8 @@ function systemByFile(about: About): string | null {
   if (linux.test(file)) return 'linux'
   return /bsd|sense|solaris|haiku|reactos/i.test(file) ? 'other' : null
 }
-const isoFrom = (about: About, of: string) => {
-  const [node, storage] = [nodeOf(about), chosen(about, of)]
+const isoFrom = (about: FormContext, of: string) => {
+  const [node, storage] = [nodeOf(about), fieldValueOf(about, of)]
   return node === '' || storage === '' ? null : { node, storage, content: 'iso' as const }
 }
 
@@ -99,10 +99,10 @@ const Input = z
         help: 'new.url-why',
         form: /^https?:\/\/[^\s/]+\/\S+$/,
         rule: say('template.url-rule'),
-        remark: privateHost,
+        remark: privateHostRemark,
         shown: isFetched,
         refused: (url) =>
-          url === '' ? say('template.url-rule') : nameIn(url, 'iso') === null ? say('upload.name-iso') : null,
+          url === '' ? say('template.url-rule') : downloadFileName(url, 'iso') === null ? say('upload.name-iso') : null,
       })
       .optional(),
     checksum: field.text({ label: 'template.checksum', help: 'template.checksum-why', shown: isFetched }).optional(),
@@ -161,30 +161,30 @@ const Input = z
     kvm: kvmField(nodeOf),
     start: field.toggle({ label: 'new.start' }).default(true),
   })
-  .refine(({ from, iso }) => from !== 'iso' || iso !== undefined, wrong(say('rule.file'), 'iso'))
-  .refine(({ from, url }) => from !== 'url' || url !== undefined, wrong(say('template.url-rule'), 'url'))
-  .refine(({ from, source }) => from !== 'url' || source !== undefined, wrong(say('rule.choose'), 'source'))
+  .refine(({ from, iso }) => from !== 'iso' || iso !== undefined, refinementError(say('rule.file'), 'iso'))
+  .refine(({ from, url }) => from !== 'url' || url !== undefined, refinementError(say('template.url-rule'), 'url'))
+  .refine(({ from, source }) => from !== 'url' || source !== undefined, refinementError(say('rule.choose'), 'source'))
   .refine(
-    ({ checksum }) => checksum === undefined || readChecksum(checksum) !== null,
-    wrong(say('template.checksum-rule'), 'checksum'),
+    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
+    refinementError(say('template.checksum-rule'), 'checksum'),
   )
 type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
-  cpus: Cpu[]
+  cpus: NodeCpu[]
   version: string | null
   /** The ISO image that PVE downloads first. */
   download: DownloadReadings | null
 }
 
 /** The download of the ISO image; null if the image already exists, or none is used. */
-const downloadOf = ({ from, url = '', checksum, node, source = '' }: Input): Download | null =>
+const downloadOf = ({ from, url = '', checksum, node, source = '' }: Input): DownloadInput | null =>
   from === 'url' ? { url, checksum, node, storage: source, content: 'iso' } : null
 
 /** The volume that PVE puts into the CD drive. */
 function isoOf(input: Input, { download }: Readings): string | Output<'volume'> | undefined {
   const asked = downloadOf(input)
-  const place = asked && download && placeIn(asked, download)
-  return place ? fetchedVolume(place) : input.iso
+  const place = asked && download && downloadLocation(asked, download)
+  return place ? downloadedVolume(place) : input.iso
 }
 
 const files = ['iso', 'drivers'] as const
@@ -217,8 +217,8 @@ export const vmCreate = defineRunbook<Input, Readings>({
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'download' | keyof typeof unreadPlacement>) => ({
-      ...unreadPlacement,
+    upgrade: (old: WithOptional<Readings, 'download' | keyof typeof placementReadingDefaults>) => ({
+      ...placementReadingDefaults,
       ...old,
       download: old.download ? upgradeDownload(old.download) : null,
     }),
@@ -226,7 +226,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
   title: ({ name }) => say('new.vm-title', { name }),
   checks: (input, readings) => [
     ...isoChecks(input, readings),
-    ...placeChecks(input, readings),
+    ...placementChecks(input, readings),
     ...coresCheck(input, readings),
     ...kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
     ...(input.system === 'windows'
@@ -235,8 +235,8 @@ export const vmCreate = defineRunbook<Input, Readings>({
   ],
   steps: (input, readings, known) => [
     ...isoSteps(input, readings, known),
-    allocate({ vmid: input.newid, node: input.node, known }),
-    createGuest({
+    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    createGuestStep({
       node: input.node,
       name: input.name,
       title: say('new.vm-step', { name: input.name }),
@@ -245,7 +245,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
       known,
       failure: ({ words }) => (/already exists on node/.test(words) ? say('import.vmid-taken') : null),
     }),
-    ...(input.start ? [startGuest({ node: input.node, name: input.name, known })] : []),
+    ...(input.start ? [startNewGuestStep({ node: input.node, name: input.name, known })] : []),
   ],
   effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
@@ -254,20 +254,26 @@ export const vmCreate = defineRunbook<Input, Readings>({
     (input, { download }) => {
       const { newid, storage, bridge, from, start } = input
       const asked = downloadOf(input)
-      return atVmid(newid, [
+      return permissionsAtVmid(newid, [
         ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
         ...(from === 'nothing' ? [] : [{ path: '/vms', privilege: 'VM.Config.CDROM' }]),
         ...(start ? [{ path: '/vms', privilege: 'VM.PowerMgmt' }] : []),
         { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
         { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
-        ...(asked && download ? downloadNeeds(asked, download) : []),
+        ...(asked && download ? downloadPermissions(asked, download) : []),
       ])
     },
   ],
   next: ({ name, start }) =>
     start
       ? []
-      : [{ runbook: 'guest-power', input: { vmid: made, action: 'start' }, title: say('import.start', { name }) }],
+      : [
+          {
+            runbook: 'guest-power',
+            input: { vmid: allocatedVmid, action: 'start' },
+            title: say('import.start', { name }),
+          },
+        ],
 })
 
 /** Windows does not see a VirtIO disk until its drivers are installed from the second CD. */
@@ -285,28 +291,28 @@ function isoChecks(input: Input, { download }: Readings): RunCheck[] {
   )
 }
 
-const isThereAlready = ({ isThere }: DownloadReadings, { checksum }: Download): boolean =>
+const isThereAlready = ({ isThere }: DownloadReadings, { checksum }: DownloadInput): boolean =>
   isThere && checksum === undefined
 
-function isoSteps(input: Input, { download }: Readings, known: Known): Step[] {
+function isoSteps(input: Input, { download }: Readings, known: OutputLookup): Step[] {
   const asked = downloadOf(input)
   return asked && download ? downloadSteps(asked, download, known) : []
 }
 
-function drivesOf(input: Input, readings: Readings): Record<string, Text> {
+function drivesOf(input: Input, readings: Readings): Record<string, ActText> {
   const { storage, gib, drivers, system, firmware } = input
   const { to, version } = readings
   const iso = isoOf(input, readings)
   const slot = diskSlot(input)
   return {
-    [slot]: `${storage}:${gib}${formatOn(to?.kind ?? null)}${usualOptions(slot)}`,
+    [slot]: `${storage}:${gib}${formatOptionFor(to?.kind ?? null)}${defaultDiskOptions(slot)}`,
     ...(iso !== undefined && { ide2: text`${iso},media=cdrom` }),
     ...(drivers !== undefined && { ide0: `${drivers},media=cdrom` }),
     ...(firmware !== 'bios' && {
-      efidisk0: `${storage}:1${formatOn(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${firmware === 'secure-boot' ? 1 : 0}`,
+      efidisk0: `${storage}:1${formatOptionFor(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${firmware === 'secure-boot' ? 1 : 0}`,
     }),
     ...(system === 'windows' && {
-      tpmstate0: `${storage}:1${takesTpmFormat(version) ? formatOn(to?.kind ?? null) : ''},version=v2.0`,
+      tpmstate0: `${storage}:1${supportsQcow2Tpm(version) ? formatOptionFor(to?.kind ?? null) : ''},version=v2.0`,
     }),
   }
 }
@@ -319,7 +325,7 @@ function optionsOf(input: Input, { cpus, today }: Readings): Record<string, stri
     ostype: { linux: 'l26', windows: 'win11', other: 'other' }[system],
     cores: String(cores),
     memory: String(memory),
-    cpu: cpuFor({ image: '', cpu: 'auto', node }, cpus),
+    cpu: chooseCpuType({ image: '', cpu: 'auto', node }, cpus),
     ...(!kvm && { kvm: '0' }),
     scsihw: 'virtio-scsi-single',
     // The disk comes first: it is empty until the installation has ended, and is then the one to start.

@@ -1,35 +1,43 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Batch, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { Vmid } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
-import { findHaMoves, findMoves, migrationRuns, stayChecks, Targets, targetsOf, type Move } from './moves.ts'
+import {
+  findHaMoves,
+  findMoves,
+  migrationRuns,
+  unmovableGuestChecks,
+  MigrationTargets,
+  migrationTargetsOf,
+  type GuestMove,
+} from './moves.ts'
 
-export type Emptying = {
+export type DrainReadings = {
   online: boolean
   quorate: boolean | null
-  moves: readonly Move[]
+  moves: readonly GuestMove[]
   /** Guests that HA moves. */
   managed: readonly string[]
   /** Whether Steward itself runs on the node. */
   self: boolean
 }
 
-export const EmptyInput = z.object({ node: nodeName, targets: Targets.optional() })
-type Input = z.infer<typeof EmptyInput>
+export const DrainInput = z.object({ node: nodeName, targets: MigrationTargets.optional() })
+type Input = z.infer<typeof DrainInput>
 
 /** Moves all guests off a node: by migration, or by HA's maintenance mode. */
-export const nodeEmpty = defineRunbook<Input, Emptying>({
+export const nodeDrain = defineRunbook<Input, DrainReadings>({
   id: 'node-empty',
-  input: EmptyInput,
+  input: DrainInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  read: readEmptying,
-  resolveInput: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
+  read: readDrain,
+  resolveInput: (input, { moves }) => ({ ...input, targets: migrationTargetsOf(moves) }),
   title: ({ node }) => say('empty.title', { node }),
-  checks: ({ node }, readings) => emptyingChecks(node, readings),
+  checks: ({ node }, readings) => drainChecks(node, readings),
   steps: () => [],
   batch: ({ node }, readings) => ({ runs: drainRuns(node, readings), atOnce: 2 }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
@@ -46,7 +54,7 @@ export const nodeEmpty = defineRunbook<Input, Emptying>({
   },
 })
 
-export async function readEmptying({ node: name, targets }: Input, pve: PveReader): Promise<Emptying> {
+export async function readDrain({ node: name, targets }: Input, pve: PveReader): Promise<DrainReadings> {
   const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
   const online = nodes.some((node) => node.name === name && node.online)
   const guests = online ? await pve.node.guests(name) : []
@@ -62,27 +70,27 @@ export async function readEmptying({ node: name, targets }: Input, pve: PveReade
   }
 }
 
-export function emptyingChecks(node: string, { online, quorate, moves, managed, self }: Emptying): RunCheck[] {
+export function drainChecks(node: string, { online, quorate, moves, managed, self }: DrainReadings): RunCheck[] {
   if (!online) return [block('node', say('node-power.away', { node }))]
   const able = moves.filter(({ target }) => target !== null)
   return [
-    quorum({ quorate }),
+    quorateCheck({ quorate }),
     ...(able.length === 0 && managed.length === 0 ? [block('guests', say('empty.none', { node }))] : []),
     ...(managed.length > 0
       ? [ok('ha', say('maintenance.moves', { count: managed.length, names: managed.join(', ') }))]
       : []),
-    ...stayChecks(moves),
+    ...unmovableGuestChecks(moves),
     ...(self ? [warn('self', say('empty.self', { node }))] : []),
   ]
 }
 
-export const drainRuns = (node: string, { moves, managed }: Emptying): Batch['runs'] => [
+export const drainRuns = (node: string, { moves, managed }: DrainReadings): Batch['runs'] => [
   ...(managed.length > 0 ? [{ id: 'ha', runbook: 'node-maintenance' as const, input: { node, on: true } }] : []),
   ...migrationRuns(moves),
 ]
 
 const BackInput = z.object({ node: nodeName, guests: z.array(Vmid).max(500), ha: z.boolean() })
-type BackReadings = { online: boolean; moves: readonly Move[] }
+type BackReadings = { online: boolean; moves: readonly GuestMove[] }
 
 /** Moves guests back that were moved off a node. */
 export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>({
@@ -103,7 +111,7 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>
           ...(!ha && moves.every(({ target }) => target === null)
             ? [block('guests', say('refill.none', { node }))]
             : []),
-          ...stayChecks(moves),
+          ...unmovableGuestChecks(moves),
         ]
       : [block('node', say('node-power.away', { node }))],
   steps: () => [],

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
-import { endAct, Upid } from '../guest/power/end-task.ts'
+import { stopTaskAct, Upid } from '../guest/power/end-task.ts'
 import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -33,7 +33,7 @@ function endStep(upid: string): Step {
   return {
     id: 'end',
     title: say('end.step', { type: typeOf(upid) }),
-    act: endAct(nodeOf(upid), upid),
+    act: stopTaskAct(nodeOf(upid), upid),
     isAlreadyDone: async (pve) => !(await isAlive(pve)),
     verify: async (pve) => ((await isAlive(pve)) ? say('end.still-lives') : null),
     waitSec: 30,

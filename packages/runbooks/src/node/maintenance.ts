@@ -1,14 +1,14 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
-import { nodeName, whenNodeFails } from '../repair/off.ts'
+import { nodeName, nodeFailedReason } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { findHaMoves, stayChecks, type Move } from './moves.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { findHaMoves, unmovableGuestChecks, type GuestMove } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
 type Wanted = z.infer<typeof Input>
@@ -18,7 +18,7 @@ type Readings = {
   /** Guests that HA moves off the node. */
   guests: readonly GuestNow[]
   /** HA guests that cannot be moved. */
-  staying: readonly Move[]
+  staying: readonly GuestMove[]
   /** Guests that HA moves back. */
   returning: readonly GuestNow[]
 }
@@ -45,22 +45,22 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
     const { moving, staying } = await findHaMoves(managed, others, pve)
     return { ...readings, guests: moving, staying }
   },
-  stored: withDefaults(2, { staying: [], returning: [] }),
+  stored: upgradeWithDefaults(2, { staying: [], returning: [] }),
   title: ({ node, on }) => say(on ? 'maintenance.title' : 'maintenance.title-end', { node }),
   checks: ({ node: name }, { node, quorate, guests, staying, returning }) => [
     node?.online
       ? ok('node', say('node-power.online', { node: name }))
       : block('node', say(node ? 'node-power.away' : 'node-power.missing', { node: name })),
-    quorum({ quorate }),
+    quorateCheck({ quorate }),
     ...[guests, returning].flatMap((moved) =>
       moved.length > 0 ? [ok('ha', say('maintenance.moves', { count: moved.length, names: namesOf(moved) }))] : [],
     ),
-    ...stayChecks(staying),
+    ...unmovableGuestChecks(staying),
   ],
   steps: (input, { guests, returning }) => [
-    modeStep(input),
-    ...(input.on ? [emptiedStep(input, guests)] : []),
-    ...(returning.length > 0 ? [returnedStep(input.node, returning)] : []),
+    maintenanceModeStep(input),
+    ...(input.on ? [awaitHaMovedAwayStep(input, guests)] : []),
+    ...(returning.length > 0 ? [awaitHaMovedBackStep(input.node, returning)] : []),
   ],
   impact: (_, { guests, returning }) => ({
     downtime: [...guests, ...returning].some(({ kind, status }) => kind === 'lxc' && status === 'running')
@@ -72,7 +72,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
-export function modeStep({ node, on }: Wanted): Step {
+export function maintenanceModeStep({ node, on }: Wanted): Step {
   const isAsRequested = async (pve: PveReader) => (await pve.node.inMaintenance(node)) === on
   return {
     id: 'mode',
@@ -126,7 +126,7 @@ function arrivalOf(
 const namesOf = (guests: readonly GuestNow[]): string => guests.map(({ name }) => name).join(', ')
 
 /** Waits until HA has moved `guests` off the node. */
-export function emptiedStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
+export function awaitHaMovedAwayStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
   const arrival = arrivalOf(guests, (there) => there !== node)
   return {
     id: 'emptied',
@@ -137,19 +137,19 @@ export function emptiedStep({ node }: Wanted, guests: readonly GuestNow[]): Step
 }
 
 /** HA would keep the guests where they are until another node is back. */
-async function whenNoTargetIsLeft(pve: PveReader, node: string): Promise<Said | null> {
+async function whenNoTargetIsLeft(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   const others = (await pve.cluster.nodes()).filter(({ name }) => name !== node)
   const [first] = others
-  return first && others.every(({ online }) => !online) ? whenNodeFails(pve, first.name) : null
+  return first && others.every(({ online }) => !online) ? nodeFailedReason(pve, first.name) : null
 }
 
 /** Waits until HA has moved `guests` back to the node after maintenance mode has ended. */
-export function returnedStep(node: string, guests: readonly GuestNow[]): Step {
+export function awaitHaMovedBackStep(node: string, guests: readonly GuestNow[]): Step {
   const arrival = arrivalOf(guests, (there) => there === node)
   return {
     id: 'returned',
     title: say('maintenance.wait-end', { node }),
     ...arrival,
-    abortReason: async (pve) => (await whenNodeFails(pve, node)) ?? (await arrival.abortReason?.(pve)) ?? null,
+    abortReason: async (pve) => (await nodeFailedReason(pve, node)) ?? (await arrival.abortReason?.(pve)) ?? null,
   }
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byRoom } from './moves.ts'
+import { nodesByFreeMemory } from './moves.ts'
 
 const gib = 1024 ** 3
 
 test('nodes with nearly the same free memory keep their order between readings', () => {
   expect(
-    byRoom(
+    nodesByFreeMemory(
       new Map([
         ['pve2', 10.1 * gib],
         ['pve3', 10.3 * gib],
@@ -14,7 +14,7 @@ test('nodes with nearly the same free memory keep their order between readings',
     ),
   ).toEqual(['pve4', 'pve2', 'pve3'])
   expect(
-    byRoom(
+    nodesByFreeMemory(
       new Map([
         ['pve3', 10.2 * gib],
         ['pve2', 10.4 * gib],

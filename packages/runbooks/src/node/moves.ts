@@ -1,4 +1,4 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { warn, type ChildRun } from '../define-runbook.ts'
 import { guestMigrate } from '../guest/migrate/migrate.ts'
@@ -7,13 +7,13 @@ import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 
 /** The migration targets that an earlier plan has shown, by VMID. They are kept while they are possible. */
-export const Targets = z.record(z.string(), nodeName)
-export type Targets = Readonly<z.infer<typeof Targets>>
-export const targetsOf = (moves: readonly Pick<Move, 'vmid' | 'target'>[]): Targets =>
+export const MigrationTargets = z.record(z.string(), nodeName)
+export type MigrationTargets = Readonly<z.infer<typeof MigrationTargets>>
+export const migrationTargetsOf = (moves: readonly Pick<GuestMove, 'vmid' | 'target'>[]): MigrationTargets =>
   Object.fromEntries(moves.flatMap(({ vmid, target }) => (target === null ? [] : [[vmid, target]])))
 
 /** A guest's target, or the reason why it cannot be moved. */
-export type Move = { vmid: number; name: string; target: string | null; against: Said | null }
+export type GuestMove = { vmid: number; name: string; target: string | null; against: TranslatableMessage | null }
 
 /**
  * Chooses for each guest the first node to which it may be migrated, with the same checks as the migration itself.
@@ -23,11 +23,11 @@ export async function findMoves(
   guests: readonly GuestNow[],
   nodes: readonly NodeNow[],
   pve: PveReader,
-  wished: Targets = {},
-): Promise<Move[]> {
+  wished: MigrationTargets = {},
+): Promise<GuestMove[]> {
   const free = new Map(nodes.map(({ name, memoryFree }) => [name, memoryFree ?? 0]))
   const wishes = guests.map((guest) => {
-    const order = beginningWith(wished[guest.vmid], byRoom(free))
+    const order = beginningWith(wished[guest.vmid], nodesByFreeMemory(free))
     const [first] = order
     if (first !== undefined && guest.status === 'running') free.set(first, (free.get(first) ?? 0) - guest.memory)
     return { guest, order }
@@ -40,7 +40,7 @@ export async function findHaMoves(
   managed: readonly GuestNow[],
   nodes: readonly NodeNow[],
   pve: PveReader,
-): Promise<{ moving: GuestNow[]; staying: Move[] }> {
+): Promise<{ moving: GuestNow[]; staying: GuestMove[] }> {
   // HA waits for a lock to end, and does not move guests that are off.
   const running = managed.filter(({ status, lock }) => status === 'running' && lock === null)
   const staying = (await findMoves(running, nodes, pve)).filter(({ target }) => target === null)
@@ -53,7 +53,7 @@ const step = 4 * 1024 ** 3
  * Sorts nodes by free memory. Nodes with nearly the same amount keep their order, or the plan would change with every
  * reading.
  */
-export const byRoom = (free: ReadonlyMap<string, number>): string[] =>
+export const nodesByFreeMemory = (free: ReadonlyMap<string, number>): string[] =>
   [...free]
     .toSorted(
       ([a, roomOfA], [b, roomOfB]) => Math.floor(roomOfB / step) - Math.floor(roomOfA / step) || (a < b ? -1 : 1),
@@ -72,8 +72,8 @@ const withoutLockFiles = (pve: PveReader): PveReader => ({
   guest: { ...pve.guest, lockFile: () => Promise.resolve(null) },
 })
 
-async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve: PveReader): Promise<Move> {
-  let against: Said | null = null
+async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve: PveReader): Promise<GuestMove> {
+  let against: TranslatableMessage | null = null
   for (const target of order) {
     const input = { vmid, target, storage: null }
     const checks = guestMigrate.checks(input, await guestMigrate.read(input, withoutLockFiles(pve)))
@@ -85,7 +85,7 @@ async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve:
 }
 
 /** The child runs for these migrations. `after` lists the child runs that have to end first. */
-export const migrationRuns = (moves: readonly Move[], after: readonly string[] = []): ChildRun[] =>
+export const migrationRuns = (moves: readonly GuestMove[], after: readonly string[] = []): ChildRun[] =>
   moves.flatMap(({ vmid, target }) =>
     target === null
       ? []
@@ -101,7 +101,7 @@ export const migrationRuns = (moves: readonly Move[], after: readonly string[] =
   )
 
 /** Guests that cannot be moved, each with its reason. */
-export function stayChecks(moves: readonly Move[]): RunCheck[] {
+export function unmovableGuestChecks(moves: readonly GuestMove[]): RunCheck[] {
   const staying = moves.filter(({ target }) => target === null)
   if (staying.length === 0) return []
   const names = staying.map(({ name }) => name).join(', ')

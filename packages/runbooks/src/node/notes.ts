@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { defineRunbook, ok } from '../define-runbook.ts'
-import { Notes, unchanged } from '../guest/config/notes.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { call } from '../template/calls.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path, type Json } from '../text.ts'
 
 const Input = z.object({
@@ -29,13 +29,13 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
   },
   title: ({ node }) => say('notes.title', { name: node }),
   checks: (input, readings) => [
-    quorum(readings),
-    ...unchanged(input, readings.now),
+    quorateCheck(readings),
+    ...notesUnchangedChecks(input, readings.now),
     ...(isSame(readings.now, input.notes) ? [ok('same', say('config.same'))] : []),
   ],
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>
-      call('PUT', path`/nodes/${node}/config`, {
+      pveshAct('PUT', path`/nodes/${node}/config`, {
         node,
         parameters: {
           ...(text.trim() === '' ? { delete: 'description' } : { description: text.trimEnd() }),

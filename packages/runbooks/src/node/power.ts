@@ -2,14 +2,14 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { listOf } from '../guest/shared/read-guest.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import { path, type Json } from '../text.ts'
-import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBefore } from '../updates/ceph.ts'
+import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from '../updates/ceph.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -27,7 +27,7 @@ type Readings = {
   allSeen: boolean
   uptime: number | null
   /** The state of Ceph; only read for a reboot. */
-  ceph: CephBefore | null
+  ceph: CephBeforeReboot | null
 }
 
 /**
@@ -67,7 +67,7 @@ export const nodePower = defineRunbook<Wanted, Readings>({
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'ceph'>) => ({ ...old, ceph: upgradeCeph(old.ceph) }),
+    upgrade: (old: WithOptional<Readings, 'ceph'>) => ({ ...old, ceph: upgradeCeph(old.ceph) }),
   },
   title: ({ node, command }) => say(`node-power.title-${command}`, { node }),
   checks: (input, readings) => [
@@ -121,13 +121,16 @@ function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy
     ...(allSeen ? [] : [warn('unseen', say('node-power.unseen', { node: name }))]),
     ...(running.length === 0 ? [ok('guests', say('node-power.no-guests'))] : []),
     ...(stays.length > 0
-      ? [warn('guests', say('node-power.guests-stop', { count: stays.length, names: listOf(stays) }))]
+      ? [warn('guests', say('node-power.guests-stop', { count: stays.length, names: joinGuestNames(stays) }))]
       : []),
     ...(byHa.length > 0
       ? [
           warn(
             'ha',
-            say(`node-power.ha-${haFate({ command, policy, node })}`, { count: byHa.length, names: listOf(byHa) }),
+            say(`node-power.ha-${haFate({ command, policy, node })}`, {
+              count: byHa.length,
+              names: joinGuestNames(byHa),
+            }),
           ),
         ]
       : []),
@@ -148,7 +151,7 @@ export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick
     neverRepeat: say('node-power.once'),
     async guard(pve) {
       const running = empty ? (await pve.node.guests(node)).filter(({ status }) => status === 'running') : []
-      return running.length === 0 ? null : say('node-power.came', { names: listOf(running) })
+      return running.length === 0 ? null : say('node-power.came', { names: joinGuestNames(running) })
     },
     capture: async (pve): Promise<Json> => ({ uptime: uptime ?? 0, at: pve.now() }),
     verify: (pve, before) => (command === 'reboot' ? cameBack(pve, node, before) : isGone(pve, node)),

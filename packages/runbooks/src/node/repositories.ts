@@ -1,4 +1,4 @@
-import { readFetches } from '@steward/pve-format'
+import { parseAptUpdateLog } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
@@ -6,7 +6,7 @@ import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
 
 const Input = z.object({ node: nodeField() })
@@ -60,7 +60,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   steps: ({ node }, { paid }) => [
     ...(paid ?? []).map((entry) => disable(node, entry)),
     enableFree(node),
-    refresh(node),
+    refreshPackagesStep(node),
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
@@ -73,7 +73,7 @@ function disable(node: string, entry: RepositoryNow): Step {
       (one) => one.enabled && one.file === file && one.components.join() === components.join() && isPaid(one),
     ) ?? true
   const act = (enabled: '0' | '1', at: number) =>
-    call('POST', path`/nodes/${node}/apt/repositories`, {
+    pveshAct('POST', path`/nodes/${node}/apt/repositories`, {
       node,
       parameters: { path: file, index: String(at), enabled },
     })
@@ -114,7 +114,7 @@ function enableFree(node: string): Step {
   return {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),
-    act: call('PUT', path`/nodes/${node}/apt/repositories`, { node, parameters: { handle: 'no-subscription' } }),
+    act: pveshAct('PUT', path`/nodes/${node}/apt/repositories`, { node, parameters: { handle: 'no-subscription' } }),
     isAlreadyDone: isOn,
     verify: async (pve) => ((await isOn(pve)) ? null : say('sources.not-on', { name: 'pve-no-subscription' })),
     undo: 'nothing-to-undo',
@@ -122,14 +122,14 @@ function enableFree(node: string): Step {
 }
 
 /** Refreshes a node's package lists, which verifies that it can fetch from its repositories. */
-export const refresh = (node: string): Step => ({
+export const refreshPackagesStep = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),
-  act: call('POST', path`/nodes/${node}/apt/update`, { node, task: { types: ['aptupdate'], id: '' } }),
+  act: pveshAct('POST', path`/nodes/${node}/apt/update`, { node, task: { types: ['aptupdate'], id: '' } }),
   provenByTask: true,
   verify: async () => null,
   failedInLog(log) {
-    const { missed, some } = readFetches(log)
+    const { missed, some } = parseAptUpdateLog(log)
     return some ? null : missed
   },
   explainFailure: ({ words }) =>
@@ -140,7 +140,7 @@ export const refresh = (node: string): Step => ({
         : null,
   // A single dead repository must not prevent all updates.
   async remark(pve, upid) {
-    const missed = upid === null ? null : readFetches(await pve.task.log(upid)).missed
+    const missed = upid === null ? null : parseAptUpdateLog(await pve.task.log(upid)).missed
     return missed === null ? null : say('sources.partly', { repository: missed })
   },
   undo: 'nothing-to-undo',

@@ -2,11 +2,11 @@ import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { upgradeReadings } from '../stored-readings.ts'
-import { emptyingChecks, drainRuns, EmptyInput, readEmptying, type Emptying } from './empty.ts'
-import { targetsOf } from './moves.ts'
+import { drainChecks, drainRuns, DrainInput, readDrain, type DrainReadings } from './empty.ts'
+import { migrationTargetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
 
-type Readings = Emptying & {
+type Readings = DrainReadings & {
   /** The expected readings of the shutdown after the guests have been moved. */
   shutdown: ReturnType<typeof JSON.parse>
 }
@@ -15,18 +15,18 @@ type Readings = Emptying & {
  * The first half of removing an online node: its guests are moved, then it is shut down. Only a node that is off can be
  * removed, and references to it are only read then.
  */
-export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
+export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
   id: 'node-retire',
-  input: EmptyInput,
+  input: DrainInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read(input, pve) {
     const [emptying, shutdown] = await Promise.all([
-      readEmptying(input, pve),
+      readDrain(input, pve),
       nodePower.read({ node: input.node, command: 'shutdown' }, pve),
     ])
     return { ...emptying, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
   },
-  resolveInput: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
+  resolveInput: (input, { moves }) => ({ ...input, targets: migrationTargetsOf(moves) }),
   stored: {
     version: 2,
     upgrade: (old: Readings, { version, input }) => ({
@@ -38,7 +38,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
   checks: ({ node }, readings) => {
     const stay = readings.moves.filter(({ target }) => target === null).map(({ name }) => name)
     return [
-      ...emptyingChecks(node, readings).filter(({ id }) => id !== 'guests'),
+      ...drainChecks(node, readings).filter(({ id }) => id !== 'guests'),
       ...(stay.length > 0 ? [block('first', say('retire.stay', { names: stay.join(', ') }))] : []),
       ok('next', say('retire.next', { node })),
     ]

@@ -1,4 +1,4 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
 import type { PveService } from '../channel/commands.ts'
@@ -86,7 +86,7 @@ const byApi = ({ node, service }: Wanted): Act =>
     task: { types: ['srvstart'], id: service },
   })
 
-async function stillMember(pve: PveReader, name: string): Promise<Said | null> {
+async function stillMember(pve: PveReader, name: string): Promise<TranslatableMessage | null> {
   return (await pve.cluster.nodes()).some((node) => node.name === name)
     ? null
     : say('node-power.missing', { node: name })

@@ -2,12 +2,12 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader, WebhookNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { fetchNeeds, mayFetchAt } from '../storage/fetch-right.ts'
-import { call } from '../template/calls.ts'
+import { networkAccessPermissions, mayDownloadAt } from '../storage/fetch-right.ts'
+import { pveshAct } from '../template/calls.ts'
 import { text as joined } from '../text.ts'
 
 const Input = z.object({
@@ -62,7 +62,7 @@ export const pveNotifications = defineRunbook<Input, Readings>({
   async read({ url }, pve) {
     const [quorate, hook, targets] = await Promise.all([pve.cluster.quorate(), hookIn(pve), targetsIn(pve)])
     const trust = url.startsWith('https:') ? pve.trustFor(url) : null
-    return { quorate, before: hook?.url ?? null, matcher: targets, trust, mayFetch: mayFetchAt(pve, '/') }
+    return { quorate, before: hook?.url ?? null, matcher: targets, trust, mayFetch: mayDownloadAt(pve, '/') }
   },
   title: () => say('notify.title'),
   checks: checksOf,
@@ -71,7 +71,7 @@ export const pveNotifications = defineRunbook<Input, Readings>({
   permissions: [
     { privilege: 'Mapping.Modify', on: '/mapping/notifications' },
 
-    (_, { mayFetch }) => fetchNeeds('/', mayFetch),
+    (_, { mayFetch }) => networkAccessPermissions('/', mayFetch),
   ],
 })
 
@@ -79,7 +79,7 @@ function checksOf({ url }: Input, readings: Readings): RunCheck[] {
   const { before } = readings
   const isLoopback = /^https?:\/\/(localhost|127\.|\[::1\])/.test(url)
   return [
-    quorum(readings),
+    quorateCheck(readings),
     ...(isLoopback ? [warn('loopback', say('notify.loopback'))] : []),
     ...(readings.trust
       ? [{ ...warn('certificate', say('notify.trust')), command: readings.trust }]
@@ -99,8 +99,8 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
     title: say('notify.target'),
     act:
       before === null
-        ? call('POST', list, { node: null, parameters: { name: target, ...settings, comment: 'Steward' } })
-        : call('PUT', `${list}/${target}`, { node: null, parameters: settings }),
+        ? pveshAct('POST', list, { node: null, parameters: { name: target, ...settings, comment: 'Steward' } })
+        : pveshAct('PUT', `${list}/${target}`, { node: null, parameters: settings }),
     // A key cannot be read back, so an existing one is always replaced.
     isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
@@ -111,7 +111,7 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
       before === null
         ? {
             says: say('notify.undo'),
-            act: () => call('DELETE', `${list}/${target}`, { node: null }),
+            act: () => pveshAct('DELETE', `${list}/${target}`, { node: null }),
             verify: async (pve) => ((await hookIn(pve)) ? say('notify.still') : null),
           }
         : { notPossible: say('notify.undo-not') },
@@ -123,14 +123,14 @@ function matcherStep({ matcher: before }: Readings): Step {
   return {
     id: 'matcher',
     title: say('notify.matcher'),
-    act: call('POST', list, { node: null, parameters: { name: matcher, target, comment: 'Steward' } }),
+    act: pveshAct('POST', list, { node: null, parameters: { name: matcher, target, comment: 'Steward' } }),
     isAlreadyDone: async (pve) => (await targetsIn(pve)) !== null,
     verify: async (pve) => ((await targetsIn(pve))?.includes(target) ? null : say('notify.matcher-missing')),
     undo:
       before === null
         ? {
             says: say('notify.undo-matcher'),
-            act: () => call('DELETE', `${list}/${matcher}`, { node: null }),
+            act: () => pveshAct('DELETE', `${list}/${matcher}`, { node: null }),
             verify: async (pve) => ((await targetsIn(pve)) ? say('notify.still') : null),
           }
         : 'nothing-to-undo',
@@ -141,7 +141,7 @@ function matcherStep({ matcher: before }: Readings): Step {
 const testStep: Step = {
   id: 'test',
   title: say('notify.test'),
-  act: call('POST', `/cluster/notifications/targets/${target}/test`, { node: null }),
+  act: pveshAct('POST', `/cluster/notifications/targets/${target}/test`, { node: null }),
   // Only PVE's response verifies the test; a second test does no harm.
   provenByTask: true,
   verify: async () => null,

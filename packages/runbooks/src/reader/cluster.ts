@@ -1,5 +1,5 @@
 import type { SettingChange, VersionKind } from '@steward/contracts'
-import type { KeptSettings } from '@steward/pve-format'
+import type { StoredSettings } from '@steward/pve-format'
 import type { NodeWithKvm } from './node.ts'
 
 /** One of PVE's own backup jobs. */
@@ -40,7 +40,7 @@ export type MemberNow = {
 export type MembershipNow = { name: string; version: number; quorate: boolean; members: readonly MemberNow[] }
 
 /**
- * An IP address in use. `address` is normalized by `plainAddress`. `node`: null for an address that Steward reaches the
+ * An IP address in use. `address` is normalized by `normalizeAddress`. `node`: null for an address that Steward reaches the
  * cluster at, but no node reports as its own. `gateway`: the address is that node's gateway.
  */
 export type UsedAddress = { address: string } & ({ vmid: number } | { node: string | null; gateway?: true })
@@ -56,13 +56,13 @@ export type VmidRange = { lower: number; upper: number }
  * Names in those files of `/etc/pve` that are not about nodes, guests or storages: a node that joins a cluster loses its own
  * files and gets the cluster's.
  */
-export type OwnSettings = Readonly<Record<OwnSettingsKind, readonly string[]>>
+export type LocalSettingNames = Readonly<Record<OwnSettingsKind, readonly string[]>>
 export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'pools' | 'jobs'
 
 /**
  * What a save point stores besides its snapshots. `networks`: the settings of each node's network. `running`: VMIDs.
  */
-export type SavedWith = { networks: Readonly<Record<string, KeptSettings>>; running: readonly number[] }
+export type SavePointExtras = { networks: Readonly<Record<string, StoredSettings>>; running: readonly number[] }
 
 export type ClusterReader = {
   nodes(): Promise<readonly NodeWithKvm[]>
@@ -95,9 +95,9 @@ export type ClusterReader = {
   notifications(): Promise<{ webhooks: readonly WebhookNow[]; matchers: readonly MatcherNow[] }>
   /** The datacenter's HA shutdown policy; null if the user may not read it. */
   shutdownPolicy(): Promise<ShutdownPolicy | null>
-  ownSettings(): Promise<OwnSettings>
+  ownSettings(): Promise<LocalSettingNames>
   /** The settings of one object, as its versions have them; null when it does not exist. `acl`: `id` is a path. */
-  kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
+  kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<StoredSettings | null>
   /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
   haRulesOf(sid: string): Promise<readonly string[]>
   /** The HA groups; empty once PVE has replaced them by rules. */
@@ -107,5 +107,5 @@ export type ClusterReader = {
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
   /** What a save point stores besides its snapshots; empty if another installation made it. */
-  savedWith(name: string): Promise<SavedWith>
+  savedWith(name: string): Promise<SavePointExtras>
 }

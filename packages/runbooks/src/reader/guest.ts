@@ -72,10 +72,10 @@ export type LocalDisk = {
 }
 
 /** Why a node cannot take the guest: missing storages, missing devices, HA resources that object. */
-export type NotAllowed = { storages: readonly string[]; devices: readonly string[]; ha: readonly string[] }
+export type MigrationObstacles = { storages: readonly string[]; devices: readonly string[]; ha: readonly string[] }
 
 export type MigrationNow = {
-  refused: Readonly<Record<string, NotAllowed>>
+  refused: Readonly<Record<string, MigrationObstacles>>
   localDisks: readonly LocalDisk[]
   /** Devices that tie the guest to its node. */
   localDevices: readonly string[]
@@ -85,17 +85,17 @@ export type MigrationNow = {
   together: readonly string[]
 }
 
-export type FiledDisk = { key: string; volid: string; cdrom: boolean }
+export type ConfiguredDisk = { key: string; volid: string; cdrom: boolean }
 
 /**
  * A guest as described by its configuration in `/etc/pve`, which every node has: the guest's own node need not answer.
  */
-export type FiledGuest = Pick<
+export type ConfiguredGuest = Pick<
   GuestNow,
   'vmid' | 'kind' | 'node' | 'name' | 'namesake' | 'lock' | 'template' | 'memory' | 'tags' | 'ha'
 > & {
   /** The guest's disks; null until its configuration can be read. */
-  disks: readonly FiledDisk[] | null
+  disks: readonly ConfiguredDisk[] | null
   /**
    * Whether the guest was running when its node was lost, or else whether it starts at boot. null: neither is known.
    */
@@ -118,8 +118,8 @@ export type GuestReader = {
   /** The configuration as the next start uses it; null in a very large batch, which does without it. */
   atNextStart(guest: GuestLocation): Promise<ConfigValues | null>
   /** Volumes that a guest's configuration names. */
-  disks(guest: GuestLocation): Promise<readonly FiledDisk[]>
-  filed(vmid: number): Promise<FiledGuest | null>
+  disks(guest: GuestLocation): Promise<readonly ConfiguredDisk[]>
+  filed(vmid: number): Promise<ConfiguredGuest | null>
   /** A VM's number of vCPUs according to the configuration that was last read; null if none was. */
   vcpus(vmid: number): Promise<number | null>
   pool(vmid: number): Promise<string | null>

@@ -1,6 +1,6 @@
-import type { Device, Interface } from '@steward/pve-format'
+import type { PassthroughDevice, NodeInterface } from '@steward/pve-format'
 import type { PveService, ShellCommand } from '../channel/commands.ts'
-import type { FiledGuest, GuestNow } from './guest.ts'
+import type { ConfiguredGuest, GuestNow } from './guest.ts'
 import type { LiveTask } from './task.ts'
 
 export type NodeNow = {
@@ -35,7 +35,7 @@ export type AddressNow = { address: string; prefix: number; on: string; gateway:
  * the one that the node is reached at; `guests`: names by bridge, without guests that the user may not see.
  */
 export type NetworkNow = {
-  interfaces: readonly Interface[]
+  interfaces: readonly NodeInterface[]
   changes: string | null
   address: string | null
   guests: Readonly<Record<string, readonly string[]>>
@@ -48,15 +48,15 @@ export type ServiceNow = 'running' | 'stopped' | 'unknown'
  * Whether a node shows signs of life. `answers`: the cluster has lost it, but it responds to Steward. `silent` proves
  * nothing. `reinstalled`: another installation of PVE responds at its address.
  */
-export type NodeLife = 'online' | 'answers' | 'silent' | 'reinstalled'
+export type NodeLiveness = 'online' | 'answers' | 'silent' | 'reinstalled'
 
 /** The whole output of a command on a node: untrusted input. `digest`: SHA-256 of the raw bytes. */
-export type Printed = { node: string; status: number | null; output: string; digest: string }
+export type CommandOutput = { node: string; status: number | null; output: string; digest: string }
 
 export type NodeList = { id: string; nodes: readonly string[] }
 
 /** Entries of the cluster's lists that name a node; `nodes` as PVE stores them, in HA groups with their priority. */
-export type NodeMentions = {
+export type NodeReferences = {
   /** Replication jobs that target the node, and those of its guests. */
   replications: readonly string[]
   storages: readonly NodeList[]
@@ -70,7 +70,7 @@ export type NodeMentions = {
 }
 
 /** The cluster as one of its nodes reports it. */
-export type ClusterSide = {
+export type ClusterPartition = {
   quorate: boolean
   members: readonly { node: string; votes: number }[]
   online: readonly string[]
@@ -80,7 +80,7 @@ export type ClusterSide = {
 export type NodeReader = {
   /** PVE's release, e.g. "9.2.1". */
   version(node: string): Promise<string | null>
-  life(node: string): Promise<NodeLife>
+  life(node: string): Promise<NodeLiveness>
   /** Seconds since the node was started; null when it does not answer. */
   uptime(node: string): Promise<number | null>
   /** By how many seconds the node's clock is ahead of Steward's. */
@@ -88,15 +88,15 @@ export type NodeReader = {
   /** The flags of a node's CPU by their names in /proc/cpuinfo; null when they cannot be read. */
   cpuFlags(node: string): Promise<string | null>
   /** Devices and mappings that a VM can use and the user may see. */
-  devices(node: string): Promise<readonly Device[]>
+  devices(node: string): Promise<readonly PassthroughDevice[]>
   notes(node: string): Promise<{ notes: string; digest: string }>
   /** The cluster as the node sees it; null while it does not answer. */
-  side(node: string): Promise<ClusterSide | null>
+  side(node: string): Promise<ClusterPartition | null>
   /** Whether HA keeps guests away from the node. */
   inMaintenance(node: string): Promise<boolean>
   /** VMIDs of the guests that HA moves back when the node's maintenance ends. */
   awayForMaintenance(node: string): Promise<readonly number[]>
-  mentions(node: string): Promise<NodeMentions>
+  mentions(node: string): Promise<NodeReferences>
 
   /** Running tasks of everybody whose tasks the user may see. */
   activeTasks(node: string): Promise<readonly LiveTask[]>
@@ -104,7 +104,7 @@ export type NodeReader = {
   /** The last error in a service's journal, or else its last line; null when it cannot be read. */
   lastLogLine(node: string, service: PveService): Promise<string | null>
   /** Runs a read-only command over SSH, on that node or on the first that answers; null without SSH access. */
-  printed(command: ShellCommand, node?: string): Promise<Printed | null>
+  printed(command: ShellCommand, node?: string): Promise<CommandOutput | null>
 
   /** A node's repositories; null if PVE cannot list them. `subscribed`: whether the node has a paid subscription. */
   repositories(node: string): Promise<{ entries: readonly RepositoryNow[]; subscribed: boolean | null } | null>
@@ -122,7 +122,7 @@ export type NodeReader = {
    * Interfaces that include the bridges for guests; null when they cannot be read, or changes are pending. `isFresh` is
    * false for a user to whom PVE does not show them all: then they are the ones that Steward read last.
    */
-  bridges(node: string): Promise<{ all: readonly Interface[]; isFresh: boolean } | null>
+  bridges(node: string): Promise<{ all: readonly NodeInterface[]; isFresh: boolean } | null>
   /** The addresses of a node's PCI devices; null if the user may not list them. */
   pciDevices(node: string): Promise<readonly string[] | null>
   /** Whether the node has the device or directory of a resource mapping; null if the user may not see it. */
@@ -133,9 +133,9 @@ export type NodeReader = {
   /** A node's guests, without those that the user may not see. */
   guests(node: string): Promise<readonly GuestNow[]>
   /** Guests whose configuration is in the node's directory of /etc/pve, without those that the user may not see. */
-  filedGuests(node: string): Promise<readonly FiledGuest[]>
+  filedGuests(node: string): Promise<readonly ConfiguredGuest[]>
   /** Guests whose configuration is in the directory of any other node. */
-  filedElsewhere(node: string): Promise<readonly FiledGuest[]>
+  filedElsewhere(node: string): Promise<readonly ConfiguredGuest[]>
   /** Names of guests whose configuration is below a node's name, even if no such node is a member. */
   leftGuests(node: string): Promise<readonly string[]>
 }

@@ -1,4 +1,4 @@
-import type { Appliance, ConfigValues, Keep } from '@steward/pve-format'
+import type { Appliance, ConfigValues, RetentionRules } from '@steward/pve-format'
 
 /** A storage as one node has it. */
 export type StorageNow = {
@@ -53,7 +53,7 @@ export type StorageReader = {
   /** Files of one content type. */
   files(place: { node: string; storage: string; content: string }): Promise<readonly FileNow[]>
   /** How many backups of each guest a storage keeps. */
-  keepRules(place: { node: string; storage: string }): Promise<Keep>
+  keepRules(place: { node: string; storage: string }): Promise<RetentionRules>
   /** The configuration in a backup; null when it cannot be read. */
   backupConfig(place: { node: string; volid: string }): Promise<ConfigValues | null>
   /** Whether a volume exists. `hidden`: the user may not list it. null if PVE cannot tell. */

@@ -1,5 +1,5 @@
 /** Splits an age into a count and a unit, for messages that have the unit in their key. */
-export function ageOf(seconds: number): { unit: 'minutes' | 'hours' | 'days'; count: number } {
+export function ageWithUnit(seconds: number): { unit: 'minutes' | 'hours' | 'days'; count: number } {
   const minutes = Math.max(1, Math.round(seconds / 60))
   if (minutes < 120) return { unit: 'minutes', count: minutes }
   const hours = Math.round(minutes / 60)

@@ -1,14 +1,14 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { PveAway, ReadRefused } from '../engine/ports.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { nodeName } from './off.ts'
 
 const Input = z.object({ node: nodeName })
@@ -46,7 +46,7 @@ export const corosyncRepair = defineRunbook<Wanted, Readings>({
     const foreign = member && !member.online ? await findForeign(member, pve) : []
     return { members, quorate, files: files && { ...files }, foreign }
   },
-  stored: withDefaults(2, { foreign: [] }),
+  stored: upgradeWithDefaults(2, { foreign: [] }),
   title: (input) => say('corosync-repair.title', input),
   checks: checksFor,
   steps: (input, { members, files }) =>
@@ -71,7 +71,7 @@ async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
  */
 async function findForeign({ name, links }: MemberNow, pve: PveReader): Promise<string[]> {
   const own = await pve.node.addresses(name).catch((error: unknown) => {
-    if (error instanceof PveAway || error instanceof ReadRefused) return []
+    if (error instanceof PveUnreachable || error instanceof ReadRefused) return []
     throw error
   })
   const addresses = Object.values(links).filter((link) => /^[\d.]+$|:/.test(link))
@@ -89,7 +89,7 @@ function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readi
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]
   return [
-    quorum({ quorate }),
+    quorateCheck({ quorate }),
     others(members ?? []).length > 0
       ? ok('others', say('corosync-repair.from', { nodes: others(members ?? []).join(', ') }))
       : block('others', say('corosync-repair.nobody')),
@@ -115,7 +115,7 @@ function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: Memb
   if (content === null) return []
   const hasNewText = async (pve: PveReader, local: boolean) =>
     (await pve.node.printed({ name: 'corosync-read', local }, local ? node : at))?.output.trim() === content.trim()
-  const write = (id: string, local: boolean, act: Step['act'], title: Said): Step => ({
+  const write = (id: string, local: boolean, act: Step['act'], title: TranslatableMessage): Step => ({
     id,
     title,
     act,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from '../engine/record.ts'
+import { outputLookupFor } from '../engine/record.ts'
 import { guestDiscard } from './discard.ts'
 
 const input = { vmid: 202, by: 'ash' }
@@ -25,7 +25,7 @@ test('a directory of the old node is not said to be destroyed', () => {
 })
 
 test('if PVE fails on a disk that only the old node had, the way on is named', () => {
-  const destroy = guestDiscard.steps(input, readings, knownTo({ steps: [] })).at(-1)
+  const destroy = guestDiscard.steps(input, readings, outputLookupFor({ steps: [] })).at(-1)
   expect(
     destroy?.explainFailure?.({ outcome: 'failed', words: 'Could not statfs: No such file or directory', warnings: 0 }),
   ).toEqual({

@@ -1,25 +1,31 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { clonesOn, destroyStep } from '../guest/delete.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { findLinkedClones, destroyStep } from '../guest/delete.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/shared/read-guest.ts'
 import { unprotectStep } from '../guest/shared/unprotect.ts'
-import type { FiledGuest, GuestLocation, NodeLife } from '../pve-reader.ts'
+import type { ConfiguredGuest, GuestLocation, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { declaredOff, nodeName, offCheck } from './off.ts'
-import { folderNext } from './remove-folder.ts'
-import { endIncomingSteps, leavesFolder, moveStep, placed, unlockStep } from './start-elsewhere.ts'
-import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck } from './off.ts'
+import { suggestDirectoryRemoval } from './remove-folder.ts'
+import {
+  stopIncomingMigrationSteps,
+  isLastGuestOfRemovedNode,
+  moveConfigStep,
+  guestOnTarget,
+  removeStaleLockStep,
+} from './start-elsewhere.ts'
+import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
 type Wanted = z.infer<typeof Input>
 type Readings = {
-  guest: FiledGuest | null
-  life: NodeLife
+  guest: ConfiguredGuest | null
+  life: NodeLiveness
   quorate: boolean | null
   leavesFolder: boolean
   /** Storages on which PVE fails to free a container's volume that only the old node has. */
@@ -49,7 +55,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     const [life, quorate, leaves] = await Promise.all([
       guest ? pve.node.life(guest.node) : ('silent' as const),
       pve.cluster.quorate(by),
-      guest ? leavesFolder(pve, guest) : false,
+      guest ? isLastGuestOfRemovedNode(pve, guest) : false,
     ])
     const storages = guest?.kind === 'lxc' || guest?.template ? await pve.storage.on(by) : []
     const unfreeable = storages
@@ -59,16 +65,16 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     const shared = storages
       .filter((one) => one.shared && one.active && one.content.includes(guest?.kind === 'lxc' ? 'rootdir' : 'images'))
       .map(({ storage }) => storage)
-    const neededBy = guest?.template ? await clonesOn({ ...guest, node: by }, shared, pve) : []
+    const neededBy = guest?.template ? await findLinkedClones({ ...guest, node: by }, shared, pve) : []
     return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable, neededBy }
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'unfreeable' | 'neededBy'>) => ({
+    upgrade: (old: WithOptional<Readings, 'unfreeable' | 'neededBy'>) => ({
       unfreeable: [],
       neededBy: [],
       ...old,
-      guest: old.guest && upgradeFiledGuest(old.guest),
+      guest: old.guest && upgradeConfiguredGuest(old.guest),
     }),
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
@@ -76,11 +82,11 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
   steps: ({ by }, { guest }) => {
     if (!guest) return []
-    const there = placed(guest, by)
+    const there = guestOnTarget(guest, by)
     return [
-      moveStep(guest, by),
-      ...(guest.lock === null ? [] : [unlockStep(there)]),
-      ...(guest.isProtected === null ? [] : [...endIncomingSteps(guest, by), unprotect(there)]),
+      moveConfigStep(guest, by),
+      ...(guest.lock === null ? [] : [removeStaleLockStep(there)]),
+      ...(guest.isProtected === null ? [] : [...stopIncomingMigrationSteps(guest, by), unprotect(there)]),
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
@@ -96,7 +102,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => (guest ? `${guest.node} ${displayName(vmid, guest)}` : String(vmid)),
-  declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
+  declaration: (_, { guest, life }) => guest && nodesOffDeclaration([guest.node], life).says,
   permissions: [
     { privilege: 'Sys.Modify', on: '/' },
     ({ vmid }, { guest }) => [
@@ -104,7 +110,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
       ...(guest?.isProtected ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Options' }] : []),
     ],
   ],
-  next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
+  next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [suggestDirectoryRemoval(guest.node)] : []),
 })
 
 /**
@@ -117,12 +123,12 @@ const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
     say('discard.unprotect'),
   )
 
-function checksFor({ by }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+function checksFor({ by }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { life, quorate, unfreeable, neededBy } = readings
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
-    offCheck(guest.node, life),
-    quorum({ quorate }),
+    nodeOffCheck(guest.node, life),
+    quorateCheck({ quorate }),
     ...(guest.ha.managed ? [block('ha', say('elsewhere.ha', { state: guest.ha.state ?? '?' }))] : []),
     ...(guest.disks === null
       ? [warn('disks', say('discard.disks-unknown'))]
@@ -142,7 +148,7 @@ function checksFor({ by }: Wanted, readings: Readings, guest: FiledGuest): RunCh
       ? [
           warn(
             'by-hand',
-            say('discard.by-hand', { storages: unfreeable.join(', '), file: configFileOf(placed(guest, by)) }),
+            say('discard.by-hand', { storages: unfreeable.join(', '), file: configFileOf(guestOnTarget(guest, by)) }),
           ),
         ]
       : []),

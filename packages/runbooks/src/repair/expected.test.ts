@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { ClusterSide, PveReader, QdeviceNow } from '../pve-reader.ts'
+import type { ClusterPartition, PveReader, QdeviceNow } from '../pve-reader.ts'
 import { clusterExpected } from './expected.ts'
 
 type World = { online: string[] | null; members?: number; device?: QdeviceNow['state'] }
 async function planFor({ online, members = 3, device }: World) {
-  const side: ClusterSide | null = online && {
+  const side: ClusterPartition | null = online && {
     quorate: false,
     members: Array.from({ length: members }, (_, at) => ({ node: `pve${at + 1}`, votes: 1 })),
     online,

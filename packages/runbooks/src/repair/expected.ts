@@ -1,12 +1,12 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import type { ClusterSide, NodeLife, PveReader } from '../pve-reader.ts'
+import type { ClusterPartition, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './off.ts'
 
 const Input = z.object({
   /** Any of the remaining nodes: corosync informs the others that it reaches. */
@@ -14,9 +14,9 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 type Readings = {
-  side: ClusterSide | null
+  side: ClusterPartition | null
   /** Members that this side cannot reach. */
-  missing: readonly { node: string; life: NodeLife }[]
+  missing: readonly { node: string; life: NodeLiveness }[]
   /** The votes on this side, which become the expected number. */
   votes: number
   shared: readonly string[]
@@ -50,15 +50,15 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
       inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
     }
   },
-  stored: withDefaults(2, { inMaintenance: null }),
+  stored: upgradeWithDefaults(2, { inMaintenance: null }),
   title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
   checks: (input, readings) =>
     readings.side ? checksFor(readings, readings.side) : [block('node', say('expected.silent', { node: input.node }))],
   steps: (input, readings) =>
     readings.side ? [expectedStep(input, readings, readings.side), watchStep(input, readings.side)] : [],
   impact: () => ({ downtime: 'none', data: 'if-alive', says: say('expected.costs') }),
-  confirm: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).text,
-  declaration: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
+  confirm: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).text,
+  declaration: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   next: ({ node }, { inMaintenance }) =>
     inMaintenance
@@ -66,22 +66,22 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
       : [],
 })
 
-const missingFrom = ({ members, online }: ClusterSide): string[] =>
+const missingFrom = ({ members, online }: ClusterPartition): string[] =>
   members.map(({ node }) => node).filter((node) => !online.includes(node))
-const votesOf = ({ members, online }: ClusterSide): number =>
+const votesOf = ({ members, online }: ClusterPartition): number =>
   members.reduce((sum, { node, votes }) => sum + (online.includes(node) ? votes : 0), 0)
 
 /**
  * A QDevice that votes counts as present, and votequorum refuses a number below the votes that are present. With an odd
  * number of nodes, the QDevice has one vote less than there are nodes (pve-cluster: src/PVE/CLI/pvecm.pm).
  */
-async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterSide): Promise<number> {
+async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterPartition): Promise<number> {
   const device = await (await pve.at({ node })).cluster.qdevice()
   if (device?.state !== 'Connected') return 0
   return members.length % 2 === 0 ? 1 : members.length - 1
 }
 
-function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: ClusterSide): RunCheck[] {
+function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: ClusterPartition): RunCheck[] {
   if (side.quorate) return [block('quorum', say('expected.quorate'))]
   if (missing.length === 0) return [block('members', say('expected.complete'))]
   const total = side.members.reduce((sum, one) => sum + one.votes, 0)
@@ -90,7 +90,7 @@ function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: Cl
   const guarded = side.ha.filter(({ node }) => !gone.includes(node)).map(({ sid }) => sid)
   return [
     ok('side', say('expected.side', { nodes: side.online.join(', '), count: votes, total })),
-    ...missing.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
+    ...missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
     ...(shared.length > 0 ? [warn('shared', say('expected.shared', { storages: shared.join(', ') }))] : []),
     ...(recovered.length > 0
       ? [
@@ -107,7 +107,7 @@ function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: Cl
   ]
 }
 
-function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: ClusterSide): Step {
+function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: ClusterPartition): Step {
   const gone = missing.map((one) => one.node)
   const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
   return {
@@ -115,14 +115,14 @@ function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: C
     title: say('expected.step', { count: votes }),
     act: { kind: 'shell', node, command: { name: 'pvecm-expected', votes } },
     isAlreadyDone: decides,
-    guard: async (pve) => (await stillOff(pve, gone)) ?? (await sameSide(pve, node, planned)),
+    guard: async (pve) => (await nodeBackReason(pve, gone)) ?? (await sameSide(pve, node, planned)),
     verify: async (pve) => ((await decides(pve)) ? null : say('expected.still-none')),
     undo: { notPossible: say('expected.undo') },
   }
 }
 
 /** Nodes that come back now count again; until then, one more failure loses quorum again. */
-function watchStep({ node }: Wanted, { online }: ClusterSide): Step {
+function watchStep({ node }: Wanted, { online }: ClusterPartition): Step {
   return {
     id: 'watch',
     title: say('expected.watch'),
@@ -134,7 +134,7 @@ function watchStep({ node }: Wanted, { online }: ClusterSide): Step {
 }
 
 /** The expected votes depend on the nodes that are online, and are wrong if one has left or returned since. */
-async function sameSide(pve: PveReader, node: string, planned: ClusterSide): Promise<Said | null> {
+async function sameSide(pve: PveReader, node: string, planned: ClusterPartition): Promise<TranslatableMessage | null> {
   const now = await pve.node.side(node)
   if (!now) return say('expected.silent', { node })
   return now.online.toSorted().join() === planned.online.toSorted().join() ? null : say('expected.changed')

@@ -1,11 +1,14 @@
 import { pveAct, type PveAct } from '../acts.ts'
-import type { NodeMentions, PveReader } from '../pve-reader.ts'
+import type { NodeReferences, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 
 /** Steps that remove a node from the cluster's lists. An entry for this node only is removed completely. */
-export function mentionSteps(node: string, { replications, storages, backups, rules, groups }: NodeMentions): Step[] {
+export function removeNodeReferenceSteps(
+  node: string,
+  { replications, storages, backups, rules, groups }: NodeReferences,
+): Step[] {
   return [
     ...replications.map((id) =>
       entryStep({

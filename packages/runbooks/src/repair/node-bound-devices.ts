@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isHostPath, isOn, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { isHostPath, isPveTrue, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -10,7 +10,7 @@ import type { Step } from '../step.ts'
  */
 export function nodeBoundDevicesIn(config: ConfigValues): string[] {
   const paths = parseDisks(config).flatMap(({ volume, options }) =>
-    isHostPath({ volume }) && !isOn(options['shared']) ? [volume] : [],
+    isHostPath({ volume }) && !isPveTrue(options['shared']) ? [volume] : [],
   )
   const devices = Object.entries(config).flatMap(([key, line]) => {
     if (!/^(?:dev|hostpci|usb)\d+$/.test(key)) return []

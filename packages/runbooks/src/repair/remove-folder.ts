@@ -1,15 +1,15 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
-import type { FiledGuest, NodeLife, PveReader } from '../pve-reader.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import type { ConfiguredGuest, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { declaredOff, isGone, nodeName, offCheck, stillOff } from './off.ts'
-import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
+import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck, nodeBackReason } from './off.ts'
+import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -19,18 +19,18 @@ type Folder = { at: string; files: readonly string[]; digest: string | null }
 type Readings = {
   isMember: boolean
   quorate: boolean | null
-  life: NodeLife
+  life: NodeLiveness
   folder: Folder | null
   /** How many SSH keys still let the removed node sign in to the others; null if that is not known. */
   keys: number | null
-  left: readonly FiledGuest[]
+  left: readonly ConfiguredGuest[]
 }
 
 /**
  * Removes the files that a removed node has left in /etc/pve/nodes. Over SSH, only the files that were listed; by hand,
  * the effect is only visible if guests are among them.
  */
-export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
+export const nodeDirectoryRemove = defineRunbook<Wanted, Readings>({
   id: 'node-folder-remove',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -58,7 +58,7 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
   },
   stored: {
     version: 2,
-    upgrade: (old: Readings) => ({ ...old, left: old.left.map(upgradeFiledGuest) }),
+    upgrade: (old: Readings) => ({ ...old, left: old.left.map(upgradeConfiguredGuest) }),
   },
   title: ({ node }) => say('folder.title', { node }),
   checks: checksFor,
@@ -71,8 +71,8 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
     data: left.length > 0 ? 'lost' : 'none',
     says: left.length > 0 ? say('folder.costs') : null,
   }),
-  confirm: ({ node }) => declaredOff([node]).text,
-  declaration: ({ node }, { life }) => declaredOff([node], life).says,
+  confirm: ({ node }) => nodesOffDeclaration([node]).text,
+  declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
@@ -96,12 +96,12 @@ function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, le
   if (folder?.digest === null && !keys) return [block('folder', say('folder.none', { node }))]
   // The effect would not be visible, so there is a command instead of a run.
   if (!folder && left.length === 0)
-    return isGone(life)
+    return seemsOff(life)
       ? [{ ...block('folder', say('folder.unseen', { node })), command: `rm -r /etc/pve/nodes/${node}` }]
-      : [offCheck(node, life)]
+      : [nodeOffCheck(node, life)]
   return [
-    offCheck(node, life),
-    quorum({ quorate }),
+    nodeOffCheck(node, life),
+    quorateCheck({ quorate }),
     ...left.map(({ vmid, name }) => warn(`guest-${vmid}`, say('folder.guest', { vmid, name }))),
     ...(folder?.files ?? []).map((file) => ok(file, say('folder.file', { file }))),
   ]
@@ -115,7 +115,7 @@ function removeStep({ node }: Wanted, { folder }: Readings): Step {
     title: say('folder.step', { node }),
     act: actFor(node, folder),
     isAlreadyDone: isRemoved,
-    guard: async (pve) => (await stillOff(pve, [node])) ?? (await stillNoMember(pve, node)),
+    guard: async (pve) => (await nodeBackReason(pve, [node])) ?? (await stillNoMember(pve, node)),
     verify: async (pve) => ((await isRemoved(pve)) ? null : say('folder.still-there', { node })),
     undo: { notPossible: say(folder ? 'folder.undo' : 'folder.undo-hand') },
   }
@@ -146,14 +146,14 @@ const actFor = (node: string, folder: Folder | null): Act =>
         ],
       }
 
-async function stillNoMember(pve: PveReader, node: string): Promise<Said | null> {
+async function stillNoMember(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   return (await pve.cluster.membership())?.members.some(({ name }) => name === node)
     ? say('folder.member', { node })
     : null
 }
 
 /** The next run, once the last guest has left the directory of a removed node. */
-export const folderNext = (node: string) => ({
+export const suggestDirectoryRemoval = (node: string) => ({
   runbook: 'node-folder-remove' as const,
   input: { node },
   title: say('folder.title', { node }),

@@ -1,27 +1,27 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, type NextRun, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
-import type { FiledGuest, MembershipNow, NodeLife, NodeMentions, PveReader } from '../pve-reader.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import type { ConfiguredGuest, MembershipNow, NodeLiveness, NodeReferences, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { mentionSteps } from './mentions.ts'
-import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
-import { folderNext } from './remove-folder.ts'
-import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
+import { removeNodeReferenceSteps } from './mentions.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './off.ts'
+import { suggestDirectoryRemoval } from './remove-folder.ts'
+import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
 type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
-  life: NodeLife
-  mentions: NodeMentions
-  left: readonly FiledGuest[]
+  life: NodeLiveness
+  mentions: NodeReferences
+  left: readonly ConfiguredGuest[]
   qdevice: boolean
   /** The cluster has HA resources. */
   hasHa: boolean | null
@@ -60,8 +60,15 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   stored: {
     version: 2,
     upgrade: (
-      old: Omit<Before<Readings, 'hasHa'>, 'mentions'> & { mentions: Before<Readings['mentions'], 'orphans'> },
-    ) => ({ hasHa: null, ...old, mentions: { orphans: [], ...old.mentions }, left: old.left.map(upgradeFiledGuest) }),
+      old: Omit<WithOptional<Readings, 'hasHa'>, 'mentions'> & {
+        mentions: WithOptional<Readings['mentions'], 'orphans'>
+      },
+    ) => ({
+      hasHa: null,
+      ...old,
+      mentions: { orphans: [], ...old.mentions },
+      left: old.left.map(upgradeConfiguredGuest),
+    }),
   },
   title: ({ node }) => say('remove.title', { node }),
   checks: (input, readings) =>
@@ -69,26 +76,26 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
       ? checksFor(input, readings)
       : [block('member', say('remove.no-member', input))],
   steps: ({ node }, { mentions }) => [
-    ...mentionSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
+    ...removeNodeReferenceSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
       ...step,
-      guard: (pve: PveReader) => stillOff(pve, [node]),
+      guard: (pve: PveReader) => nodeBackReason(pve, [node]),
     })),
     removeStep(node),
     // The node's guests use these entries until it has been removed.
-    ...mentionSteps(node, { ...mentions, replications: [], rules: [], groups: [] }),
+    ...removeNodeReferenceSteps(node, { ...mentions, replications: [], rules: [], groups: [] }),
     mentionedStep(node),
   ],
   impact: (input) => ({ downtime: 'none', data: 'none', says: say('remove.costs', input) }),
-  confirm: ({ node }) => declaredOff([node]).text,
-  declaration: ({ node }, { life }) => declaredOff([node], life).says,
+  confirm: ({ node }) => nodesOffDeclaration([node]).text,
+  declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   // The node's directory and its SSH key remain, and without guests in the directory no page would mention them.
   next: ({ node }, { left, members }) =>
-    left.length === 0 ? [folderNext(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),
+    left.length === 0 ? [suggestDirectoryRemoval(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),
 })
 
 /** Each guest that remains in the node's directory is moved to another node, or removed. */
-function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipNow['members']): NextRun[] {
+function leftoverNext({ vmid, name, template }: ConfiguredGuest, members: MembershipNow['members']): NextRun[] {
   const by = members.find(({ online }) => online)?.name
   const moved = {
     runbook: 'guest-start-elsewhere' as const,
@@ -113,8 +120,8 @@ function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, q
   const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
   const { services, orphans } = mentions
   return [
-    offCheck(node, life),
-    quorum({ quorate }),
+    nodeOffCheck(node, life),
+    quorateCheck({ quorate }),
     ...(services.length > 0 ? [block('ha', say('remove.ha', { node, names: services.join(', ') }))] : []),
     left.length === 0
       ? ok('guests', say('remove.no-guests', { node }))
@@ -137,7 +144,7 @@ function removeStep(node: string): Step {
     title: say('remove.step', { node }),
     act: pveAct('DELETE', path`/cluster/config/nodes/${node}`, { shell: ['pvecm', 'delnode', node], asRoot: true }),
     isAlreadyDone: async (pve) => !(await isMember(pve, node)),
-    guard: (pve) => stillOff(pve, [node]),
+    guard: (pve) => nodeBackReason(pve, [node]),
     verify: async (pve) => ((await isMember(pve, node)) ? say('remove.still-member', { node }) : null),
     undo: { notPossible: say('remove.undo') },
   }
@@ -149,8 +156,8 @@ function mentionedStep(node: string): Step {
     id: 'lists',
     title: say('remove.lists', { node }),
     act: null,
-    async verify(pve): Promise<Said | null> {
-      const found = mentionSteps(node, await pve.node.mentions(node))
+    async verify(pve): Promise<TranslatableMessage | null> {
+      const found = removeNodeReferenceSteps(node, await pve.node.mentions(node))
       return found[0] ? say('remove.mentioned', { node, count: found.length }) : null
     },
     undo: 'nothing-to-undo',

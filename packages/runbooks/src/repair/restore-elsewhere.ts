@@ -3,26 +3,26 @@ import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
-import { bestNode, chosen } from '../form/suggest.ts'
+import { bestNode, fieldValueOf } from '../form/suggest.ts'
 import {
-  contentNeeds,
-  ownChecks,
-  readContents,
-  storageChecks,
+  restorePermissions,
+  backupOwnerChecks,
+  readBackupContents,
+  restoreStorageChecks,
   upgradeBackupContents,
-  type Contents,
+  type BackupContents,
 } from '../guest/backup/backup-contents.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
 import { powerStep } from '../guest/power/power.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
-import type { BackupNow, FiledGuest, GuestNow, NodeNow } from '../pve-reader.ts'
+import type { BackupNow, ConfiguredGuest, GuestNow, NodeNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { Before } from '../stored-readings.ts'
-import { ageOf } from './age.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { ageWithUnit } from './age.ts'
 import { nodeBoundDeviceChecks, nodeBoundDevicesIn, withNodeBoundDevices } from './node-bound-devices.ts'
-import { placed } from './start-elsewhere.ts'
-import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
+import { guestOnTarget } from './start-elsewhere.ts'
+import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),
@@ -36,19 +36,19 @@ const Input = z.object({
     label: 'migrate.storage',
     none: 'migrate.storage-same',
     fits: (row, about) =>
-      row.node === chosen(about, 'target') && (row.content.includes('images') || row.content.includes('rootdir')),
+      row.node === fieldValueOf(about, 'target') && (row.content.includes('images') || row.content.includes('rootdir')),
   }).optional(),
 })
 type Wanted = z.infer<typeof Input>
 
 type Readings = {
-  guest: FiledGuest | null
+  guest: ConfiguredGuest | null
   target: NodeNow | null
   quorate: boolean | null
   backup: BackupNow | null
   ageSec: number
   newid: number
-  contents: Contents | null
+  contents: BackupContents | null
   /** Directories and devices of the guest's former node. */
   nodeParts: readonly string[]
   /** The network cards in the backup. */
@@ -91,17 +91,17 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
       backup,
       ageSec: backup ? pve.now() - backup.takenAt : 0,
       newid,
-      contents: asked && (await readContents(pve, asked)),
+      contents: asked && (await readBackupContents(pve, asked)),
     }
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'contents' | 'nodeParts' | 'cards'>) => ({
+    upgrade: (old: WithOptional<Readings, 'contents' | 'nodeParts' | 'cards'>) => ({
       nodeParts: [],
       cards: {},
       ...old,
       contents: upgradeBackupContents(old.contents),
-      guest: old.guest && upgradeFiledGuest(old.guest),
+      guest: old.guest && upgradeConfiguredGuest(old.guest),
     }),
   },
   title: ({ vmid, target }, { guest }) => say('restore.title', { name: displayName(vmid, guest), target }),
@@ -125,23 +125,23 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
     { privilege: 'VM.Allocate' },
     ({ vmid }, { newid, backup, contents }) => [
       { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
-      ...(backup ? contentNeeds(contents, { archive: backup.volid, owner: vmid, vmid: newid }) : []),
+      ...(backup ? restorePermissions(contents, { archive: backup.volid, owner: vmid, vmid: newid }) : []),
     ],
   ],
 })
 
-function checksFor({ target: name }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+function checksFor({ target: name }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { target, backup, contents, newid } = readings
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   if (!backup) return [block('backup', say('restore.none', { target: name }))]
-  const params = { ...ageOf(readings.ageSec), storage: backup.storage }
+  const params = { ...ageWithUnit(readings.ageSec), storage: backup.storage }
   return [
-    quorum(readings),
+    quorateCheck(readings),
     ok('backup', say(`restore.backup-${params.unit}`, params)),
     ok('vmid', say('restore.vmid', { vmid: newid })),
-    ...ownChecks(contents, guest.name, { isOver: false }),
-    ...storageChecks({ contents, kind: guest.kind, node: name }),
+    ...backupOwnerChecks(contents, guest.name, { isOver: false }),
+    ...restoreStorageChecks({ contents, kind: guest.kind, node: name }),
     ...nodeBoundDeviceChecks(readings.nodeParts, name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory
       ? [warn('memory', say('migrate.memory', { target: name }))]
@@ -150,8 +150,8 @@ function checksFor({ target: name }: Wanted, readings: Readings, guest: FiledGue
   ]
 }
 
-const restored = (guest: FiledGuest, vmid: number, target: string): GuestNow => ({
-  ...placed(guest, target),
+const restored = (guest: ConfiguredGuest, vmid: number, target: string): GuestNow => ({
+  ...guestOnTarget(guest, target),
   vmid,
   lock: null,
   ha: { managed: false, state: null },

@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { namesOf } from '../cluster/guests-to-move.ts'
+import { formatGuestList } from '../cluster/guests-to-move.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { Vmid } from '../guest/shared/read-guest.ts'
-import type { FiledGuest, NodeLife } from '../pve-reader.ts'
+import type { ConfiguredGuest, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { declaredOff, isGone, nodeName, offCheck } from './off.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck } from './off.ts'
 
 const Input = z.object({
   node: nodeName,
@@ -15,9 +15,9 @@ const Input = z.object({
     .max(500),
 })
 type Wanted = z.infer<typeof Input>
-type Left = Pick<FiledGuest, 'vmid' | 'name' | 'ran'>
+type Left = Pick<ConfiguredGuest, 'vmid' | 'name' | 'ran'>
 type Readings = {
-  life: NodeLife
+  life: NodeLiveness
   /** Guests that were probably off when the node failed. */
   left: Left[]
 }
@@ -39,7 +39,7 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
       .filter(({ ran, template, ha }) => ran !== true && !template && !ha.managed)
       .map(({ vmid, name, ran }) => ({ vmid, name, ran })),
   }),
-  stored: withDefaults(2, { left: [] }),
+  stored: upgradeWithDefaults(2, { left: [] }),
   title: (input, readings) =>
     say('elsewhere.title-all', { node: input.node, count: startedOf(input, readings).length || input.guests.length }),
   checks(input, readings) {
@@ -49,12 +49,12 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
     const unknown = left.filter(({ ran }) => ran === null)
     return [
       // Each child run has its own warning that a missing answer is no proof.
-      ...(isGone(life) ? [] : [offCheck(node, life)]),
+      ...(seemsOff(life) ? [] : [nodeOffCheck(node, life)]),
       ...(startedOf(input, readings).length === 0 ? [block('guests', say('elsewhere.none-ran', { node }))] : []),
-      ...(off.length === 0 ? [] : [ok('off-before', say('elsewhere.were-off', { node, names: namesOf(off) }))]),
+      ...(off.length === 0 ? [] : [ok('off-before', say('elsewhere.were-off', { node, names: formatGuestList(off) }))]),
       ...(unknown.length === 0
         ? []
-        : [warn('unknown-before', say('elsewhere.not-known', { node, names: namesOf(unknown) }))]),
+        : [warn('unknown-before', say('elsewhere.not-known', { node, names: formatGuestList(unknown) }))]),
     ]
   },
   steps: () => [],
@@ -67,7 +67,7 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
     atOnce: 2,
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  confirm: ({ node }) => declaredOff([node]).text,
-  declaration: ({ node }, { life }) => declaredOff([node], life).says,
+  confirm: ({ node }) => nodesOffDeclaration([node]).text,
+  declaration: ({ node }, { life }) => nodesOffDeclaration([node], life).says,
   permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })

@@ -1,19 +1,19 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'
 import { bestNode } from '../form/suggest.ts'
-import { writeLines } from '../guest/config/config-change.ts'
+import { writeConfigAct } from '../guest/config/config-change.ts'
 import { powerStep } from '../guest/power/power.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
-import type { FiledDisk, FiledGuest, GuestNow, NodeLife, NodeNow, PveReader } from '../pve-reader.ts'
+import type { ConfiguredDisk, ConfiguredGuest, GuestNow, NodeLiveness, NodeNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
-import { ageOf } from './age.ts'
-import { declaredOff, offCheck, stillOff } from './off.ts'
-import { folderNext } from './remove-folder.ts'
-import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { ageWithUnit } from './age.ts'
+import { nodesOffDeclaration, nodeOffCheck, nodeBackReason } from './off.ts'
+import { suggestDirectoryRemoval } from './remove-folder.ts'
+import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),
@@ -27,12 +27,12 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 
 type Readings = {
-  guest: FiledGuest | null
-  life: NodeLife
+  guest: ConfiguredGuest | null
+  life: NodeLiveness
   target: NodeNow | null
   quorate: boolean | null
   /** Disks that the target lacks; null if the guest's disks are not known. */
-  missing: readonly FiledDisk[] | null
+  missing: readonly ConfiguredDisk[] | null
   /** The age of the replica, for disks on the target's own storages. */
   replica: { ageSec: number | null } | null
   /** An interrupted migration may have left a half-copied disk on the target. */
@@ -53,10 +53,10 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
   read: readForStart,
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'mayBePartial'>) => ({
+    upgrade: (old: WithOptional<Readings, 'mayBePartial'>) => ({
       mayBePartial: null,
       ...old,
-      guest: old.guest && upgradeFiledGuest(old.guest),
+      guest: old.guest && upgradeConfiguredGuest(old.guest),
     }),
   },
   title: ({ vmid, target, start }, { guest }) =>
@@ -65,12 +65,12 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
     readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
   steps: (input, { guest, missing }) => {
     if (!guest) return []
-    const there = placed(guest, input.target)
+    const there = guestOnTarget(guest, input.target)
     const media = (missing ?? []).filter(({ cdrom }) => cdrom)
     return [
-      moveStep(guest, input.target),
-      ...(guest.lock === null ? [] : [unlockStep(there)]),
-      ...endIncomingSteps(guest, input.target),
+      moveConfigStep(guest, input.target),
+      ...(guest.lock === null ? [] : [removeStaleLockStep(there)]),
+      ...stopIncomingMigrationSteps(guest, input.target),
       ...(media.length === 0 ? [] : [ejectStep(there, media)]),
       disksStep(there),
       ...(input.start ? [startStep(there, guest.node)] : []),
@@ -81,30 +81,30 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
     data: 'if-alive',
     says: replica ? say('elsewhere.costs-replica') : null,
   }),
-  confirm: (_, { guest }) => guest && declaredOff([guest.node]).text,
-  declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
+  confirm: (_, { guest }) => guest && nodesOffDeclaration([guest.node]).text,
+  declaration: (_, { guest, life }) => guest && nodesOffDeclaration([guest.node], life).says,
   permissions: [
     { privilege: 'Sys.Modify', on: '/' },
     ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }],
   ],
-  next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
+  next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [suggestDirectoryRemoval(guest.node)] : []),
 })
 
 /** The run may have waited since the configuration was moved, and the old node may be running the guest again. */
 function startStep(there: GuestNow, from: string): Step {
   const start = powerStep('start', there)
-  return { ...start, guard: async (pve) => (await stillOff(pve, [from])) ?? (await start.guard?.(pve)) ?? null }
+  return { ...start, guard: async (pve) => (await nodeBackReason(pve, [from])) ?? (await start.guard?.(pve)) ?? null }
 }
 
 /** The target of a live migration has a process that still waits for the VM's memory, so PVE calls the VM running. */
-export function endIncomingSteps(guest: FiledGuest, target: string): Step[] {
+export function stopIncomingMigrationSteps(guest: ConfiguredGuest, target: string): Step[] {
   if (guest.lock !== 'migrate' || guest.kind !== 'qemu') return []
   const title = say('elsewhere.end-incoming', { target })
-  return [{ ...powerStep('stop', placed(guest, target)), id: 'end-incoming', title, undo: 'nothing-to-undo' }]
+  return [{ ...powerStep('stop', guestOnTarget(guest, target)), id: 'end-incoming', title, undo: 'nothing-to-undo' }]
 }
 
 /** Whether this is the last guest in a removed node's directory, which no page shows after the move. */
-export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): Promise<boolean> {
+export async function isLastGuestOfRemovedNode(pve: PveReader, { node: from }: ConfiguredGuest): Promise<boolean> {
   const members = (await pve.cluster.membership())?.members
   return (
     members !== undefined &&
@@ -135,7 +135,7 @@ async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Pro
     pve.node.life(guest.node),
     guest.disks && missingOn(pve, guest, { node: name, disks: guest.disks }),
     pve.guest.replicas(vmid),
-    leavesFolder(pve, guest),
+    isLastGuestOfRemovedNode(pve, guest),
     pve.storage.on(name),
   ])
   const job = replicas.find((one) => one.target === name)
@@ -159,9 +159,9 @@ async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Pro
 /** Read on the target itself: a volume that is listed there can be used there, whether shared or replicated. */
 async function missingOn(
   pve: PveReader,
-  { kind }: Pick<FiledGuest, 'kind'>,
-  { node: name, disks }: { node: string; disks: readonly FiledDisk[] },
-): Promise<FiledDisk[]> {
+  { kind }: Pick<ConfiguredGuest, 'kind'>,
+  { node: name, disks }: { node: string; disks: readonly ConfiguredDisk[] },
+): Promise<ConfiguredDisk[]> {
   const places = new Map(disks.map((disk) => [`${storageOf(disk)} ${contentOf(kind, disk)}`, disk]))
   const found = new Set<string>()
   const there = new Set((await pve.storage.on(name)).filter(({ active }) => active).map(({ storage }) => storage))
@@ -174,17 +174,17 @@ async function missingOn(
   return disks.filter(({ volid }) => !found.has(volid))
 }
 
-const storageOf = ({ volid }: FiledDisk): string => volid.split(':')[0] ?? ''
-const contentOf = (kind: FiledGuest['kind'], { cdrom }: FiledDisk): string =>
+const storageOf = ({ volid }: ConfiguredDisk): string => volid.split(':')[0] ?? ''
+const contentOf = (kind: ConfiguredGuest['kind'], { cdrom }: ConfiguredDisk): string =>
   cdrom ? 'iso' : kind === 'lxc' ? 'rootdir' : 'images'
 
-function checksFor({ target: name, start }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+function checksFor({ target: name, start }: Wanted, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { target, quorate, life } = readings
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   return [
-    offCheck(guest.node, life),
+    nodeOffCheck(guest.node, life),
     quorate === null
       ? warn('quorum', say('check.quorum-unknown'))
       : quorate
@@ -201,10 +201,10 @@ function checksFor({ target: name, start }: Wanted, readings: Readings, guest: F
 }
 
 /** HA moves its guests itself after it has fenced the node; a configuration that was moved before confuses it. */
-const haCheck = ({ ha }: FiledGuest): RunCheck[] =>
+const haCheck = ({ ha }: ConfiguredGuest): RunCheck[] =>
   ha.managed ? [block('ha', say('elsewhere.ha', { state: ha.state ?? '?' }))] : []
 
-function diskChecks({ missing, replica, mayBePartial }: Readings, guest: FiledGuest, target: string): RunCheck[] {
+function diskChecks({ missing, replica, mayBePartial }: Readings, guest: ConfiguredGuest, target: string): RunCheck[] {
   if (missing === null) return [warn('disks', say('elsewhere.disks-unknown'))]
   const gone = missing.filter(({ cdrom }) => !cdrom)
   if (gone.length > 0)
@@ -226,14 +226,14 @@ function diskChecks({ missing, replica, mayBePartial }: Readings, guest: FiledGu
   ]
 }
 
-function sayReplica({ ageSec }: NonNullable<Readings['replica']>, target: string): Said {
+function sayReplica({ ageSec }: NonNullable<Readings['replica']>, target: string): TranslatableMessage {
   if (ageSec === null) return say('elsewhere.replica-unknown', { target })
-  const { unit, count } = ageOf(ageSec)
+  const { unit, count } = ageWithUnit(ageSec)
   return say(`elsewhere.replica-${unit}`, { target, count })
 }
 
 /** The guest as it will be on the target node, after its configuration was moved. */
-export const placed = (guest: FiledGuest, target: string): GuestNow => ({
+export const guestOnTarget = (guest: ConfiguredGuest, target: string): GuestNow => ({
   vmid: guest.vmid,
   kind: guest.kind,
   name: guest.name,
@@ -250,7 +250,7 @@ export const placed = (guest: FiledGuest, target: string): GuestNow => ({
 })
 
 /** The step that assigns a guest of a node that is off to another node. */
-export function moveStep({ vmid, kind, node: from, name }: FiledGuest, target: string): Step {
+export function moveConfigStep({ vmid, kind, node: from, name }: ConfiguredGuest, target: string): Step {
   const isThere = async (pve: PveReader) => (await pve.guest.filed(vmid))?.node === target
   return {
     id: 'move',
@@ -258,21 +258,21 @@ export function moveStep({ vmid, kind, node: from, name }: FiledGuest, target: s
     act: { kind: 'shell', node: target, command: { name: 'guest-config-move', kind, vmid, from, to: target } },
     change: [{ what: 'node', from, to: target }],
     isAlreadyDone: isThere,
-    guard: async (pve) => (await stillOff(pve, [from])) ?? stillFiled(pve, vmid, from),
+    guard: async (pve) => (await nodeBackReason(pve, [from])) ?? stillFiled(pve, vmid, from),
     verify: async (pve) => ((await isThere(pve)) ? null : say('elsewhere.not-moved', { node: from })),
     isUnchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
     undo: { notPossible: say('elsewhere.undo', { node: from }) },
   }
 }
 
-async function stillFiled(pve: PveReader, vmid: number, from: string): Promise<Said | null> {
+async function stillFiled(pve: PveReader, vmid: number, from: string): Promise<TranslatableMessage | null> {
   const now = await pve.guest.filed(vmid)
   if (!now) return say('power.gone')
   return now.node === from ? null : say('power.moved', { node: now.node })
 }
 
 /** Removes a lock that belonged to a task on the node that is off. */
-export function unlockStep({ vmid, kind, node: at, lock }: GuestNow): Step {
+export function removeStaleLockStep({ vmid, kind, node: at, lock }: GuestNow): Step {
   return {
     id: 'unlock',
     title: say('lock.step-clear'),
@@ -285,7 +285,7 @@ export function unlockStep({ vmid, kind, node: at, lock }: GuestNow): Step {
 }
 
 /** PVE does not start a guest if the image in its CD drive is missing. */
-function ejectStep(there: GuestNow, media: readonly FiledDisk[]): Step {
+function ejectStep(there: GuestNow, media: readonly ConfiguredDisk[]): Step {
   const wanted = Object.fromEntries(media.map(({ key }) => [key, 'none,media=cdrom']))
   const isOut = async (pve: PveReader) => {
     const { values } = await pve.guest.config(there)
@@ -294,7 +294,7 @@ function ejectStep(there: GuestNow, media: readonly FiledDisk[]): Step {
   return {
     id: 'eject',
     title: say('elsewhere.eject'),
-    act: writeLines(there, wanted, null),
+    act: writeConfigAct(there, wanted, null),
     change: media.map(({ key, volid }) => ({ what: key, from: volid, to: 'none' })),
     isAlreadyDone: isOut,
     verify: async (pve) => ((await isOut(pve)) ? null : say('elsewhere.not-ejected')),

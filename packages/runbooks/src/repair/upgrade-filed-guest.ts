@@ -1,5 +1,8 @@
-import type { FiledGuest } from '../pve-reader.ts'
-import type { Before } from '../stored-readings.ts'
+import type { ConfiguredGuest } from '../pve-reader.ts'
+import type { WithOptional } from '../stored-readings.ts'
 
 /** Upgrades a guest of an offline node from version 1 of the readings. */
-export const upgradeFiledGuest = (old: Before<FiledGuest, 'isProtected'>): FiledGuest => ({ isProtected: null, ...old })
+export const upgradeConfiguredGuest = (old: WithOptional<ConfiguredGuest, 'isProtected'>): ConfiguredGuest => ({
+  isProtected: null,
+  ...old,
+})

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
-import type { NodeLife } from '../pve-reader.ts'
+import type { NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
 import { nodeName } from './off.ts'
@@ -10,7 +10,7 @@ import { nodeName } from './off.ts'
 const Input = z.object({ node: nodeName })
 
 /** Sends the packet that starts a node over the network; another node sends it, which also works without quorum. */
-export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLife }>({
+export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLiveness }>({
   id: 'node-wake',
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),

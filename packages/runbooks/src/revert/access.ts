@@ -1,22 +1,22 @@
-import { rolesIn, type KeptSettings } from '@steward/pve-format'
+import { parseAclRoles, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
-import { changedSince, formerLines, leftChecks } from './former.ts'
+import { pveshAct } from '../template/calls.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks } from './former.ts'
 
 const Input = z.object({
   path: z.string().regex(/^\/[\w./-]{0,200}$/),
   // PVE splits lists of users at these characters.
-  ...formerLines(/^[^\s,;\p{Cc}]{1,200}$/u),
+  ...revertInputShape(/^[^\s,;\p{Cc}]{1,200}$/u),
 })
 type Wanted = z.infer<typeof Input>
 type Readings = {
-  now: KeptSettings
+  now: StoredSettings
   quorate: boolean | null
   user: string
   /** Users, groups and roles that would get an entry, but no longer exist. */
@@ -48,9 +48,9 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
     const isOwn = (entry: Entry) => (entry.holder === readings.user || /^@|!/.test(entry.holder)) && takesAway(entry)
     const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
     return [
-      quorum(readings),
-      ...changedSince(input, readings.now),
-      ...leftChecks([], entries.length > 0),
+      quorateCheck(readings),
+      ...changedAgainChecks(input, readings.now),
+      ...unrevertableChecks([], entries.length > 0),
       ...readings.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
       ...(losing.length > 0 ? [warn('own', say('put-back.acl-own', { names: losing.join(', ') }))] : []),
     ]
@@ -63,9 +63,9 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
 })
 
 /** Roles are granted before others are withdrawn, so that the user keeps the permission for the next step. */
-function entriesOf({ lines }: Wanted, now: KeptSettings): Entry[] {
+function entriesOf({ lines }: Wanted, now: StoredSettings): Entry[] {
   const all = Object.entries(lines).flatMap(([holder, line]) => {
-    const [present, former] = [rolesIn(now[holder] ?? null), rolesIn(line)]
+    const [present, former] = [parseAclRoles(now[holder] ?? null), parseAclRoles(line)]
     return [...new Set([...former.keys(), ...present.keys()])].map((role) => ({
       holder,
       role,
@@ -81,13 +81,13 @@ function write(path: string, { holder, role }: Entry, inherited: boolean | null)
     ? { groups: holder.slice(1) }
     : { [holder.includes('!') ? 'tokens' : 'users']: holder }
   const how = inherited === null ? { delete: '1' } : { propagate: inherited ? '1' : '0' }
-  return call('PUT', '/access/acl', { node: null, parameters: { path, roles: role, ...who, ...how } })
+  return pveshAct('PUT', '/access/acl', { node: null, parameters: { path, roles: role, ...who, ...how } })
 }
 
 function step(path: string, entry: Entry): Step {
   const { holder, role, from, to } = entry
   const has = async (pve: PveReader) =>
-    rolesIn((await pve.cluster.kept('acl', path))?.[holder] ?? null).get(role) ?? null
+    parseAclRoles((await pve.cluster.kept('acl', path))?.[holder] ?? null).get(role) ?? null
   const isAs = (wanted: boolean | null) => async (pve: PveReader) =>
     (await has(pve)) === wanted ? null : say('put-back.not-saved', { id: path })
   return {

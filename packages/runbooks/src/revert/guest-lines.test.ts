@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { sameValue } from '../guest/config/config-change.ts'
+import { isSameConfigValue } from '../guest/config/config-change.ts'
 import { revertedLines } from './guest-lines.ts'
-import { rootKeys } from './guest-rights.ts'
+import { keysNeedingRoot } from './guest-rights.ts'
 
 const now = { boot: 'order=scsi0', tags: 'a', scsi0: 'local-lvm:vm-101-disk-0,discard=on,size=32G' }
 
@@ -42,7 +42,7 @@ test.each([
   ['lxc', 'mp0', null, '/srv,mp=/data', true],
   ['lxc', 'entrypoint', null, '/bin/app', false],
 ] as const)('%s %s from %s to %s needs root@pam: %s', (kind, key, from, to, isNeeded) => {
-  expect(rootKeys({ kind, vmid: 101 }, { before: { [key]: from }, wanted: { [key]: to } })).toEqual(
+  expect(keysNeedingRoot({ kind, vmid: 101 }, { before: { [key]: from }, wanted: { [key]: to } })).toEqual(
     isNeeded ? [key] : [],
   )
 })
@@ -50,15 +50,17 @@ test.each([
 test('an absent setting only equals 0 if that is its default', () => {
   const off = ['onboot', 'protection', 'numa', 'agent', 'cpulimit']
   const others = ['ciupgrade', 'balloon', 'tablet', 'kvm', 'acpi', 'hotplug', 'swap', 'tty', 'console']
-  expect([...off, ...others].filter((key) => sameValue(key, null, '0'))).toEqual(off)
-  expect(sameValue('agent', 'type=isa,enabled=yes', '1,type=isa')).toBe(true)
+  expect([...off, ...others].filter((key) => isSameConfigValue(key, null, '0'))).toEqual(off)
+  expect(isSameConfigValue('agent', 'type=isa,enabled=yes', '1,type=isa')).toBe(true)
 })
 
 test('a network card is the same in each spelling', () => {
   const stored = 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=6'
-  expect(sameValue('net0', stored, 'model=virtio,macaddr=bc:24:11:00:00:01,bridge=vmbr0,tag=6')).toBe(true)
-  expect(sameValue('net0', stored, 'virtio,tag=6,bridge=vmbr0')).toBe(true)
-  expect(sameValue('net0', stored, 'e1000,tag=6,bridge=vmbr0')).toBe(false)
-  expect(sameValue('net0', stored, 'virtio=BC:24:11:00:00:02,bridge=vmbr0,tag=6')).toBe(false)
-  expect(sameValue('net0', 'name=eth0,hwaddr=BC:24:11:00:00:01,ip=dhcp,type=veth', 'name=eth0,ip=dhcp')).toBe(true)
+  expect(isSameConfigValue('net0', stored, 'model=virtio,macaddr=bc:24:11:00:00:01,bridge=vmbr0,tag=6')).toBe(true)
+  expect(isSameConfigValue('net0', stored, 'virtio,tag=6,bridge=vmbr0')).toBe(true)
+  expect(isSameConfigValue('net0', stored, 'e1000,tag=6,bridge=vmbr0')).toBe(false)
+  expect(isSameConfigValue('net0', stored, 'virtio=BC:24:11:00:00:02,bridge=vmbr0,tag=6')).toBe(false)
+  expect(isSameConfigValue('net0', 'name=eth0,hwaddr=BC:24:11:00:00:01,ip=dhcp,type=veth', 'name=eth0,ip=dhcp')).toBe(
+    true,
+  )
 })

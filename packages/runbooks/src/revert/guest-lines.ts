@@ -6,14 +6,14 @@ import {
   printBootOrder,
   withOption,
   type ConfigValues,
-  type Obstacle,
+  type RevertObstacle,
 } from '@steward/pve-format'
-import type { Lines } from './former.ts'
+import type { SettingLines } from './former.ts'
 
 export type RevertedLines = {
   /** The lines as they are sent to PVE. */
-  lines: Lines
-  left: Record<string, Obstacle>
+  lines: SettingLines
+  left: Record<string, RevertObstacle>
   /** The boot order, if it needs a call of its own. */
   order: string | null
 }
@@ -22,7 +22,7 @@ export type RevertedLines = {
  * The lines that revert a guest's settings. `now`: the configuration for the next start. `missing`: keys whose former
  * volume is no longer on its storage.
  */
-export function revertedLines(former: Lines, now: ConfigValues, missing: readonly string[] = []): RevertedLines {
+export function revertedLines(former: SettingLines, now: ConfigValues, missing: readonly string[] = []): RevertedLines {
   const asked = Object.entries(former).filter(([key]) => !missing.includes(key))
   const { possible, left } = checkGuestRevert(Object.fromEntries(asked), now)
   for (const key of missing) left.set(key, 'volume')
@@ -47,8 +47,8 @@ function diskLine(key: string, line: string, present: string | undefined): strin
 }
 
 /** PVE appends a CD drive to the boot order whenever it is written (qemu-server: src/PVE/API2/Qemu.pm). */
-function orderAfterCd(sent: Lines, now: ConfigValues): string | null {
-  const after: Lines = { ...now, ...sent }
+function orderAfterCd(sent: SettingLines, now: ConfigValues): string | null {
+  const after: SettingLines = { ...now, ...sent }
   const order = parseBootOrder(after['boot'] ?? undefined)
   const present = parseBootOrder(now['boot']) ?? []
   const isAppended = Object.entries(sent).some(

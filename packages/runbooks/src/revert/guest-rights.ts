@@ -1,8 +1,8 @@
 import { isDiskKey, isHostPath, parseDisk, parseProperty } from '@steward/pve-format'
 import type { Permission } from '../define-runbook.ts'
 import type { ChangeReadings } from '../guest/config/config-change.ts'
-import { rightFor } from '../guest/config/config-keys.ts'
-import { mappingNeeds } from '../guest/shared/vm-privileges.ts'
+import { privilegeForKey } from '../guest/config/config-keys.ts'
+import { mappingPermissions } from '../guest/shared/vm-privileges.ts'
 import type { GuestNow } from '../pve-reader.ts'
 
 // The permissions for the settings that no form changes (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api;
@@ -17,7 +17,7 @@ const rootOnly = {
 }
 
 /** The changed settings that only root@pam may write. The current line counts too, since an undo writes it again. */
-export const rootKeys = ({ kind }: Guest, { before, wanted, isPrivileged = false }: Change): string[] =>
+export const keysNeedingRoot = ({ kind }: Guest, { before, wanted, isPrivileged = false }: Change): string[] =>
   Object.keys(wanted).filter((key) => {
     const lines = [before[key] ?? null, wanted[key] ?? null]
     if (key === 'features') return isPrivileged || new Set(lines.map(withoutNesting)).size > 1
@@ -42,7 +42,7 @@ function usesNode(key: string, line: string): boolean {
 }
 
 /** Whether the change lets a guest run programs on its node, or reach the node's files and disks. */
-export const opensNode = ({ wanted }: Change): boolean =>
+export const grantsNodeAccess = ({ wanted }: Change): boolean =>
   Object.entries(wanted).some(
     ([key, line]) =>
       line !== null && (/^(args|hookscript|dev\d+)$/.test(key) || (isDiskKey(key) && usesNode(key, line))),
@@ -57,12 +57,12 @@ const privileges: readonly (readonly [keys: RegExp, right: Pick<Permission, 'pri
   [/^features$/, { privilege: 'VM.Allocate' }],
 ]
 
-/** The permissions in addition to those of `needsOfChange`. */
-export const furtherNeeds = ({ kind, vmid }: Guest, { before, wanted }: Change): Permission[] =>
+/** The permissions in addition to those of `permissionsForChange`. */
+export const extraRevertPermissions = ({ kind, vmid }: Guest, { before, wanted }: Change): Permission[] =>
   Object.entries(wanted).flatMap(([key, line]) => {
     const right = privileges.find(([keys]) => keys.test(key))?.[1] ?? { privilege: 'VM.Config.Options' }
     return [
-      ...(rightFor(kind, key) === null ? [{ path: `/vms/${vmid}`, ...right }] : []),
+      ...(privilegeForKey(kind, key) === null ? [{ path: `/vms/${vmid}`, ...right }] : []),
       ...[before[key], line].flatMap((one) => (one ? needsOfLine(key, one) : [])),
     ]
   })
@@ -73,7 +73,7 @@ function needsOfLine(key: string, line: string): Permission[] {
     return [{ path: `/mapping/dir/${options['dirid'] ?? first}`, privilege: 'Mapping.Use' }]
   if (key === 'rng0' && line.includes('/dev/hwrng')) return [{ path: '/mapping/hwrng', privilege: 'Mapping.Use' }]
   if (key === 'vmstatestorage') return [{ path: `/storage/${line}`, privilege: 'Datastore.AllocateSpace' }]
-  if (!isDiskKey(key)) return mappingNeeds({ [key]: line })
+  if (!isDiskKey(key)) return mappingPermissions({ [key]: line })
   const { role, storage, volume } = parseDisk(key, line)
   if (volume === 'cdrom') return [{ path: '/', privilege: 'Sys.Console' }]
   if (role === 'cloudinit' && storage) return [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }]

@@ -1,20 +1,20 @@
-import { revertibleKeys, type KeptSettings } from '@steward/pve-format'
+import { revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import type { Permission } from '../define-runbook.ts'
 import { path } from '../text.ts'
 
 /** One of PVE's lists of settings for the whole cluster. */
-export type List = {
+export type SettingsList = {
   pathOf(id: string): string
   /** The settings that may be reverted. */
   keys: ReadonlySet<string>
   /** PVE's values for settings that are not set. */
-  defaults: KeptSettings
+  defaults: StoredSettings
   /** How an object is added again; without it, objects are neither added nor removed. */
   add?: { path: string; idKey: string }
-  needs(settings: readonly KeptSettings[]): Permission[]
+  needs(settings: readonly StoredSettings[]): Permission[]
 }
 
-export const lists = {
+export const settingsLists = {
   storage: {
     pathOf: (id) => path`/storage/${id}`,
     keys: revertibleKeys.storage,
@@ -42,4 +42,4 @@ export const lists = {
       })),
     ],
   },
-} as const satisfies Record<string, List>
+} as const satisfies Record<string, SettingsList>

@@ -1,29 +1,35 @@
 import type { RunCheck } from '@steward/contracts'
-import { interfaceSettings, readInterface, type Interface, type KeptSettings } from '@steward/pve-format'
+import { interfaceSettingKeys, parseNodeInterface, type NodeInterface, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
-import { isEditable, removeChecks, removeStep } from '../network/change.ts'
+import { isEditableInterfaceType, removeInterfaceChecks, removeInterfaceStep } from '../network/change.ts'
 import {
-  applyNext,
+  suggestNetworkApply,
   connectionCheck,
   findInterface,
   networkPermission,
-  onlineCheck,
+  nodeOnlineCheck,
   readNetwork,
-  saveStep,
-  settingsChecks,
+  saveInterfaceStep,
+  interfaceSettingsChecks,
   type NetworkReadings,
 } from '../network/readings.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { changedSince, formerLines, leftChecks, withLines, type Lines } from './former.ts'
+import {
+  changedAgainChecks,
+  revertInputShape,
+  unrevertableChecks,
+  applySettingLines,
+  type SettingLines,
+} from './former.ts'
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */
-const Input = z.object({ node: nodeField(), ...formerLines(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
+const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
 type Wanted = z.infer<typeof Input>
 /** null: the interface does not exist. */
-type Change = { name: string; from: Interface | null; to: Interface | null }
+type Change = { name: string; from: NodeInterface | null; to: NodeInterface | null }
 
 /** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
 export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
@@ -33,17 +39,17 @@ export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('put-back.title-network', { node }),
   checks: (input, readings) => [
-    onlineCheck(input.node, readings),
+    nodeOnlineCheck(input.node, readings),
     ...(readings.online ? checksOf(input, readings) : []),
   ],
   steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   permissions: [networkPermission],
-  next: ({ node }) => applyNext(node),
+  next: ({ node }) => suggestNetworkApply(node),
 })
 
 /** The settings of all interfaces, with the keys of this runbook's input. */
-export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =>
+export const linesOfNetwork = (interfaces: readonly NodeInterface[]): StoredSettings =>
   Object.fromEntries(
     interfaces.flatMap(({ name, type, settings, automatic, automatic6 }) => {
       const methods = {
@@ -57,10 +63,10 @@ export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =
 /** The name may have a dot itself: `eno1.100.cidr`. */
 const nameIn = (key: string) => key.slice(0, key.lastIndexOf('.'))
 const settingIn = (key: string) => key.slice(key.lastIndexOf('.') + 1)
-export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(lines).map(nameIn))]
+export const interfaceNamesIn = (lines: SettingLines): string[] => [...new Set(Object.keys(lines).map(nameIn))]
 
-export const isMethod = (key: string): boolean => /\.method6?$/.test(key)
-const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
+export const isAddressMethodKey = (key: string): boolean => /\.method6?$/.test(key)
+const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettingKeys.includes(settingIn(key))
 /** PVE derives these settings from the others, or gives them to each new bridge and bond. */
 const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
 
@@ -72,18 +78,18 @@ function hasMethod(key: string, line: string | null, change: Change): boolean {
   return line === null || line === (change.to?.settings[six ? 'cidr6' : 'cidr'] ? 'static' : 'manual')
 }
 
-function changeOf(name: string, lines: Lines, readings: NetworkReadings): Change | null {
+function changeOf(name: string, lines: SettingLines, readings: NetworkReadings): Change | null {
   const from = findInterface(name, readings)
   const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
-  const { type, ...settings } = withLines(
+  const { type, ...settings } = applySettingLines(
     { ...from?.settings, ...(from && { type: from.type }) },
     Object.fromEntries(own),
   )
-  const to = type === undefined ? null : readInterface({ ...settings, iface: name, type })
+  const to = type === undefined ? null : parseNodeInterface({ ...settings, iface: name, type })
   // Network cards come and go with the hardware, and PVE's API cannot change the type of an interface.
   const types = [...new Set([from?.type, to?.type])]
   const isPossible =
-    from && to ? types.length === 1 && isEditable(to.type) : /^(bridge|bond|vlan)$/.test(types.join(''))
+    from && to ? types.length === 1 && isEditableInterfaceType(to.type) : /^(bridge|bond|vlan)$/.test(types.join(''))
   return isPossible ? { name, from, to } : null
 }
 
@@ -101,8 +107,8 @@ function turnOf(change: Change): number {
 }
 const gainsNewPort = ({ from, to }: Change) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
 
-const changesOf = (lines: Lines, readings: NetworkReadings): Change[] =>
-  interfacesIn(lines)
+const changesOf = (lines: SettingLines, readings: NetworkReadings): Change[] =>
+  interfaceNamesIn(lines)
     .flatMap((name) => changeOf(name, lines, readings) ?? [])
     .filter((change) => !isSame(change))
     .toSorted((a, b) => turnOf(a) - turnOf(b))
@@ -113,15 +119,15 @@ function checksOf({ node, lines, replaced }: Wanted, readings: NetworkReadings):
   const left = Object.entries(lines).flatMap(([key, line]) => {
     const change = changeOf(nameIn(key), lines, readings)
     if (change?.to === null || derived.test(settingIn(key))) return []
-    if (isMethod(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
+    if (isAddressMethodKey(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
     return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
   })
   const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))
   const names = changes.map(({ name }) => name)
   return [
-    ...changedSince({ lines, replaced: sent }, now),
-    ...leftChecks(left, changes.length > 0),
-    ...(left.some(isMethod) ? [warn('method', say('put-back.method'))] : []),
+    ...changedAgainChecks({ lines, replaced: sent }, now),
+    ...unrevertableChecks(left, changes.length > 0),
+    ...(left.some(isAddressMethodKey) ? [warn('method', say('put-back.method'))] : []),
     ...inTurn(node, changes, readings),
     ...changes.flatMap((change) => automaticChecks(change, lines)),
     ...connectionCheck(node, names, readings),
@@ -129,7 +135,7 @@ function checksOf({ node, lines, replaced }: Wanted, readings: NetworkReadings):
 }
 
 /** PVE saves each interface without a fixed address as "manual" (pve-manager: PVE/API2/Network.pm). */
-function automaticChecks({ name, from, to }: Change, lines: Lines): RunCheck[] {
+function automaticChecks({ name, from, to }: Change, lines: SettingLines): RunCheck[] {
   if (to === null) return []
   const dhcp = from?.automatic ? 'network.dhcp' : lines[`${name}.method`] === 'dhcp' && 'put-back.had-dhcp'
   return [
@@ -147,15 +153,15 @@ function inTurn(node: string, changes: readonly Change[], readings: NetworkReadi
     const then = { ...readings, interfaces }
     interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
     const own = to
-      ? settingsChecks({ name, type: to.type, to: to.settings }, then)
+      ? interfaceSettingsChecks({ name, type: to.type, to: to.settings }, then)
       : // A bridge may name a port that is gone until its own turn comes.
-        removeChecks(
+        removeInterfaceChecks(
           { node, name },
           { ...then, interfaces: then.interfaces.filter((one) => one.name === name || !isChanged(one)) },
         )
     return own.map((check) => (check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` }))
   })
-  function isChanged(one: Interface) {
+  function isChanged(one: NodeInterface) {
     return changes.some(({ name }) => name === one.name)
   }
   return [...new Map(checks.map((check) => [check.id, check])).values()]
@@ -163,7 +169,7 @@ function inTurn(node: string, changes: readonly Change[], readings: NetworkReadi
 
 const step = (node: string, { name, from, to }: Change, readings: NetworkReadings): Step => ({
   ...(to
-    ? saveStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
-    : removeStep({ node, name }, readings)),
+    ? saveInterfaceStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
+    : removeInterfaceStep({ node, name }, readings)),
   id: name,
 })

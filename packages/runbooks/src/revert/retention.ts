@@ -1,7 +1,7 @@
-import { backupLimit, readKeep, type KeptSettings } from '@steward/pve-format'
+import { backupLimit, parseRetentionRules, type StoredSettings } from '@steward/pve-format'
 import type { PveReader } from '../pve-reader.ts'
 
-type States = { now: KeptSettings | null; former: KeptSettings | null }
+type States = { now: StoredSettings | null; former: StoredSettings | null }
 
 /** The former retention, if it would delete backups that are kept now. */
 export async function shorterRetention(
@@ -11,7 +11,7 @@ export async function shorterRetention(
 ): Promise<string | undefined> {
   if (former === null) return undefined
   /** A job without rules has those of its storage (pve-manager: PVE/VZDump.pm). */
-  const rulesOf = async (settings: KeptSettings) =>
+  const rulesOf = async (settings: StoredSettings) =>
     settings['prune-backups'] ??
     (kind === 'job' ? (await pve.cluster.kept('storage', storageOf(settings)))?.['prune-backups'] : undefined)
   // Nothing is deleted by a job that is gone, or on a storage that it does not use.
@@ -20,11 +20,11 @@ export async function shorterRetention(
   return keepsLess(then, present) ? then : undefined
 }
 
-const storageOf = (job: KeptSettings) => job['storage'] ?? 'local'
+const storageOf = (job: StoredSettings) => job['storage'] ?? 'local'
 
 /** Without rules, all backups are kept. */
 function keepsLess(rules: string | undefined, than: string | undefined): boolean {
-  const [then, present] = [readKeep(rules), readKeep(than)]
+  const [then, present] = [parseRetentionRules(rules), parseRetentionRules(than)]
   const isLess = ([rule, count]: [string, number]) => (then[rule] ?? 0) < count
   return backupLimit(then) > 0 && (backupLimit(present) === 0 || Object.entries(present).some(isLess))
 }

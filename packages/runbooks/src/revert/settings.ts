@@ -1,26 +1,26 @@
-import { existsBy, type RunCheck, type Said } from '@steward/contracts'
-import { canRevert, inOneSpelling, pathsIn, type KeptSettings } from '@steward/pve-format'
+import { alwaysPresentSetting, type RunCheck, type TranslatableMessage } from '@steward/contracts'
+import { canRevert, inOneSpelling, parseExcludedPaths, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
-import { changedSince, formerLines, leftChecks, withLines } from './former.ts'
-import { lists, type List } from './lists.ts'
+import { pveshAct } from '../template/calls.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './former.ts'
+import { settingsLists, type SettingsList } from './lists.ts'
 import { shorterRetention } from './retention.ts'
-import { excludedUsers, type Excluded } from './storage-users.ts'
+import { findExcludedStorageUsers, type ExcludedStorageUsers } from './storage-users.ts'
 
 const Input = z.object({
   kind: z.enum(['storage', 'ha', 'job']),
   id: z.string().regex(/^[A-Za-z0-9][\w.:-]{0,100}$/),
-  ...formerLines(/^[a-z][\w-]{0,40}$/),
+  ...revertInputShape(/^[a-z][\w-]{0,40}$/),
 })
 type Wanted = z.infer<typeof Input>
 /** The settings of an object; null: it does not exist. */
-type State = KeptSettings | null
+type State = StoredSettings | null
 type Readings = {
   now: State
   quorate: boolean | null
@@ -32,7 +32,7 @@ type Readings = {
   shorter?: string
   /** The HA rules that name a resource which is to be removed. */
   rules?: readonly string[]
-  excluded?: Excluded
+  excluded?: ExcludedStorageUsers
   /** The id under which a removed job is added, if PVE no longer accepts its former one. */
   newId?: string
   /** Settings for root@pam only, with a value that the job never had. */
@@ -67,7 +67,8 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
     const storage = kind === 'job' ? former?.['storage'] : undefined
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
     const shorter = await shorterRetention(kind, { now: readings.now, former }, pve)
-    const excluded = kind === 'storage' && found && former && (await excludedUsers(id, { now: found, former }, pve))
+    const excluded =
+      kind === 'storage' && found && former && (await findExcludedStorageUsers(id, { now: found, former }, pve))
     const unrecorded = kind === 'job' ? await findUnrecorded(input, pve) : []
     return {
       ...readings,
@@ -102,7 +103,9 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
     data: shorter === undefined ? 'none' : 'old-backups',
     says: input.kind === 'ha' ? haCosts(formerOf(input, now)) : null,
   }),
-  permissions: [(input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null))],
+  permissions: [
+    (input, { now }) => settingsLists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
+  ],
 })
 
 /**
@@ -129,37 +132,37 @@ const isLocation = (key: string) =>
 /** PVE only accepts these settings of a job in a call that also has its storage. */
 const needsStorage = (key: string) => key === 'notes-template' || key === 'protected'
 
-const stateOf = (settings: State) => (settings === null ? '' : (settings['state'] ?? lists.ha.defaults.state))
+const stateOf = (settings: State) => (settings === null ? '' : (settings['state'] ?? settingsLists.ha.defaults.state))
 
-function haCosts(former: State): Said | null {
+function haCosts(former: State): TranslatableMessage | null {
   const state = stateOf(former)
   if (former === null) return null
   return state === 'stopped' || state === 'disabled' ? say('put-back.ha-stops') : say('put-back.ha-costs', { state })
 }
 
-const listOf = ({ kind }: Wanted): List => lists[kind]
-const wasAdded = ({ kind, lines }: Wanted) => lines[existsBy[kind]] === null
-const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] === 'string'
+const listOf = ({ kind }: Wanted): SettingsList => settingsLists[kind]
+const wasAdded = ({ kind, lines }: Wanted) => lines[alwaysPresentSetting[kind]] === null
+const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[alwaysPresentSetting[kind]] === 'string'
 
 const isPossible = (input: Wanted, now: State, key: string) =>
   canRevert(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
-  !(needsStorage(key) && input.lines[key] !== null && !withLines(now ?? {}, input.lines)['storage'])
+  !(needsStorage(key) && input.lines[key] !== null && !applySettingLines(now ?? {}, input.lines)['storage'])
 
 /** The object as it will be, with the settings that can be reverted. */
 function formerOf(input: Wanted, now: State): State {
   if (wasAdded(input)) return listOf(input).add ? null : now
   const lines = Object.entries(input.lines).filter(([key]) => isPossible(input, now, key))
-  return withLines(now ?? {}, Object.fromEntries(lines))
+  return applySettingLines(now ?? {}, Object.fromEntries(lines))
 }
 
-const valueIn = ({ defaults }: List, settings: State, key: string) =>
+const valueIn = ({ defaults }: SettingsList, settings: State, key: string) =>
   inOneSpelling(key, settings?.[key] ?? defaults[key] ?? '')
 
 /** The keys that a call would change. */
-const differing = (list: List, from: State, to: State): string[] =>
+const differing = (list: SettingsList, from: State, to: State): string[] =>
   [...list.keys].filter((key) => valueIn(list, from, key) !== valueIn(list, to, key))
 
-const isSame = (list: List, from: State, to: State): boolean =>
+const isSame = (list: SettingsList, from: State, to: State): boolean =>
   (from === null) === (to === null) && differing(list, from, to).length === 0
 
 function checksOf(input: Wanted, readings: Readings): RunCheck[] {
@@ -176,9 +179,9 @@ function checksOf(input: Wanted, readings: Readings): RunCheck[] {
   const forRoot = input.kind === 'job' ? changed.filter(isForRoot) : []
   const moved = input.kind === 'storage' ? changed.filter(isLocation) : []
   return [
-    quorum(readings),
-    ...(now === null ? [] : changedSince(input, now)),
-    ...leftChecks(left, !isSame(list, now, former)),
+    quorateCheck(readings),
+    ...(now === null ? [] : changedAgainChecks(input, now)),
+    ...unrevertableChecks(left, !isSame(list, now, former)),
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
     // PVE only accepts "disabled" for a resource in the error state (pve-ha-manager: src/PVE/API2/HA/Resources.pm,
     // check_service_state).
@@ -205,20 +208,25 @@ type Change = { from: State; to: State }
 function write(input: Wanted, { from, to }: Change): PveAct {
   const { id } = input
   const list = listOf(input)
-  if (to === null) return call('DELETE', list.pathOf(id), { node: null })
+  if (to === null) return pveshAct('DELETE', list.pathOf(id), { node: null })
   const keys = from === null ? Object.keys(to).filter((key) => list.keys.has(key)) : differing(list, from, to)
   // PVE refuses to delete some settings that have a default, such as whether a job is enabled.
   const lineOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
   const valueOf = (key: string) =>
-    key === 'exclude-path' ? pathsIn(to[key] ?? '').join('\n') || undefined : lineOf(key)
+    key === 'exclude-path' ? parseExcludedPaths(to[key] ?? '').join('\n') || undefined : lineOf(key)
   const asRoot = input.kind === 'job' && keys.some(isForRoot)
   const set = Object.fromEntries(keys.flatMap((key) => (valueOf(key) === undefined ? [] : [[key, valueOf(key) ?? '']])))
   const gone = keys.filter((key) => !(key in set))
   if (Object.keys(set).some(needsStorage) && to['storage']) set['storage'] = to['storage']
   const lists = set['exclude-path']?.includes('\n') ? { lists: ['exclude-path'] } : {}
   if (from === null && list.add)
-    return call('POST', list.add.path, { node: null, asRoot, ...lists, parameters: { [list.add.idKey]: id, ...set } })
-  return call('PUT', list.pathOf(id), {
+    return pveshAct('POST', list.add.path, {
+      node: null,
+      asRoot,
+      ...lists,
+      parameters: { [list.add.idKey]: id, ...set },
+    })
+  return pveshAct('PUT', list.pathOf(id), {
     node: null,
     asRoot,
     ...lists,

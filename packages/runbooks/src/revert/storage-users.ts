@@ -1,19 +1,19 @@
-import { isOn, type KeptSettings } from '@steward/pve-format'
+import { isPveTrue, type StoredSettings } from '@steward/pve-format'
 import type { PveReader } from '../pve-reader.ts'
 
 /** Names of the guests and ids of the backup jobs that use a storage now, and could not with its former settings. */
-export type Excluded = { guests: string[]; jobs: string[] }
+export type ExcludedStorageUsers = { guests: string[]; jobs: string[] }
 
-const serves = (settings: KeptSettings, content: string, node: string | undefined): boolean =>
-  !isOn(settings['disable']) &&
+const serves = (settings: StoredSettings, content: string, node: string | undefined): boolean =>
+  !isPveTrue(settings['disable']) &&
   (settings['content']?.split(',').includes(content) ?? true) &&
   (node === undefined || (settings['nodes']?.split(',').includes(node) ?? true))
 
-export async function excludedUsers(
+export async function findExcludedStorageUsers(
   storage: string,
-  { now, former }: { now: KeptSettings; former: KeptSettings },
+  { now, former }: { now: StoredSettings; former: StoredSettings },
   pve: PveReader,
-): Promise<Excluded> {
+): Promise<ExcludedStorageUsers> {
   const isLost = (content: string, node: string | undefined) =>
     serves(now, content, node) && !serves(former, content, node)
   const nodes = await pve.cluster.nodes()

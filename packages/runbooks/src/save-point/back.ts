@@ -2,29 +2,29 @@ import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
 import { block, defineRunbook, ok, type ChildRun } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
-import { createContext, type Context } from '../effects/result.ts'
+import { createSafetyContext, type SafetyContext } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
 import {
   readRollback,
   rollbackChecks,
   rollbackSteps,
-  unreadRollback,
+  rollbackReadingDefaults,
   type RollbackReadings,
 } from '../guest/snapshot/rollback.ts'
-import { momentOf, say } from '../say.ts'
-import type { Before } from '../stored-readings.ts'
+import { timeParameter, say } from '../say.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import {
-  judgeEach,
-  leftOutOf,
-  remarks,
-  sayLeftOut,
-  sayNoneAble,
-  warnOf,
-  type LeftOut,
-  type Remark,
+  checkEachGuest,
+  skippedGuestsOf,
+  storedChecksOfLevel,
+  skippedGuestChecks,
+  allSkippedChecks,
+  guestWarnings,
+  type SkippedGuest,
+  type StoredCheck,
 } from './each-guest.ts'
 import { savePointOf } from './mark.ts'
-import { changedNetworks, networkCheck, networkRevertOf, type ChangedNetwork } from './networks.ts'
+import { changedNetworks, changedNetworkCheck, suggestNetworkRevert, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
 
 type Input = z.infer<typeof SavePointInput>
@@ -38,26 +38,26 @@ type Able = {
   ran: boolean | null
   newer: readonly string[]
   /** Warnings of the safety checks. */
-  notes: readonly Remark[]
+  notes: readonly StoredCheck[]
 }
 type Readings = {
   label: string | null
   at: number | null
   able: readonly Able[]
-  leftOut: readonly LeftOut[]
+  leftOut: readonly SkippedGuest[]
   networks: readonly ChangedNetwork[]
 }
 
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
-export const savePointReturn = defineRunbook<Input, Readings>({
+export const savePointRollback = defineRunbook<Input, Readings>({
   id: 'save-point-return',
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve, overrides = []) {
     const { networks, running } = await pve.cluster.savedWith(name)
-    const context = createContext(pve)
-    const judged = await judgeEach(vmids, pve, (vmid) =>
+    const context = createSafetyContext(pve)
+    const judged = await checkEachGuest(vmids, pve, (vmid) =>
       judge({ vmid, name, ran: running.includes(vmid), overrides }, context),
     )
     const points = judged.flatMap(({ found }) => found?.point ?? [])
@@ -82,20 +82,20 @@ export const savePointReturn = defineRunbook<Input, Readings>({
           },
         ]
       }),
-      leftOut: leftOutOf(judged),
+      leftOut: skippedGuestsOf(judged),
       networks: await changedNetworks(networks, pve),
     }
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'networks'>) => ({
+    upgrade: (old: WithOptional<Readings, 'networks'>) => ({
       networks: [],
       ...old,
-      able: old.able.map((one: Before<Able, 'ran' | 'notes'>) => ({
+      able: old.able.map((one: WithOptional<Able, 'ran' | 'notes'>) => ({
         ran: null,
         notes: [],
         ...one,
-        facts: { ...unreadRollback, ...one.facts },
+        facts: { ...rollbackReadingDefaults, ...one.facts },
       })),
     }),
   },
@@ -106,17 +106,17 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   impact: (_, { able, at }) => ({
     downtime: able.some(({ runs }) => runs) ? 'restart' : 'none',
     data: 'lost',
-    says: say('savepoint.return-costs', { moment: momentOf(at) }),
+    says: say('savepoint.return-costs', { moment: timeParameter(at) }),
   }),
   permissions: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   confirm: (_, { label }) => label,
-  next: (_, { networks }) => networks.map(networkRevertOf),
-  alternatives: (_, { networks }) => networks.map(networkRevertOf),
+  next: (_, { networks }) => networks.map(suggestNetworkRevert),
+  alternatives: (_, { networks }) => networks.map(suggestNetworkRevert),
 })
 
 type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
 
-async function judge({ vmid, name, ran, overrides }: Judging, context: Context) {
+async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyContext) {
   const { pve } = context
   const readings = await readRollback(vmid, pve)
   const own = readings.snapshots.find((one) => one.name === name)
@@ -140,7 +140,7 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: Context) 
     .map((effect) => (effect.kind === 'rolls-back-snapshot' ? { ...effect, deletedFirst: newer } : effect))
   const safety = await checkEffects(effects, pve, { context, overrides })
   return {
-    found: { facts: without, newer, point, notes: remarks(safety.checks, 'warning') },
+    found: { facts: without, newer, point, notes: storedChecksOfLevel(safety.checks, 'warning') },
     checks: [...checks, ...safety.checks],
   }
 }
@@ -148,14 +148,14 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: Context) 
 function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
   return [
     ...(able.length === 0
-      ? sayNoneAble(leftOut, say('savepoint.none-there'))
-      : [ok('able', say('savepoint.returns', { count: able.length })), ...sayLeftOut(leftOut)]),
-    ...networks.map(networkCheck),
-    ...able.flatMap((one) => warnOf(one.vmid, [...lossesOf(one), ...one.notes])),
+      ? allSkippedChecks(leftOut, say('savepoint.none-there'))
+      : [ok('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)]),
+    ...networks.map(changedNetworkCheck),
+    ...able.flatMap((one) => guestWarnings(one.vmid, [...lossesOf(one), ...one.notes])),
   ]
 }
 
-const lossesOf = ({ newer, runs, ran }: Able): Remark[] => [
+const lossesOf = ({ newer, runs, ran }: Able): StoredCheck[] => [
   ...(runs ? [{ id: 'runs', says: say('savepoint.restarts') }] : []),
   ...(ran && !runs ? [{ id: 'starts', says: say('savepoint.starts') }] : []),
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),

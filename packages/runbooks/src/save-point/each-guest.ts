@@ -1,7 +1,7 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import pMap from 'p-map'
 import { block, warn } from '../define-runbook.ts'
-import { PveAway, ReadRefused } from '../engine/ports.ts'
+import { PveUnreachable, ReadRefused } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -9,28 +9,28 @@ import { say } from '../say.ts'
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
-export type Remark = Omit<RunCheck, 'level' | 'command' | 'instead'>
+export type StoredCheck = Omit<RunCheck, 'level' | 'command' | 'instead'>
 /** A guest that the change leaves out, with the checks that are the reason. */
-export type LeftOut = { vmid: number; reasons: readonly Remark[] }
-export type Judged<Found> = LeftOut & { found: Found | null }
+export type SkippedGuest = { vmid: number; reasons: readonly StoredCheck[] }
+export type CheckedGuest<Found> = SkippedGuest & { found: Found | null }
 
 /** Reads each guest, and keeps the checks that prevent its change. `found`: null if the guest cannot be read. */
-export async function judgeEach<Found>(
+export async function checkEachGuest<Found>(
   vmids: readonly number[],
   pve: PveReader,
   judge: (vmid: number) => Promise<{ found: Found; checks: readonly RunCheck[] }>,
-): Promise<Judged<Found>[]> {
+): Promise<CheckedGuest<Found>[]> {
   let offline: Promise<Map<number, string>> | undefined
-  async function whyUnread(vmid: number, error: unknown): Promise<Remark> {
+  async function whyUnread(vmid: number, error: unknown): Promise<StoredCheck> {
     if (error instanceof ReadRefused) return { id: 'exists', says: say('check.guest-missing') }
     // A node that is off must not hold up the guests of the others.
-    const node = error instanceof PveAway ? (await (offline ??= guestsOffline(pve))).get(vmid) : undefined
+    const node = error instanceof PveUnreachable ? (await (offline ??= guestsOffline(pve))).get(vmid) : undefined
     if (node === undefined) throw error
     return { id: 'node', says: say('template.node-offline', { node }) }
   }
-  const judgeOne = (vmid: number): Promise<Judged<Found>> =>
+  const judgeOne = (vmid: number): Promise<CheckedGuest<Found>> =>
     judge(vmid)
-      .then(({ found, checks }) => ({ vmid, found, reasons: remarks(checks, 'block') }))
+      .then(({ found, checks }) => ({ vmid, found, reasons: storedChecksOfLevel(checks, 'block') }))
       .catch(async (error: unknown) => ({ vmid, found: null, reasons: [await whyUnread(vmid, error)] }))
   return pMap(new Set(vmids), judgeOne, { concurrency: atOnce })
 }
@@ -42,13 +42,14 @@ async function guestsOffline(pve: PveReader): Promise<Map<number, string>> {
   return new Map(guests.flat().map(({ vmid, node }) => [vmid, node]))
 }
 
-const isOverridable = ({ reasons }: LeftOut): boolean => reasons.every(({ overrideKey }) => overrideKey !== undefined)
+const isOverridable = ({ reasons }: SkippedGuest): boolean =>
+  reasons.every(({ overrideKey }) => overrideKey !== undefined)
 
 /**
  * The guests that are left out, with one reason each: the first explains most of the others, as for a template. An
  * override needs all of them.
  */
-export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
+export const skippedGuestsOf = (judged: readonly CheckedGuest<unknown>[]): SkippedGuest[] =>
   judged
     .filter(({ reasons }) => reasons.length > 0)
     .map(({ vmid, reasons }) => {
@@ -56,22 +57,22 @@ export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
       return { vmid, reasons: fixed ? [fixed] : reasons }
     })
 
-export const remarks = (checks: readonly RunCheck[], wanted: RunCheck['level']): Remark[] =>
+export const storedChecksOfLevel = (checks: readonly RunCheck[], wanted: RunCheck['level']): StoredCheck[] =>
   checks.flatMap(({ level, command: _command, instead: _instead, ...remark }) => (level === wanted ? [remark] : []))
 
 /** Prefixes the ids of warnings with the guest's VMID, from which the plan names it. */
-export const warnOf = (vmid: number, all: readonly Remark[]): RunCheck[] =>
+export const guestWarnings = (vmid: number, all: readonly StoredCheck[]): RunCheck[] =>
   all.map((remark) => ({ ...remark, ...warn(`${vmid}/${remark.id}`, remark.says) }))
 
-export const sayLeftOut = (leftOut: readonly LeftOut[]): RunCheck[] =>
-  leftOut.flatMap(({ vmid, reasons }) => warnOf(vmid, reasons))
+export const skippedGuestChecks = (leftOut: readonly SkippedGuest[]): RunCheck[] =>
+  leftOut.flatMap(({ vmid, reasons }) => guestWarnings(vmid, reasons))
 
 /** The checks of a change that leaves out every guest. If an override would let some take part, their reasons block. */
-export function sayNoneAble(leftOut: readonly LeftOut[], says: Said): RunCheck[] {
+export function allSkippedChecks(leftOut: readonly SkippedGuest[], says: TranslatableMessage): RunCheck[] {
   const overridable = leftOut.filter(isOverridable)
-  if (overridable.length === 0) return [block('able', says), ...sayLeftOut(leftOut)]
+  if (overridable.length === 0) return [block('able', says), ...skippedGuestChecks(leftOut)]
   return [
-    ...sayLeftOut(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
-    ...sayLeftOut(leftOut.filter((one) => !isOverridable(one))),
+    ...skippedGuestChecks(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
+    ...skippedGuestChecks(leftOut.filter((one) => !isOverridable(one))),
   ]
 }

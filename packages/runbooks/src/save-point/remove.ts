@@ -1,24 +1,24 @@
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
-import { checksToDelete, readSnapshots } from '../guest/snapshot/snapshot.ts'
+import { deleteSnapshotChecks, readSnapshots } from '../guest/snapshot/snapshot.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { judgeEach, leftOutOf, sayLeftOut, type LeftOut } from './each-guest.ts'
-import { momentIn, savePointOf } from './mark.ts'
-import { mostGuests } from './take.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { checkEachGuest, skippedGuestsOf, skippedGuestChecks, type SkippedGuest } from './each-guest.ts'
+import { timeInSavePointName, savePointOf } from './mark.ts'
+import { maxSavePointGuests } from './take.ts'
 
 /** A save point and the guests that have it. */
 export const SavePointInput = z.object({
-  name: z.string().refine((name) => momentIn(name) !== null),
-  vmids: z.array(Vmid).min(1).max(mostGuests),
+  name: z.string().refine((name) => timeInSavePointName(name) !== null),
+  vmids: z.array(Vmid).min(1).max(maxSavePointGuests),
 })
 type Input = z.infer<typeof SavePointInput>
 
 type Readings = {
   label: string | null
   vmids: readonly number[]
-  leftOut: readonly LeftOut[]
+  leftOut: readonly SkippedGuest[]
   /** Guests that have the save point's snapshot but cannot be changed now, or that cannot be read. */
   later: readonly number[]
 }
@@ -30,7 +30,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
-    const judged = await judgeEach(vmids, pve, async (vmid) => {
+    const judged = await checkEachGuest(vmids, pve, async (vmid) => {
       const readings = await readSnapshots(vmid, pve)
       const own = readings.snapshots.find((one) => one.name === name)
       const point = own ? savePointOf(own) : null
@@ -39,17 +39,17 @@ export const savePointRemove = defineRunbook<Input, Readings>({
         checks:
           own && !point
             ? [block('foreign', say('savepoint.foreign', { snapshot: name }))]
-            : checksToDelete({ name, force: false }, readings),
+            : deleteSnapshotChecks({ name, force: false }, readings),
       }
     })
     return {
       label: judged.flatMap(({ found }) => found?.point?.label ?? [])[0] ?? null,
       vmids: judged.flatMap(({ vmid, reasons }) => (reasons.length === 0 ? [vmid] : [])),
-      leftOut: leftOutOf(judged),
+      leftOut: skippedGuestsOf(judged),
       later: judged.flatMap(({ vmid, found, reasons }) => (found?.point !== null && reasons.length > 0 ? [vmid] : [])),
     }
   },
-  stored: withDefaults(2, { later: [] }),
+  stored: upgradeWithDefaults(2, { later: [] }),
   title: ({ name }, { label, vmids, later }) =>
     later.length > 0 && vmids.length > 0
       ? say('savepoint.title-remove-some', {
@@ -63,7 +63,9 @@ export const savePointRemove = defineRunbook<Input, Readings>({
       ? block('able', say('savepoint.none-there'))
       : ok('able', say('savepoint.removed-from', { count: vmids.length })),
     ...leftOut.flatMap((one) =>
-      sayLeftOut([one]).map((check) => (later.includes(one.vmid) ? { ...check, passes: true as const } : check)),
+      skippedGuestChecks([one]).map((check) =>
+        later.includes(one.vmid) ? { ...check, passes: true as const } : check,
+      ),
     ),
   ],
   steps: () => [],

@@ -1,19 +1,29 @@
 import { takesSpace, type Effect, type SpaceUse, type TakesSpace } from '../effects/effect.ts'
 import type { PveReader } from '../pve-reader.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 
 /**
  * The most that snapshots can take on a storage. `place`: its node, unless it is shared. `node` and `use` are null
  * if they were not read.
  */
-export type Claim = { storage: string; place: string | null; bytes: number; node: string | null; use: SpaceUse | null }
+export type SpaceClaim = {
+  storage: string
+  place: string | null
+  bytes: number
+  node: string | null
+  use: SpaceUse | null
+}
 
-export const upgradeClaim = (old: Before<Claim, 'node' | 'use'>): Claim => ({ node: null, use: null, ...old })
+export const upgradeSpaceClaim = (old: WithOptional<SpaceClaim, 'node' | 'use'>): SpaceClaim => ({
+  node: null,
+  use: null,
+  ...old,
+})
 
 /** One claim for each storage: a shared one counts the guests of all nodes together. */
-export async function claimsOf(effects: readonly Effect[], pve: PveReader): Promise<Claim[]> {
+export async function spaceClaimsOf(effects: readonly Effect[], pve: PveReader): Promise<SpaceClaim[]> {
   const spaces = effects.filter((effect) => effect.kind === 'takes-space')
-  const claims = new Map<string, Claim>()
+  const claims = new Map<string, SpaceClaim>()
   for (const [node, own] of Map.groupBy(spaces, (space) => space.node)) {
     const shared = new Set((await pve.storage.on(node)).flatMap((row) => (row.shared ? [row.storage] : [])))
     for (const { storage, use, bytes } of own) {
@@ -26,5 +36,5 @@ export async function claimsOf(effects: readonly Effect[], pve: PveReader): Prom
   return [...claims.values()]
 }
 
-export const spaceOf = (claims: readonly Claim[]): TakesSpace[] =>
+export const spaceEffectsOf = (claims: readonly SpaceClaim[]): TakesSpace[] =>
   claims.flatMap(({ node, storage, use, bytes }) => (node && use ? [takesSpace({ node, storage }, use, bytes)] : []))

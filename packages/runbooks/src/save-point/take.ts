@@ -1,28 +1,33 @@
 import * as z from 'zod'
 import { defineRunbook, ok, warn } from '../define-runbook.ts'
-import { checkEffects, type Safety } from '../effects/check.ts'
-import { createContext } from '../effects/result.ts'
+import { checkEffects, type SafetyResult } from '../effects/check.ts'
+import { createSafetyContext } from '../effects/result.ts'
 import { guests, number, text } from '../form/fields.ts'
-import { checksToTake, readToTake, unreadSnapshot, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
-import type { PveReader, SavedWith } from '../pve-reader.ts'
-import { momentOf, say } from '../say.ts'
-import type { Before } from '../stored-readings.ts'
+import {
+  takeSnapshotChecks,
+  readForSnapshot,
+  snapshotReadingDefaults,
+  type SnapshotReadings,
+} from '../guest/snapshot/snapshot.ts'
+import type { PveReader, SavePointExtras } from '../pve-reader.ts'
+import { timeParameter, say } from '../say.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import type { Json } from '../text.ts'
 import {
-  judgeEach,
-  leftOutOf,
-  remarks,
-  sayLeftOut,
-  sayNoneAble,
-  warnOf,
-  type LeftOut,
-  type Remark,
+  checkEachGuest,
+  skippedGuestsOf,
+  storedChecksOfLevel,
+  skippedGuestChecks,
+  allSkippedChecks,
+  guestWarnings,
+  type SkippedGuest,
+  type StoredCheck,
 } from './each-guest.ts'
-import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
-import { markNetworks, type Networks } from './networks.ts'
-import { claimsOf, spaceOf, upgradeClaim, type Claim } from './room.ts'
+import { daySec, savePointDescription, timeInSavePointName, savePointNameAt, type SavePoint } from './mark.ts'
+import { recordNetworks, type NetworksByNode } from './networks.ts'
+import { spaceClaimsOf, spaceEffectsOf, upgradeSpaceClaim, type SpaceClaim } from './room.ts'
 
-export const mostGuests = 200
+export const maxSavePointGuests = 200
 
 const Input = z.object({
   label: text({
@@ -34,24 +39,24 @@ const Input = z.object({
     rule: say('savepoint.label-rule', { max: 60 }),
     empty: say('savepoint.label-empty'),
   }),
-  vmids: guests({ label: 'savepoint.guests', max: mostGuests, fits: ({ template }) => !template }),
+  vmids: guests({ label: 'savepoint.guests', max: maxSavePointGuests, fits: ({ template }) => !template }),
   keepDays: number({ label: 'savepoint.days', help: 'savepoint.days-why', min: 1, max: 7 }).default(3),
   keepHours: number({ label: 'savepoint.hours', help: 'savepoint.hours-why', min: 0, max: 23, rare: true }).optional(),
   /** The name of the snapshots, chosen by Steward with the plan. */
   name: z
     .string()
-    .refine((name) => momentIn(name) !== null)
+    .refine((name) => timeInSavePointName(name) !== null)
     .optional(),
 })
 type Input = z.infer<typeof Input>
 
 type Readings = {
   name: string
-  able: readonly { vmid: number; facts: SnapshotReadings; notes: readonly Remark[] }[]
-  leftOut: readonly LeftOut[]
+  able: readonly { vmid: number; facts: SnapshotReadings; notes: readonly StoredCheck[] }[]
+  leftOut: readonly SkippedGuest[]
   /** null: not read. Such a save point predates the automatic clean-up, and is not removed. */
-  claims: readonly Claim[] | null
-  networks: Networks
+  claims: readonly SpaceClaim[] | null
+  networks: NetworksByNode
 }
 
 /** The name contains the time, so a plan that has been open for longer than this gets a new one. */
@@ -67,10 +72,10 @@ export const savePoint = defineRunbook<Input, Readings>({
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),
   locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ vmids, name }, pve, overrides = []) {
-    const context = createContext(pve)
-    const judged = await judgeEach(vmids, pve, async (vmid) => {
-      const readings = await readToTake({ vmid, ...plain }, pve)
-      const own = checksToTake(plain, readings)
+    const context = createSafetyContext(pve)
+    const judged = await checkEachGuest(vmids, pve, async (vmid) => {
+      const readings = await readForSnapshot({ vmid, ...plain }, pve)
+      const own = takeSnapshotChecks(plain, readings)
       const { guest } = readings
       const isPossible = guest !== null && own.every(({ level }) => level !== 'block')
       const effects = isPossible ? [{ kind: 'takes-snapshot', guest, unattended: true } as const] : []
@@ -87,12 +92,12 @@ export const savePoint = defineRunbook<Input, Readings>({
           ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: notesOf(found.safety) }]
           : [],
       ),
-      leftOut: leftOutOf(judged),
-      claims: await claimsOf(
+      leftOut: skippedGuestsOf(judged),
+      claims: await spaceClaimsOf(
         saved.flatMap(({ safety }) => safety.effects),
         pve,
       ),
-      networks: await markNetworks(
+      networks: await recordNetworks(
         saved.flatMap(({ facts: readings }) => readings.guest?.node ?? []),
         pve,
       ),
@@ -101,19 +106,19 @@ export const savePoint = defineRunbook<Input, Readings>({
   resolveInput: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'claims' | 'networks'>) => ({
+    upgrade: (old: WithOptional<Readings, 'claims' | 'networks'>) => ({
       networks: {},
       ...old,
-      able: old.able.map((one) => ({ ...one, facts: { ...unreadSnapshot, ...one.facts } })),
-      claims: old.claims?.map(upgradeClaim) ?? null,
+      able: old.able.map((one) => ({ ...one, facts: { ...snapshotReadingDefaults, ...one.facts } })),
+      claims: old.claims?.map(upgradeSpaceClaim) ?? null,
     }),
   },
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
   checks: (input, { name, able, leftOut, networks }) => [
     ...(able.length === 0
-      ? sayNoneAble(leftOut, say('savepoint.none-able'))
-      : [ok('able', say('savepoint.able', { count: able.length })), ...sayLeftOut(leftOut)]),
-    ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
+      ? allSkippedChecks(leftOut, say('savepoint.none-able'))
+      : [ok('able', say('savepoint.able', { count: able.length })), ...skippedGuestChecks(leftOut)]),
+    ...able.flatMap(({ vmid, notes }) => guestWarnings(vmid, notes)),
     ...able.flatMap(({ vmid, facts: readings }) =>
       readings.self ? [warn(`${vmid}/self`, say('savepoint.self-skipped'))] : [],
     ),
@@ -122,11 +127,11 @@ export const savePoint = defineRunbook<Input, Readings>({
       ? [ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') }))]
       : []),
     ...(able.length > 0
-      ? [ok('expires', say('savepoint.expires', { moment: momentOf(pointOf(input, name).until) }))]
+      ? [ok('expires', say('savepoint.expires', { moment: timeParameter(pointOf(input, name).until) }))]
       : []),
   ],
   steps: () => [],
-  effects: (_, { claims }) => (claims ? spaceOf(claims) : []),
+  effects: (_, { claims }) => (claims ? spaceEffectsOf(claims) : []),
   batch: (input, { name, able }) => ({
     atOnce: Math.max(1, able.length),
     together: { withinSec: togetherWithinSec },
@@ -135,7 +140,7 @@ export const savePoint = defineRunbook<Input, Readings>({
       input: {
         vmid,
         name,
-        description: descriptionOf(pointOf(input, name)),
+        description: savePointDescription(pointOf(input, name)),
         within: togetherWithinSec,
       },
       forecast: readings,
@@ -157,8 +162,8 @@ export const savePoint = defineRunbook<Input, Readings>({
 })
 
 /** Warnings about storages are given once, for all guests together. */
-const notesOf = ({ checks }: Safety): Remark[] =>
-  remarks(checks, 'warning').filter(
+const notesOf = ({ checks }: SafetyResult): StoredCheck[] =>
+  storedChecksOfLevel(checks, 'warning').filter(
     ({ id, overridden }) => overridden || !/^(?:room|reserved|metadata|unchecked)-/.test(id),
   )
 
@@ -168,7 +173,7 @@ const pauses = (able: Readings['able']): boolean => able.some(({ notes }) => not
 export function readSavePoint(record: {
   input: unknown
   facts: Json
-}): ({ point: SavePoint; vmids: number[]; storages: string[] } & SavedWith) | null {
+}): ({ point: SavePoint; vmids: number[]; storages: string[] } & SavePointExtras) | null {
   const input = Input.safeParse(record.input).data
   if (!input || record.facts === null) return null
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the store has upgraded them to the current version
@@ -186,7 +191,7 @@ function pointOf(
   { label, keepDays, keepHours = 0 }: Pick<Input, 'label' | 'keepDays' | 'keepHours'>,
   name: string,
 ): SavePoint {
-  const at = momentIn(name) ?? 0
+  const at = timeInSavePointName(name) ?? 0
   return { name, label: label.trim(), at, until: at + keepDays * daySec + keepHours * 3600 }
 }
 
@@ -198,11 +203,11 @@ const plain = { name: '', description: '', memory: false }
 
 function chooseName(name: string | undefined, taken: ReadonlySet<string>, pve: PveReader): string {
   const now = pve.now()
-  const isRecent = name !== undefined && Math.abs(now - (momentIn(name) ?? 0)) <= nameLastsSec
+  const isRecent = name !== undefined && Math.abs(now - (timeInSavePointName(name) ?? 0)) <= nameLastsSec
   if (isRecent && !taken.has(name)) return name
   let at = now
-  while (taken.has(nameAt(at))) at += 1
-  return nameAt(at)
+  while (taken.has(savePointNameAt(at))) at += 1
+  return savePointNameAt(at)
 }
 
 const backAndRemove = (name: string, able: Readings['able']) => {

@@ -1,14 +1,14 @@
-import { isOn, numbered, withDefaultKey, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, sortedNumberedKeys, parseWithDefaultKey, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
-import { chosen } from '../form/suggest.ts'
-import { configPermissions, unreadConfig } from '../guest/config/config.ts'
-import { titleParams } from '../guest/shared/read-guest.ts'
+import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
+import { fieldValueOf } from '../form/suggest.ts'
+import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
+import { guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
-import { lineOf, onOrAbsent, textOf, withProperties } from './lines.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { formatPropertyLine, onOrAbsent, numberAsOption, withProperties } from './lines.ts'
 
 const usualPaths: Readonly<Record<string, string>> = {
   gpu: '/dev/dri/renderD128',
@@ -16,9 +16,9 @@ const usualPaths: Readonly<Record<string, string>> = {
   tun: '/dev/net/tun',
   other: '/dev/',
 }
-const parseDevice = (line: string) => withDefaultKey(line, 'path')
-function deviceIn(about: About) {
-  const line = about.config?.[chosen(about, 'key')]
+const parseDevice = (line: string) => parseWithDefaultKey(line, 'path')
+function deviceIn(about: FormContext) {
+  const line = about.config?.[fieldValueOf(about, 'key')]
   return line === undefined ? null : parseDevice(line)
 }
 const everyone = '0666'
@@ -42,7 +42,7 @@ const Input = z.object({
     form: /^\/dev(?!.*\/\.\.?(\/|$))(\/[^\s/,;=\p{Cc}]+)+$/u,
     rule: say('setting.device-rule'),
     label: 'setting.device-path',
-    suggest: (about) => deviceIn(about)?.value ?? usualPaths[chosen(about, 'type')] ?? null,
+    suggest: (about) => deviceIn(about)?.value ?? usualPaths[fieldValueOf(about, 'type')] ?? null,
   }),
   forAll: toggle({
     label: 'setting.device-all',
@@ -58,12 +58,12 @@ const Input = z.object({
   readOnly: toggle({
     label: 'setting.read-only',
     rare: true,
-    suggest: (about) => isOn(deviceIn(about)?.options['deny-write']),
+    suggest: (about) => isPveTrue(deviceIn(about)?.options['deny-write']),
   }).default(false),
 })
 type Wanted = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string; usedBy: string | null }
-const book = containerBook<Wanted>(() => true)
+const book = containerRunbookBase<Wanted>(() => true)
 
 /** Gives a container a device of its node, such as a GPU or a USB stick. The node can still use it. */
 export const guestContainerDevice = defineRunbook<Wanted, Readings>({
@@ -77,18 +77,18 @@ export const guestContainerDevice = defineRunbook<Wanted, Readings>({
     let usedBy: string | null = null
     const make = (config: ConfigValues, taken: ConfigValues) => {
       key = input.key ?? freeKey(taken)
-      const others = numbered(config, /^dev\d+$/).filter((other) => other !== key)
+      const others = sortedNumberedKeys(config, /^dev\d+$/).filter((other) => other !== key)
       usedBy = others.find((other) => parseDevice(config[other] ?? '').value === input.path) ?? null
       return { [key]: lineFor(input, config[key] ?? '') }
     }
     const readings = await readContainerChange(input.vmid, make, pve)
     return { ...readings, key, usedBy }
   },
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, path, key }, { guest }) =>
     key === undefined
-      ? say('device.title', { ...titleParams(vmid, guest), device: path })
-      : say('config.title-keys', { ...titleParams(vmid, guest), keys: key }),
+      ? say('device.title', { ...guestTitleParams(vmid, guest), device: path })
+      : say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: key }),
   checks(input, readings) {
     const { guest, usedBy, key, before } = readings
     return [
@@ -111,8 +111,8 @@ function freeKey(taken: ConfigValues): string {
 
 function lineFor({ path, group, forAll, readOnly }: Wanted, before: string): string {
   const { options } = parseDevice(before)
-  return withProperties(lineOf(path, options), {
-    gid: textOf(group ?? null),
+  return withProperties(formatPropertyLine(path, options), {
+    gid: numberAsOption(group ?? null),
     // A mode that the field cannot show is kept.
     mode: forAll ? everyone : options['mode'] === everyone ? null : undefined,
     'deny-write': onOrAbsent(readOnly),

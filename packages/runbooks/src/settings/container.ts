@@ -1,13 +1,13 @@
-import { isOn, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, type ConfigValues } from '@steward/pve-format'
 import { block, type Runbook } from '../define-runbook.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
-import { changeStep, withRoot } from '../guest/config/config-change.ts'
+import { configRunbookBase, readConfigChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configChangeStep, asRootStep } from '../guest/config/config-change.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../guest/config/network-devices.ts'
-import { readHostPaths } from '../guest/shared/host-paths.ts'
-import { present } from '../guest/shared/read-guest.ts'
+import { readHostPathProblems } from '../guest/shared/host-paths.ts'
+import { requireGuest } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { changeOf, type NewLines } from './lines.ts'
+import { configChangeOf, type NewLines } from './lines.ts'
 
 export type ContainerReadings = ConfigReadings & {
   isUnprivileged: boolean
@@ -29,11 +29,11 @@ export async function readContainerChange(
 ): Promise<ContainerReadings> {
   let config: ConfigValues = {}
   let written: ConfigValues = {}
-  const readings = await readChange(
+  const readings = await readConfigChange(
     vmid,
     (_, { kind }, taken, next) => {
       config = next
-      const change = changeOf(kind === 'lxc' ? make(next, taken) : {})
+      const change = configChangeOf(kind === 'lxc' ? make(next, taken) : {})
       written = change.set
       return change
     },
@@ -43,18 +43,18 @@ export async function readContainerChange(
     ...readings,
     // The general form refuses these keys, because they may need root@pam.
     impossible: [],
-    isUnprivileged: isOn(config['unprivileged']),
-    isProtected: isOn(config['protection']),
+    isUnprivileged: isPveTrue(config['unprivileged']),
+    isProtected: isPveTrue(config['protection']),
     idMap: config['lxc.idmap'] ?? '',
-    paths: readings.guest ? await readHostPaths(readings.guest.node, written, pve) : [],
+    paths: readings.guest ? await readHostPathProblems(readings.guest.node, written, pve) : [],
   }
 }
 
 /** The shared members of runbooks for settings that only containers have. */
-export function containerBook<Input extends { vmid: number }>(
+export function containerRunbookBase<Input extends { vmid: number }>(
   needsRoot: (readings: ContainerReadings) => boolean,
 ): Omit<Runbook<Input, ContainerReadings>, 'stored' | 'permissions' | 'id' | 'input' | 'read' | 'title'> {
-  const book = configBook<Input>()
+  const book = configRunbookBase<Input>()
   return {
     ...book,
     checks: (input, readings) =>
@@ -62,8 +62,8 @@ export function containerBook<Input extends { vmid: number }>(
         ? [block('kind', say('setting.only-containers'))]
         : [...book.checks(input, readings), ...deviceProblemChecks(readings.paths)],
     steps(_, readings) {
-      const step = changeStep(present(readings), readings)
-      return [needsRoot(readings) ? withRoot(step) : step]
+      const step = configChangeStep(requireGuest(readings), readings)
+      return [needsRoot(readings) ? asRootStep(step) : step]
     },
   }
 }

@@ -1,21 +1,27 @@
-import { isOff, isOn, parseProperty } from '@steward/pve-format'
+import { isPveFalse, isPveTrue, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { choice, disk as diskField, guest as guestField, text, toggle, type About } from '../form/fields.ts'
-import { chosen } from '../form/suggest.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
-import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
+import { choice, disk as diskField, guest as guestField, text, toggle, type FormContext } from '../form/fields.ts'
+import { fieldValueOf } from '../form/suggest.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
+import { configChangeStep, noChange, asRootStep } from '../guest/config/config-change.ts'
 import { isCdrom } from '../guest/config/drive-line.ts'
-import { unprotected } from '../guest/shared/checks.ts'
-import { present, titleParams } from '../guest/shared/read-guest.ts'
+import { unprotectedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { absolutePath } from './folder.ts'
-import { changeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
+import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
 
-const optionIn = (about: About, name: string) =>
-  parseProperty(about.config?.[chosen(about, 'disk')] ?? '').options[name]
-const onBus = (buses: RegExp) => (about: About) => buses.test(chosen(about, 'disk'))
+const optionIn = (about: FormContext, name: string) =>
+  parseProperty(about.config?.[fieldValueOf(about, 'disk')] ?? '').options[name]
+const onBus = (buses: RegExp) => (about: FormContext) => buses.test(fieldValueOf(about, 'disk'))
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),
@@ -30,7 +36,7 @@ const Input = z.object({
   }).optional(),
   backup: toggle({
     label: 'hardware.backup',
-    suggest: (about) => (isVm(about) ? !isOff(optionIn(about, 'backup')) : isOn(optionIn(about, 'backup'))),
+    suggest: (about) => (isVm(about) ? !isPveFalse(optionIn(about, 'backup')) : isPveTrue(optionIn(about, 'backup'))),
   }).optional(),
   discard: toggle({
     label: 'setting.discard',
@@ -41,17 +47,17 @@ const Input = z.object({
   ssd: toggle({
     label: 'setting.ssd',
     shown: onBus(/^(scsi|sata|ide)/),
-    suggest: (about) => isOn(optionIn(about, 'ssd')),
+    suggest: (about) => isPveTrue(optionIn(about, 'ssd')),
   }).optional(),
   iothread: toggle({
     label: 'setting.iothread',
     shown: onBus(/^(scsi|virtio)/),
-    suggest: (about) => isOn(optionIn(about, 'iothread')),
+    suggest: (about) => isPveTrue(optionIn(about, 'iothread')),
   }).optional(),
   readOnly: toggle({
     label: 'setting.read-only',
     shown: onBus(/^(scsi|virtio|mp)/),
-    suggest: (about) => isOn(optionIn(about, 'ro')),
+    suggest: (about) => isPveTrue(optionIn(about, 'ro')),
   }).optional(),
   cache: choice(
     [
@@ -66,7 +72,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 type Readings = ConfigReadings & { isProtected: boolean }
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Changes the options of a disk or mount point. Its volume stays the same. */
 export const guestDiskOptions = defineRunbook<Wanted, Readings>({
@@ -77,34 +83,34 @@ export const guestDiskOptions = defineRunbook<Wanted, Readings>({
   form: { title: 'setting.disk-form' },
   async read(input, pve) {
     let isProtected = false
-    const readings = await readChange(
+    const readings = await readConfigChange(
       input.vmid,
       (_, { kind }, __, next) => {
         const line = next[input.disk]
-        isProtected = kind === 'lxc' && isOn(next['protection'])
+        isProtected = kind === 'lxc' && isPveTrue(next['protection'])
         if (line === undefined || isCdrom(line)) return noChange
-        return changeOf({ [input.disk]: withProperties(line, partsOf(input, line, kind === 'qemu')) })
+        return configChangeOf({ [input.disk]: withProperties(line, partsOf(input, line, kind === 'qemu')) })
       },
       pve,
     )
     return { ...readings, isProtected }
   },
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, disk }, { guest }) => say('config.title-keys', { ...titleParams(vmid, guest), keys: disk }),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, disk }, { guest }) => say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: disk }),
   checks(input, readings) {
     const { disk, backup, cache } = input
     if (readings.guest && !(disk in readings.wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
     return [
       ...book.checks(input, readings),
-      ...unprotected(readings.isProtected),
+      ...unprotectedChecks(readings.isProtected),
       ...(backup === false ? [warn('backup', say('setting.not-backed-up', { disk }))] : []),
       ...(cache === 'unsafe' ? [warn('cache', say('setting.cache-unsafe'))] : []),
     ]
   },
   steps({ disk }, readings) {
-    const step = changeStep(present(readings), readings)
+    const step = configChangeStep(requireGuest(readings), readings)
     // Only root@pam may write a line with a path of the node.
-    return [readings.wanted[disk]?.startsWith('/') ? withRoot(step) : step]
+    return [readings.wanted[disk]?.startsWith('/') ? asRootStep(step) : step]
   },
 })
 
@@ -112,13 +118,13 @@ export const guestDiskOptions = defineRunbook<Wanted, Readings>({
 function partsOf(input: Wanted, line: string, isOfVm: boolean): NewLines {
   const { options } = parseProperty(line)
   const flag = (name: string, wanted: boolean | undefined, on = '1') => ({
-    [name]: wanted === isOn(options[name]) ? undefined : onOrAbsent(wanted, on),
+    [name]: wanted === isPveTrue(options[name]) ? undefined : onOrAbsent(wanted, on),
   })
   if (!isOfVm) return { mp: input.path, ...flag('backup', input.backup), ...flag('ro', input.readOnly) }
   const { backup, cache } = input
   return {
     // By default, backups include a VM's disks but not a container's mount points.
-    backup: backup === undefined || backup !== isOff(options['backup']) ? undefined : backup ? null : '0',
+    backup: backup === undefined || backup !== isPveFalse(options['backup']) ? undefined : backup ? null : '0',
     ...flag('discard', input.discard, 'on'),
     ...flag('ssd', input.ssd),
     ...flag('iothread', input.iothread),

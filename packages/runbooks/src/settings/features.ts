@@ -1,24 +1,24 @@
-import { isOn, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { unreadConfig } from '../guest/config/config.ts'
-import { titleParams } from '../guest/shared/read-guest.ts'
-import { say, type RunKey } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
-import { isAsked, onOrAbsent, withProperties } from './lines.ts'
+import { refinementError } from '../form/form.ts'
+import { configReadingDefaults } from '../guest/config/config.ts'
+import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { say, type RunMessageKey } from '../say.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { isAnyGiven, onOrAbsent, withProperties } from './lines.ts'
 
 const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
 const mountsIn = (config: ConfigValues) => (featuresIn(config)['mount'] ?? '').split(/[; ]+/).filter(Boolean)
-const feature = (name: string, label: RunKey, help?: RunKey) =>
-  toggle({ label, ...(help && { help }), now: (config) => isOn(featuresIn(config)[name]) }).optional()
-const mount = (type: string, label: RunKey) =>
+const feature = (name: string, label: RunMessageKey, help?: RunMessageKey) =>
+  toggle({ label, ...(help && { help }), now: (config) => isPveTrue(featuresIn(config)[name]) }).optional()
+const mount = (type: string, label: RunMessageKey) =>
   toggle({
     label,
     // The kernel does not let an unprivileged container mount network shares.
-    shown: ({ config }) => !isOn(config?.['unprivileged']) || mountsIn(config ?? {}).includes(type),
+    shown: ({ config }) => !isPveTrue(config?.['unprivileged']) || mountsIn(config ?? {}).includes(type),
     now: (config) => mountsIn(config).includes(type),
   }).optional()
 
@@ -33,8 +33,8 @@ const Input = z
     cifs: mount('cifs', 'setting.cifs'),
   })
   .refine(
-    ({ nesting, keyctl, fuse, mknod, nfs, cifs }) => isAsked(nesting, keyctl, fuse, mknod, nfs, cifs),
-    wrong(say('config.none')),
+    ({ nesting, keyctl, fuse, mknod, nfs, cifs }) => isAnyGiven(nesting, keyctl, fuse, mknod, nfs, cifs),
+    refinementError(say('config.none')),
   )
 type Wanted = z.infer<typeof Input>
 
@@ -43,7 +43,7 @@ function needsRoot({ before, wanted, isUnprivileged }: ContainerReadings): boole
   const [was, is] = [before, wanted].map(({ features }) => withProperties(features ?? '', { nesting: null }))
   return !isUnprivileged || was !== is
 }
-const book = containerBook<Wanted>(needsRoot)
+const book = containerRunbookBase<Wanted>(needsRoot)
 
 /** Changes a container's features, which allow more than PVE's default, such as running Docker. */
 export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
@@ -52,8 +52,8 @@ export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   input: Input,
   form: { title: 'setting.features-title' },
   read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid }, { guest }) => say('setting.features-title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid }, { guest }) => say('setting.features-title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
     ...book.checks(input, readings),
     ...(input.fuse ? [warn('fuse', say('setting.fuse-freezes'))] : []),
@@ -74,7 +74,7 @@ function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Wanted, config: Co
     keyctl: onOrAbsent(keyctl),
     fuse: onOrAbsent(fuse),
     mknod: onOrAbsent(mknod),
-    mount: isAsked(nfs, cifs) ? mounts.join(';') || null : undefined,
+    mount: isAnyGiven(nfs, cifs) ? mounts.join(';') || null : undefined,
   })
   return line || null
 }

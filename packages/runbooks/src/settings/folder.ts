@@ -1,18 +1,18 @@
 import type { RunCheck } from '@steward/contracts'
-import { isAtLeast, isHostPath, isOn, parseDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
-import { chosen } from '../form/suggest.ts'
-import { configPermissions, unreadConfig } from '../guest/config/config.ts'
-import { freeMount } from '../guest/config/slots.ts'
-import { unprotected } from '../guest/shared/checks.ts'
-import { titleParams } from '../guest/shared/read-guest.ts'
+import { choice, guest as guestField, number, text, toggle, type FormContext } from '../form/fields.ts'
+import { fieldValueOf } from '../form/suggest.ts'
+import { configPermissions, configReadingDefaults } from '../guest/config/config.ts'
+import { freeMountSlot } from '../guest/config/slots.ts'
+import { unprotectedChecks } from '../guest/shared/checks.ts'
+import { guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
-import { lineOf, onOrAbsent, withProperties } from './lines.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { containerRunbookBase, readContainerChange, type ContainerReadings } from './container.ts'
+import { formatPropertyLine, onOrAbsent, withProperties } from './lines.ts'
 
 /**
  * An absolute path with no comma or semicolon, which would end the value in its line, and no "." or "..", which PVE
@@ -21,15 +21,15 @@ import { lineOf, onOrAbsent, withProperties } from './lines.ts'
 export const absolutePath = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
 
 /** The mount point that the form edits; null for a new one. */
-function mountIn(about: About) {
-  const key = chosen(about, 'key')
+function mountIn(about: FormContext) {
+  const key = fieldValueOf(about, 'key')
   const line = about.config?.[key]
   return line === undefined ? null : parseDisk(key, line)
 }
-const isUnprivileged = ({ config }: About) => isOn(config?.['unprivileged'])
+const isUnprivileged = ({ config }: FormContext) => isPveTrue(config?.['unprivileged'])
 const oneUser = /^u:(\d+):(\d+):1;g:\1:\2:1$/
-const mappedIn = (about: About) => oneUser.exec(mountIn(about)?.options['idmap'] ?? '')
-const id = { min: 0, max: 65_535, shown: (about: About) => chosen(about, 'owners') === 'user' }
+const mappedIn = (about: FormContext) => oneUser.exec(mountIn(about)?.options['idmap'] ?? '')
+const id = { min: 0, max: 65_535, shown: (about: FormContext) => fieldValueOf(about, 'owners') === 'user' }
 
 const Input = z.object({
   vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
@@ -48,11 +48,12 @@ const Input = z.object({
     rule: say('setting.path-rule'),
     label: 'setting.folder-inside',
     suggest: (about) =>
-      mountIn(about)?.options['mp'] ?? `/mnt/${chosen(about, 'folder').split('/').findLast(Boolean) ?? 'data'}`,
+      mountIn(about)?.options['mp'] ?? `/mnt/${fieldValueOf(about, 'folder').split('/').findLast(Boolean) ?? 'data'}`,
   }),
-  readOnly: toggle({ label: 'setting.read-only', suggest: (about) => isOn(mountIn(about)?.options['ro']) }).default(
-    false,
-  ),
+  readOnly: toggle({
+    label: 'setting.read-only',
+    suggest: (about) => isPveTrue(mountIn(about)?.options['ro']),
+  }).default(false),
   /** `keep` leaves the mount point's `idmap` as it is, so a new one has none. */
   owners: choice(
     [
@@ -83,10 +84,10 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
-const book = containerBook<Wanted>(() => true)
+const book = containerRunbookBase<Wanted>(() => true)
 
 /** Mounts a directory of the node in a container. It never changes the owners of files on the node. */
-export const guestFolder = defineRunbook<Wanted, Readings>({
+export const guestBindMount = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-folder',
   permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
@@ -95,21 +96,22 @@ export const guestFolder = defineRunbook<Wanted, Readings>({
   async read(input, pve) {
     const node = (await pve.guest.find(input.vmid))?.node
     // `idmap` came with pve-container 6.1.6, which PVE 9.2 depends on (pve-manager: debian/control).
-    const hasIdmap = node !== undefined && isAtLeast((await pve.node.version(node)) ?? '0', '9.2')
+    const hasIdmap = node !== undefined && isVersionAtLeast((await pve.node.version(node)) ?? '0', '9.2')
     let key: string | null = null
     let pathUsedBy: string | null = null
     const make = (config: ConfigValues, taken: ConfigValues) => {
-      key = input.key ?? freeMount(taken) ?? null
+      key = input.key ?? freeMountSlot(taken) ?? null
       const others = parseDisks(config).filter((disk) => disk.key !== key)
       pathUsedBy = others.find(({ options }) => plain(options['mp'] ?? '') === plain(input.path))?.key ?? null
-      const maps = hasIdmap && isOn(config['unprivileged'])
+      const maps = hasIdmap && isPveTrue(config['unprivileged'])
       return key === null ? {} : { [key]: lineFor(input, config[key] ?? '', maps) }
     }
     const readings = await readContainerChange(input.vmid, make, pve)
     return { ...readings, key, hasIdmap, pathUsedBy }
   },
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), path: folder }),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid, folder }, { guest }) =>
+    say('setting.folder-title', { ...guestTitleParams(vmid, guest), path: folder }),
   checks: (input, readings) => [
     ...book.checks(input, readings),
     ...(readings.guest?.kind === 'lxc' ? [...placeChecks(input, readings), ...ownerChecks(input, readings)] : []),
@@ -128,7 +130,7 @@ function lineFor(input: Wanted, before: string, maps: boolean): string {
     shifted: null,
   }
   const { volume: _, ...options } = parseDisk('mp0', before).options
-  return withProperties(lineOf(plain(input.folder), options), {
+  return withProperties(formatPropertyLine(plain(input.folder), options), {
     mp: plain(input.path),
     ro: onOrAbsent(input.readOnly),
     idmap: maps ? idmaps[input.owners] : undefined,
@@ -143,7 +145,7 @@ function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtecte
   const line = before[key] ?? null
   const isFolder = line !== null && isHostPath(parseDisk(key, line))
   return [
-    ...unprotected(isProtected),
+    ...unprotectedChecks(isProtected),
     // The volume of a mount point would be detached.
     ...(input.key !== undefined && !isFolder ? [block('key', say('setting.no-folder', { key }))] : []),
     ...(pathUsedBy === null ? [] : [block('path', say('setting.path-used', { key: pathUsedBy, path: input.path }))]),

@@ -1,11 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
-import { isHostPath, parseDisks, revertibleKeys, type KeptSettings } from '@steward/pve-format'
+import { isHostPath, parseDisks, revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
-import { exists, notATemplate, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
@@ -20,7 +20,7 @@ const Input = z.object({
 })
 type Readings = GuestReadings & {
   /** The guest's HA resource; null if it has none. */
-  resource: KeptSettings | null
+  resource: StoredSettings | null
   rules: readonly string[]
   nodes: number
   hasQdevice: boolean
@@ -52,14 +52,14 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
     }
   },
   title: ({ vmid, managed }, { guest }) =>
-    say(managed ? 'setting.ha-add' : 'setting.ha-remove', titleParams(vmid, guest)),
+    say(managed ? 'setting.ha-add' : 'setting.ha-remove', guestTitleParams(vmid, guest)),
   checks: ({ managed }, readings) => [
-    exists(readings),
-    quorum(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
     ...(readings.guest ? haChecks(managed, readings, readings.guest) : []),
   ],
   steps({ managed }, readings) {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const sid = sidOf(guest)
     const from = readings.resource
     const to = managed ? (from ?? { state: guest.status === 'running' ? 'started' : 'stopped' }) : null
@@ -119,15 +119,15 @@ function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunChe
     ]
   }
   return [
-    ...notATemplate(readings),
-    ...unlocked(readings),
+    ...notTemplateChecks(readings),
+    ...unlockedChecks(readings),
     ...(nodes === 1 ? [warn('nodes', say('setting.ha-one-node'))] : []),
     ...(nodes === 2 && !hasQdevice ? [warn('nodes', say('setting.ha-two-nodes'))] : []),
     ...(tied.length > 0 ? [warn('tied', say('setting.ha-tied', { keys: tied.join(', '), node: guest.node }))] : []),
   ]
 }
 
-function writeAct(sid: string, resource: KeptSettings | null): PveAct {
+function writeAct(sid: string, resource: StoredSettings | null): PveAct {
   if (resource === null)
     return pveAct('DELETE', path`/cluster/ha/resources/${sid}`, { shell: ['ha-manager', 'remove', sid] })
   const settings = Object.entries(resource).filter(([key]) => revertibleKeys.ha.has(key))

@@ -1,14 +1,14 @@
 import { printProperty, withOption, type ConfigValues } from '@steward/pve-format'
-import type { About } from '../form/fields.ts'
-import { noChange, type Change } from '../guest/config/config-change.ts'
+import type { FormContext } from '../form/fields.ts'
+import { noChange, type ConfigChange } from '../guest/config/config-change.ts'
 
 /** New lines of a configuration. null removes a line, and undefined leaves it as it is. */
 export type NewLines = Readonly<Record<string, string | null | undefined>>
 
-export const isVm = ({ guest }: About): boolean => guest?.kind === 'qemu'
-export const isContainer = ({ guest }: About): boolean => guest?.kind === 'lxc'
+export const isVm = ({ guest }: FormContext): boolean => guest?.kind === 'qemu'
+export const isContainer = ({ guest }: FormContext): boolean => guest?.kind === 'lxc'
 
-export const changeOf = (lines: NewLines): Change => ({
+export const configChangeOf = (lines: NewLines): ConfigChange => ({
   ...noChange,
   set: Object.fromEntries(
     Object.entries(lines).flatMap(([key, line]) => (typeof line === 'string' ? [[key, line]] : [])),
@@ -23,15 +23,15 @@ export const withProperties = (line: string, parts: NewLines): string =>
     line,
   )
 
-export const isAsked = (...values: readonly unknown[]): boolean => values.some((value) => value !== undefined)
+export const isAnyGiven = (...values: readonly unknown[]): boolean => values.some((value) => value !== undefined)
 
 /** The value of a boolean option that is off unless it is written. */
 export const onOrAbsent = (isOn: boolean | undefined, on = '1'): string | null | undefined =>
   isOn === undefined ? undefined : isOn ? on : null
 
-export const textOf = (value: number | null | undefined): string | null | undefined =>
+export const numberAsOption = (value: number | null | undefined): string | null | undefined =>
   typeof value === 'number' ? String(value) : value
 
 /** A line with its main value first and without its name, as PVE writes it. */
-export const lineOf = (first: string | null | undefined, options: ConfigValues): string =>
+export const formatPropertyLine = (first: string | null | undefined, options: ConfigValues): string =>
   printProperty({ first: first ?? null, options })

@@ -1,21 +1,21 @@
-import type { Said } from '@steward/contracts'
-import { parseBootOrder, withDefaultKey, type ConfigValues } from '@steward/pve-format'
-import type { Lines } from '../guest/config/config-change.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import { parseBootOrder, parseWithDefaultKey, type ConfigValues } from '@steward/pve-format'
+import type { ConfigLineChanges } from '../guest/config/config-change.ts'
 import type { DeviceProblem } from '../guest/config/network-devices.ts'
 import { say } from '../say.ts'
 
-const risk = (part: string, says: Said): DeviceProblem => ({ part, isSure: false, says })
-const fault = (part: string, says: Said): DeviceProblem => ({ part, isSure: true, says })
+const risk = (part: string, says: TranslatableMessage): DeviceProblem => ({ part, isSure: false, says })
+const fault = (part: string, says: TranslatableMessage): DeviceProblem => ({ part, isSure: true, says })
 
 /** Changes that PVE accepts, but after which a VM may not start or boot. `before`: its whole configuration. */
-export function machineProblems(before: ConfigValues, wanted: Lines): DeviceProblem[] {
-  const after: Lines = { ...before, ...wanted }
+export function machineProblems(before: ConfigValues, wanted: ConfigLineChanges): DeviceProblem[] {
+  const after: ConfigLineChanges = { ...before, ...wanted }
   const keys = Object.keys(after).filter((key) => after[key] !== null)
   const changes = (key: string, standard: string) => (after[key] ?? standard) !== (before[key] ?? standard)
   const isQ35 = after['machine']?.includes('q35') ?? false
   const switchesChipset = isQ35 !== (before['machine']?.includes('q35') ?? false)
   const express = keys.filter((key) => /^hostpci\d+$/.test(key) && /\bpcie=1/.test(after[key] ?? ''))
-  const port = withDefaultKey(after['vga'] ?? '', 'type').value ?? ''
+  const port = parseWithDefaultKey(after['vga'] ?? '', 'type').value ?? ''
   const lacksPort = port.startsWith('serial') && !keys.includes(port)
   const unknown = (parseBootOrder(wanted['boot'] ?? undefined) ?? []).filter((device) => !keys.includes(device))
   return [

@@ -1,6 +1,6 @@
 import type { ConfigValues } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { changeOf } from './lines.ts'
+import { configChangeOf } from './lines.ts'
 import { machineProblems } from './machine-checks.ts'
 import { machineLines, type MachineOptions } from './machine-options.ts'
 
@@ -22,7 +22,7 @@ const cases: [MachineOptions, ConfigValues, Record<string, string | null>][] = [
 ]
 
 test.each(cases)('%j changes only its own part of %j', (asked, config, expected) => {
-  const { set, remove } = changeOf(machineLines(asked, config))
+  const { set, remove } = configChangeOf(machineLines(asked, config))
   expect({ ...set, ...Object.fromEntries(remove.map((key) => [key, null])) }).toEqual(expected)
 })
 

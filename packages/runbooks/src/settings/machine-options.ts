@@ -1,23 +1,32 @@
 import {
   bootDevices,
-  isEnabled,
-  isOn,
+  isSettingEnabled,
+  isPveTrue,
   parseAgent,
   parseCpuType,
   printBootOrder,
-  settingOf,
-  withDefaultKey,
+  settingOrDefault,
+  parseWithDefaultKey,
   type ConfigValues,
 } from '@steward/pve-format'
 import type * as z from 'zod'
-import { bootOrder, choice, guestName, nameservers, number, text, toggle, type Ask } from '../form/fields.ts'
+import { bootOrder, choice, guestName, nameservers, number, text, toggle, type FieldOptions } from '../form/fields.ts'
 import { cpuLimitField } from '../guest/config/cpu-limit-field.ts'
-import type { RunKey } from '../say.ts'
+import type { RunMessageKey } from '../say.ts'
 import { say } from '../say.ts'
-import { isAsked, isContainer, isVm, lineOf, onOrAbsent, textOf, withProperties, type NewLines } from './lines.ts'
+import {
+  isAnyGiven,
+  isContainer,
+  isVm,
+  formatPropertyLine,
+  onOrAbsent,
+  numberAsOption,
+  withProperties,
+  type NewLines,
+} from './lines.ts'
 
-const ofVm = { shown: isVm, rare: true } satisfies Ask
-const ofContainer = { shown: isContainer, rare: true } satisfies Ask
+const ofVm = { shown: isVm, rare: true } satisfies FieldOptions
+const ofContainer = { shown: isContainer, rare: true } satisfies FieldOptions
 const named = <const Value extends string>(...values: readonly Value[]) =>
   values.map((value) => ({ value, label: 'setting.as-is' as const }))
 
@@ -34,14 +43,14 @@ const cpuTypes = [
 
 const plugged = ['disk', 'network', 'usb', 'memory', 'cpu'] as const
 function hotplugIn(config: ConfigValues): string[] {
-  const line = settingOf(config, 'hotplug')
-  return line === '0' ? [] : (line === '1' ? settingOf({}, 'hotplug') : line).split(/[,; ]+/)
+  const line = settingOrDefault(config, 'hotplug')
+  return line === '0' ? [] : (line === '1' ? settingOrDefault({}, 'hotplug') : line).split(/[,; ]+/)
 }
-const plug = (what: (typeof plugged)[number], label: RunKey) =>
+const plug = (what: (typeof plugged)[number], label: RunMessageKey) =>
   toggle({ ...ofVm, label, now: (config) => hotplugIn(config).includes(what) }).optional()
 
-const displayIn = ({ vga = '' }: ConfigValues) => withDefaultKey(vga, 'type')
-const machineIn = ({ machine = '' }: ConfigValues) => withDefaultKey(machine, 'type')
+const displayIn = ({ vga = '' }: ConfigValues) => parseWithDefaultKey(vga, 'type')
+const machineIn = ({ machine = '' }: ConfigValues) => parseWithDefaultKey(machine, 'type')
 function chipsetIn(config: ConfigValues): string {
   const { value = 'pc' } = machineIn(config)
   return value.includes('q35') ? 'q35' : value.startsWith('pc') ? 'i440fx' : value
@@ -54,7 +63,7 @@ export const machineShape = {
     label: 'setting.cpu-type',
     now: ({ cpu }) => parseCpuType(cpu) ?? 'kvm64',
   }).optional(),
-  numa: toggle({ ...ofVm, label: 'setting.numa', now: (config) => isEnabled(config, 'numa') }).optional(),
+  numa: toggle({ ...ofVm, label: 'setting.numa', now: (config) => isSettingEnabled(config, 'numa') }).optional(),
   cpuLimit: cpuLimitField({ rare: true }),
   cpuUnits: number({
     min: 1,
@@ -158,7 +167,7 @@ export const machineShape = {
   agentTrim: toggle({
     ...ofVm,
     label: 'setting.agent-trim',
-    now: ({ agent }) => isOn(parseAgent(agent).options['fstrim_cloned_disks']),
+    now: ({ agent }) => isPveTrue(parseAgent(agent).options['fstrim_cloned_disks']),
   }).optional(),
   plugDisk: plug('disk', 'setting.plug-disk'),
   plugNetwork: plug('network', 'setting.plug-network'),
@@ -202,11 +211,11 @@ export type MachineOptions = { [Name in keyof typeof machineShape]?: z.output<(t
 export function machineLines(asked: MachineOptions, config: ConfigValues): NewLines {
   const { cpuType, serial, display, boot, agentTrim } = asked
   return {
-    ...(cpuType && { cpu: lineOf(cpuType, withDefaultKey(config['cpu'] ?? '', 'cputype').options) }),
+    ...(cpuType && { cpu: formatPropertyLine(cpuType, parseWithDefaultKey(config['cpu'] ?? '', 'cputype').options) }),
     ...(agentTrim !== undefined && { agent: agentLine(config, agentTrim) }),
     numa: asked.numa === undefined ? undefined : asked.numa ? '1' : '0',
     cpulimit: asked.cpuLimit,
-    cpuunits: textOf(asked.cpuUnits),
+    cpuunits: numberAsOption(asked.cpuUnits),
     balloon: balloonLine(asked, config),
     vga: displayLine(asked, config),
     // PVE does not start a VM whose display is a port that it lacks.
@@ -225,20 +234,22 @@ export function machineLines(asked: MachineOptions, config: ConfigValues): NewLi
 
 function agentLine(config: ConfigValues, trims: boolean): string {
   const { enabled, options } = parseAgent(config['agent'])
-  return withProperties(lineOf(enabled ? '1' : '0', options), { fstrim_cloned_disks: onOrAbsent(trims) })
+  return withProperties(formatPropertyLine(enabled ? '1' : '0', options), { fstrim_cloned_disks: onOrAbsent(trims) })
 }
 
 /** The `balloon` line: 0 removes the device. Without the line, the device only reports the guest's memory use. */
 function balloonLine({ ballooning, minMemory }: MachineOptions, { balloon }: ConfigValues) {
   if (ballooning === false) return '0'
-  if (minMemory !== undefined) return textOf(minMemory)
+  if (minMemory !== undefined) return numberAsOption(minMemory)
   return ballooning && balloon === '0' ? null : undefined
 }
 
 function displayLine({ display, displayMemory }: MachineOptions, config: ConfigValues) {
-  if (!isAsked(display, displayMemory)) return undefined
+  if (!isAnyGiven(display, displayMemory)) return undefined
   const { value, options } = displayIn(config)
-  return withProperties(lineOf(display ?? value, options), { memory: textOf(displayMemory) }) || null
+  return (
+    withProperties(formatPropertyLine(display ?? value, options), { memory: numberAsOption(displayMemory) }) || null
+  )
 }
 
 /** A fixed version stays fixed: Windows sees another version as other hardware. */
@@ -246,13 +257,13 @@ function machineLine(chipset: 'i440fx' | 'q35', config: ConfigValues): string {
   const { value = '', options } = machineIn(config)
   const version = /^pc-(?:(?:i440fx|q35)-)?(\d.*)$/.exec(value)?.[1]
   const latest = chipset === 'q35' ? 'q35' : 'pc'
-  return lineOf(version === undefined ? latest : `pc-${chipset}-${version}`, options)
+  return formatPropertyLine(version === undefined ? latest : `pc-${chipset}-${version}`, options)
 }
 
 function hotplugLine(asked: MachineOptions, config: ConfigValues) {
   const { plugDisk: disk, plugNetwork: network, plugUsb: usb, plugMemory: memory, plugCpu: cpu } = asked
   const wanted: Readonly<Record<string, boolean | undefined>> = { disk, network, usb, memory, cpu }
-  if (!isAsked(...Object.values(wanted))) return undefined
+  if (!isAnyGiven(...Object.values(wanted))) return undefined
   const all = new Set([...hotplugIn(config), ...plugged.filter((what) => wanted[what])])
   return [...all].filter((what) => wanted[what] !== false).join(',') || '0'
 }

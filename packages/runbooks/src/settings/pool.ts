@@ -2,8 +2,8 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
-import { exists, quorum } from '../guest/shared/checks.ts'
-import { readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestExistsCheck, quorateCheck } from '../guest/shared/checks.ts'
+import { readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -38,12 +38,12 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   title: ({ vmid, pool }, { guest }) =>
     say(pool === undefined ? 'setting.pool-leave' : 'setting.pool-join', {
-      ...titleParams(vmid, guest),
+      ...guestTitleParams(vmid, guest),
       pool: pool ?? '',
     }),
   checks: ({ pool = null }, readings) => [
-    exists(readings),
-    quorum(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
     ...(readings.isKnown ? [] : [block('pool', say('setting.pool-missing', { pool: pool ?? '' }))]),
     ...(readings.from === pool ? [ok('same', say('config.same'))] : []),
     ...(readings.jobs.length > 0 ? [warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') }))] : []),

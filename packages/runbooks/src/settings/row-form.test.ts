@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
-import type { About, Typed } from '../form/fields.ts'
-import { fillIn, findForm, findRowForm, firstTyped, type RunForm } from '../forms.ts'
+import type { FormContext, FieldValue } from '../form/fields.ts'
+import { parseForm, findForm, findRowForm, initialFieldValues, type RunForm } from '../forms.ts'
 
 const config = { memory: '6144', scsi0: 'local:101/vm-101-disk-0.raw,size=32G' }
 const nothing = { guests: [], nodes: [], storages: [], guest: null, inside: null }
 
-function filled(form: RunForm | null, typed: Record<string, Typed>) {
+function filled(form: RunForm | null, typed: Record<string, FieldValue>) {
   if (!form) throw new Error('no form')
-  const about: About = { ...nothing, config, typed: { ...firstTyped(form, { config }, 0), vmid: '101', ...typed } }
-  return { ...fillIn(form, about), typed: about.typed }
+  const about: FormContext = {
+    ...nothing,
+    config,
+    typed: { ...initialFieldValues(form, { config }, 0), vmid: '101', ...typed },
+  }
+  return { ...parseForm(form, about), typed: about.typed }
 }
 
 test('a row shows memory in GiB, and sends MiB', () => {

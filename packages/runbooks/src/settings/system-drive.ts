@@ -3,14 +3,14 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { choice, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
-import { bestStorage, chosen } from '../form/suggest.ts'
+import { bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { attachStep } from '../guest/config/attach.ts'
-import { restartOf } from '../guest/config/config.ts'
-import { nextLines } from '../guest/config/config-change.ts'
-import { formatOn, freeSlots, takenIn } from '../guest/config/slots.ts'
-import { exists, notATemplate, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
-import { storageChecks } from '../hardware/add-disk.ts'
+import { suggestReboot } from '../guest/config/config.ts'
+import { linesAtNextStart } from '../guest/config/config-change.ts'
+import { formatOptionFor, freeSlots, configKeysInUse } from '../guest/config/slots.ts'
+import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { newDiskStorageChecks } from '../hardware/add-disk.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -34,7 +34,7 @@ const Input = z.object({
   secureBoot: toggle({
     label: 'setting.secure-boot',
     help: 'setting.secure-boot-why',
-    shown: (about) => chosen(about, 'drive') === 'efi',
+    shown: (about) => fieldValueOf(about, 'drive') === 'efi',
   }).default(false),
 })
 type Wanted = z.infer<typeof Input>
@@ -61,27 +61,27 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
     const { guest } = readings
     if (guest?.kind !== 'qemu') return { ...readings, digest: '', to: null, slot: null, hasOne: false, isUefi: false }
     const config = await pve.guest.config(guest)
-    const next = nextLines(config)
+    const next = linesAtNextStart(config)
     const to = (await pve.storage.on(guest.node)).find((one) => one.storage === storage)
     return {
       ...readings,
       digest: config.digest,
       to: to ? { ...to, content: [...to.content] } : null,
-      slot: slotFor(drive, takenIn(config)),
+      slot: slotFor(drive, configKeysInUse(config)),
       hasOne: parseDisks({ ...config.values, ...next }).some(({ role }) => role === drive),
       isUefi: next['bios'] === 'ovmf',
     }
   },
-  title: ({ vmid, drive }, { guest }) => say(`setting.add-${drive}`, titleParams(vmid, guest)),
+  title: ({ vmid, drive }, { guest }) => say(`setting.add-${drive}`, guestTitleParams(vmid, guest)),
   checks(input, readings) {
     if (readings.guest?.kind !== 'qemu')
-      return [readings.guest ? block('kind', say('power.not-for-containers')) : exists(readings)]
+      return [readings.guest ? block('kind', say('power.not-for-containers')) : guestExistsCheck(readings)]
     return [
-      exists(readings),
-      quorum(readings),
-      ...unlocked(readings),
-      ...notATemplate(readings),
-      ...storageChecks(input, readings.to),
+      guestExistsCheck(readings),
+      quorateCheck(readings),
+      ...unlockedChecks(readings),
+      ...notTemplateChecks(readings),
+      ...newDiskStorageChecks(input, readings.to),
       ...(readings.hasOne ? [block('drive', say('setting.has-drive'))] : []),
       ...(readings.slot === null ? [block('slot', say('import.no-place'))] : []),
       ...(input.drive === 'efi' && !readings.isUefi ? [warn('bios', say('setting.efi-unused'))] : []),
@@ -90,14 +90,14 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
   },
   steps: (input, readings) => [
     attachStep({
-      guest: present(readings),
+      guest: requireGuest(readings),
       digest: readings.digest,
       drives: { [readings.slot ?? '']: lineFor(input, readings) },
-      title: say(`setting.add-${input.drive}`, titleParams(input.vmid, readings.guest)),
+      title: say(`setting.add-${input.drive}`, guestTitleParams(input.vmid, readings.guest)),
       source: input.storage,
     }),
   ],
-  effects: ({ storage }, readings) => [takesSpace({ node: present(readings).node, storage }, 'disk', bytes)],
+  effects: ({ storage }, readings) => [takesSpace({ node: requireGuest(readings).node, storage }, 'disk', bytes)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -113,7 +113,7 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
       { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
     ],
   ],
-  next: ({ vmid }, { guest }) => restartOf(vmid, guest),
+  next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })
 
 function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
@@ -127,5 +127,5 @@ function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
 function lineFor({ drive, storage, secureBoot }: Wanted, { to }: Readings): string {
   if (drive === 'cloudinit') return `${storage}:cloudinit`
   if (drive === 'tpm') return `${storage}:1,version=v2.0`
-  return `${storage}:1${formatOn(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${secureBoot ? 1 : 0}`
+  return `${storage}:1${formatOptionFor(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${secureBoot ? 1 : 0}`
 }

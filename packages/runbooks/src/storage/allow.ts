@@ -1,16 +1,16 @@
-import { keepsFiles } from '@steward/pve-format'
+import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { choice, node, storage } from '../form/fields.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { allowContent, contents } from './content.ts'
+import { allowContentSteps, contentTypes } from './content.ts'
 
 const Input = z.object({
   node: node(),
   storage: storage(),
-  content: choice(contents.map((value) => ({ value, label: `storage.kind-${value}` }))),
+  content: choice(contentTypes.map((value) => ({ value, label: `storage.kind-${value}` }))),
 })
 type Readings = { now: StorageNow | null; content: string[] | null; quorate: boolean | null }
 
@@ -31,12 +31,12 @@ export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   checks: ({ storage: id }, readings) => [
     !readings.now || readings.content === null
       ? block('storage', say('template.no-storage', { storage: id }))
-      : keepsFiles(readings.now.kind)
+      : isFileBasedStorage(readings.now.kind)
         ? ok('storage', say('storage.holds', { storage: id, kinds: readings.content.join(', ') }))
         : block('storage', say('storage.no-files', { storage: id })),
-    quorum(readings),
+    quorateCheck(readings),
   ],
-  steps: ({ storage: id, content }, { content: before }) => allowContent(id, before ?? [], [content]),
+  steps: ({ storage: id, content }, { content: before }) => allowContentSteps(id, before ?? [], [content]),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [{ privilege: 'Datastore.Allocate', on: '/storage' }],
 })

@@ -1,12 +1,12 @@
-import { readChecksum } from '@steward/images'
-import { text, type Ask } from '../form/fields.ts'
+import { parseChecksum } from '@steward/images'
+import { text, type FieldOptions } from '../form/fields.ts'
 import { say } from '../say.ts'
 
 /** The checksum of a file that PVE downloads, checked while it is typed. */
-export const checksum = (asking: Ask = {}) =>
+export const checksum = (asking: FieldOptions = {}) =>
   text({
     label: 'template.checksum',
     help: 'template.checksum-why',
-    refused: (sum) => (sum === '' || readChecksum(sum) !== null ? null : say('template.checksum-rule')),
+    refused: (sum) => (sum === '' || parseChecksum(sum) !== null ? null : say('template.checksum-rule')),
     ...asking,
   })

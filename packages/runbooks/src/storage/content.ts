@@ -1,25 +1,29 @@
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
+import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
 
 /** The content types that runs need. */
-export const contents = ['import', 'iso', 'vztmpl', 'images', 'snippets'] as const
-export type Content = (typeof contents)[number]
+export const contentTypes = ['import', 'iso', 'vztmpl', 'images', 'snippets'] as const
+export type ContentType = (typeof contentTypes)[number]
 
 /** Adds missing content types to a storage, one step for each; no steps if all are there. */
-export const allowContent = (storage: string, before: readonly string[], needed: readonly Content[]): Step[] => {
+export const allowContentSteps = (
+  storage: string,
+  before: readonly string[],
+  needed: readonly ContentType[],
+): Step[] => {
   const missing = needed.filter((kind) => !before.includes(kind))
   return missing.map((kind, at) => allowOne(storage, [...before, ...missing.slice(0, at)], kind))
 }
 
 const listed = (content: readonly string[]): string => content.toSorted().join(', ')
 
-function allowOne(storage: string, before: readonly string[], kind: Content): Step {
+function allowOne(storage: string, before: readonly string[], kind: ContentType): Step {
   const to = path`/storage/${storage}`
   const set = (content: readonly string[]) =>
-    call('PUT', to, { node: null, parameters: { content: content.join(',') } })
+    pveshAct('PUT', to, { node: null, parameters: { content: content.join(',') } })
   const now = async (pve: PveReader) => (await pve.storage.content(storage)) ?? []
   return {
     id: kind === 'import' ? 'content' : `content-${kind}`,

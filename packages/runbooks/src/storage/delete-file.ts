@@ -2,20 +2,20 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { node } from '../form/fields.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { FileNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { placeOf, removeVolume } from './files.ts'
-import { diskOf, disksOn } from './guest-volumes.ts'
-import { sayInUse } from './in-use.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { fileLocationOf, removeVolumeAct } from './files.ts'
+import { parseGuestVolume, listGuestVolumes } from './guest-volumes.ts'
+import { volumeInUseMessage } from './in-use.ts'
 
 const Input = z.object({
   node: node(),
   volid: z
     .string()
     .max(400)
-    .refine((volid) => placeOf('', volid) !== null || diskOf(volid) !== null),
+    .refine((volid) => fileLocationOf('', volid) !== null || parseGuestVolume(volid) !== null),
 })
 type Readings = {
   there: boolean
@@ -26,30 +26,30 @@ type Readings = {
 }
 
 const ofInput = ({ node: at, volid }: z.infer<typeof Input>) => {
-  const place = placeOf(at, volid) ?? diskOf(volid)
+  const place = fileLocationOf(at, volid) ?? parseGuestVolume(volid)
   if (!place) throw new TypeError('the schema accepts no other kind of volume')
   const { storage, file } = place
   return { node: at, volid, storage, file, ...('vmid' in place && { vmid: place.vmid }) }
 }
 
 async function find(pve: PveReader, { node: at, volid }: z.infer<typeof Input>): Promise<FileNow | null> {
-  const file = placeOf(at, volid)
-  const disk = diskOf(volid)
+  const file = fileLocationOf(at, volid)
+  const disk = parseGuestVolume(volid)
   const files = file
     ? await pve.storage.files({ node: at, storage: file.storage, content: file.content })
     : disk
-      ? await disksOn(pve, { node: at, storage: disk.storage }, disk.vmid)
+      ? await listGuestVolumes(pve, { node: at, storage: disk.storage }, disk.vmid)
       : []
   return files.find((one) => one.volid === volid) ?? null
 }
 
 async function ownerOf(pve: PveReader, volid: string): Promise<number | null> {
-  const disk = diskOf(volid)
+  const disk = parseGuestVolume(volid)
   return disk && (await pve.guest.find(disk.vmid)) ? disk.vmid : null
 }
 
 function usersCheck({ users }: Readings): RunCheck[] {
-  const says = sayInUse(users)
+  const says = volumeInUseMessage(users)
   return says ? [block('users', says)] : []
 }
 
@@ -68,7 +68,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
     users: [...(await pve.storage.usersOf(input.volid))],
     quorate: await pve.cluster.quorate(input.node),
   }),
-  stored: withDefaults(2, { owner: null }),
+  stored: upgradeWithDefaults(2, { owner: null }),
   title: (input) => say('storage.remove-from', { file: ofInput(input).file, storage: ofInput(input).storage }),
   checks: (input, readings) => [
     readings.there
@@ -76,7 +76,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
       : block('file', say('storage.not-downloaded', { file: ofInput(input).file })),
     ...(readings.owner ? [block('owner', say('storage.owned', { vmid: readings.owner }))] : []),
     ...usersCheck(readings),
-    quorum(readings),
+    quorateCheck(readings),
   ],
   steps: (input) => {
     const place = ofInput(input)
@@ -84,14 +84,14 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
       {
         id: 'remove',
         title: say('storage.remove', { file: place.file }),
-        act: removeVolume(place),
-        effects: diskOf(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
+        act: removeVolumeAct(place),
+        effects: parseGuestVolume(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
         isAlreadyDone: async (pve) => (await find(pve, input)) === null,
         guard: async (pve) => {
           const owner = await ownerOf(pve, input.volid)
           // The image may have been inserted in a drive since the plan was made.
           return owner === null
-            ? sayInUse(await pve.storage.usersOf(input.volid))
+            ? volumeInUseMessage(await pve.storage.usersOf(input.volid))
             : say('storage.owned', { vmid: owner })
         },
         targetState: {

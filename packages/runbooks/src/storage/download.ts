@@ -1,25 +1,31 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { formatBytes, formatMismatch, readChecksum } from '@steward/images'
-import { isUploadName, sizeText, uploadName, type UploadContent, keepsFiles } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { formatDetectionBytes, findFormatMismatch, parseChecksum } from '@steward/images'
+import {
+  isValidUploadName,
+  formatDisplaySize,
+  normalizeUploadName,
+  type UploadContent,
+  isFileBasedStorage,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
-import { choice, node, storage, text, type About } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { quorum } from '../guest/shared/checks.ts'
-import { OutsideError, sayOutside, type Outside, privateHost } from '../outside.ts'
+import { choice, node, storage, text, type FormContext } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../outside.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
-import type { Known } from '../text.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import type { OutputLookup } from '../text.ts'
 import { checksum } from './checksum-field.ts'
-import { allowContent } from './content.ts'
-import { fetchNeeds, mayFetchAt } from './fetch-right.ts'
-import { download, fetchedVolume, isThere, type FileLocation } from './files.ts'
-import { takesImages, takesPlainTemplates } from './versions.ts'
+import { allowContentSteps } from './content.ts'
+import { networkAccessPermissions, mayDownloadAt } from './fetch-right.ts'
+import { downloadFileStep, downloadedVolume, fileExists, type FileLocation } from './files.ts'
+import { supportsImageImport, supportsUncompressedTemplates } from './versions.ts'
 
-const typed = ({ typed: all }: About, name: string) => String(all[name] ?? '')
+const typed = ({ typed: all }: FormContext, name: string) => String(all[name] ?? '')
 
 const endings: readonly [RegExp, UploadContent][] = [
   [/\.iso$/i, 'iso'],
@@ -33,11 +39,11 @@ const kindOf = (url: string) => endings.find(([ending]) => ending.test(pathIn(ur
  * The file name for a download. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in qcow2
  * format (docs/pve-behaviour.md §10.1).
  */
-export function nameIn(url: string, content: UploadContent): string | null {
-  const name = uploadName(pathIn(url).replaceAll(/%[0-9A-Fa-f]{2}/g, '_'))
+export function downloadFileName(url: string, content: UploadContent): string | null {
+  const name = normalizeUploadName(pathIn(url).replaceAll(/%[0-9A-Fa-f]{2}/g, '_'))
   const [, stem = '', ending = ''] = /^(.+)(\.[A-Za-z0-9]+)$/.exec(name) ?? []
   const kept = content !== 'import' ? name : stem + (/^\.img$/i.test(ending) ? '.qcow2' : ending.toLowerCase())
-  return isUploadName(content, kept) ? kept : null
+  return isValidUploadName(content, kept) ? kept : null
 }
 
 const Input = z
@@ -47,7 +53,7 @@ const Input = z
       help: 'template.url-why',
       form: /^https?:\/\/[^\s/]+\/\S+$/,
       rule: say('template.url-rule'),
-      remark: privateHost,
+      remark: privateHostRemark,
     }),
     checksum: checksum().optional(),
     content: choice(
@@ -60,31 +66,34 @@ const Input = z
     ),
     node: node(),
     storage: storage({
-      fits: (row, about) => row.node === typed(about, 'node') && keepsFiles(row.kind),
+      fits: (row, about) => row.node === typed(about, 'node') && isFileBasedStorage(row.kind),
     }),
     name: text({
       max: 255,
       label: 'storage.file-name',
       help: 'storage.file-name-why',
-      suggest: (about) => nameIn(typed(about, 'url'), contentIn(about)),
+      suggest: (about) => downloadFileName(typed(about, 'url'), contentIn(about)),
       refused: (name, about) =>
-        name === '' || isUploadName(contentIn(about), name) ? null : say(`upload.name-${contentIn(about)}`),
+        name === '' || isValidUploadName(contentIn(about), name) ? null : say(`upload.name-${contentIn(about)}`),
     }).optional(),
   })
   .refine(
-    ({ checksum }) => checksum === undefined || readChecksum(checksum) !== null,
-    wrong(say('template.checksum-rule'), 'checksum'),
+    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
+    refinementError(say('template.checksum-rule'), 'checksum'),
   )
-  .refine(({ name, content }) => name === undefined || isUploadName(content, name), wrong(say('rule.file'), 'name'))
-export type Download = z.infer<typeof Input>
+  .refine(
+    ({ name, content }) => name === undefined || isValidUploadName(content, name),
+    refinementError(say('rule.file'), 'name'),
+  )
+export type DownloadInput = z.infer<typeof Input>
 
-const contentIn = (about: About): UploadContent =>
+const contentIn = (about: FormContext): UploadContent =>
   (['iso', 'vztmpl', 'import'] as const).find((kind) => kind === typed(about, 'content')) ?? 'iso'
 
 export type DownloadReadings = {
   /** The result of following the address; null if that failed. */
   found: { bytes: number | null; via: string[]; host: string } | null
-  trouble: Said | null
+  trouble: TranslatableMessage | null
   file: string | null
   /** The file's actual type if it is not the expected one, judged by its first bytes. */
   other: 'text' | 'other' | null
@@ -96,10 +105,13 @@ export type DownloadReadings = {
   quorate: boolean | null
 }
 
-export const upgradeDownload = (old: Before<DownloadReadings, 'other'>): DownloadReadings => ({ other: null, ...old })
+export const upgradeDownload = (old: WithOptional<DownloadReadings, 'other'>): DownloadReadings => ({
+  other: null,
+  ...old,
+})
 
 /** Lets a node download an ISO image, a container template or a disk image. */
-export const storageDownload = defineRunbook<Download, DownloadReadings>({
+export const storageDownload = defineRunbook<DownloadInput, DownloadReadings>({
   id: 'storage-download',
   input: Input,
   form: { title: 'storage.download-form' },
@@ -112,17 +124,17 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
   stored: { version: 2, upgrade: upgradeDownload },
   title: ({ storage: to }, readings) =>
     readings.file ? say('storage.download-to', { file: readings.file, storage: to }) : say('storage.download-form'),
-  checks: (input, readings) => [...downloadChecks(input, readings), quorum(readings)],
+  checks: (input, readings) => [...downloadChecks(input, readings), quorateCheck(readings)],
   steps: downloadSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  permissions: [{ privilege: 'Datastore.AllocateTemplate' }, downloadNeeds],
+  permissions: [{ privilege: 'Datastore.AllocateTemplate' }, downloadPermissions],
   next: (input, readings) => {
-    const place = placeIn(input, readings)
+    const place = downloadLocation(input, readings)
     return place && input.content === 'import'
       ? [
           {
             runbook: 'disk-import',
-            input: { node: place.node, source: place.storage, file: fetchedVolume(place) },
+            input: { node: place.node, source: place.storage, file: downloadedVolume(place) },
             title: say('import.form'),
             ask: true,
           },
@@ -137,19 +149,19 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
   ],
 })
 
-export function downloadChecks(input: Download, readings: DownloadReadings): RunCheck[] {
+export function downloadChecks(input: DownloadInput, readings: DownloadReadings): RunCheck[] {
   return [...fileChecks(input, readings), ...storageChecks(input, readings)]
 }
 
-export function downloadSteps(input: Download, readings: DownloadReadings, known: Known): Step[] {
-  const place = placeIn(input, readings)
+export function downloadSteps(input: DownloadInput, readings: DownloadReadings, known: OutputLookup): Step[] {
+  const place = downloadLocation(input, readings)
   return place && readings.content
     ? [
-        ...allowContent(input.storage, readings.content, [input.content]),
+        ...allowContentSteps(input.storage, readings.content, [input.content]),
         {
-          ...download(
+          ...downloadFileStep(
             place,
-            { url: input.url, sum: readChecksum(input.checksum ?? ''), there: readings.isThere },
+            { url: input.url, sum: parseChecksum(input.checksum ?? ''), there: readings.isThere },
             known,
           ),
           effects: [takesSpace(place, 'file', readings.found?.bytes ?? null)],
@@ -158,20 +170,23 @@ export function downloadSteps(input: Download, readings: DownloadReadings, known
     : []
 }
 
-export function downloadNeeds({ node: at, storage: to, content }: Download, readings: DownloadReadings): Permission[] {
+export function downloadPermissions(
+  { node: at, storage: to, content }: DownloadInput,
+  readings: DownloadReadings,
+): Permission[] {
   return [
     { path: `/storage/${to}`, privilege: 'Datastore.AllocateTemplate' },
-    ...fetchNeeds(`/nodes/${at}`, readings.mayFetch),
+    ...networkAccessPermissions(`/nodes/${at}`, readings.mayFetch),
     ...(readings.content?.includes(content) === false ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : []),
   ]
 }
 
-export const placeIn = (
-  { node: at, storage: to, content }: Download,
+export const downloadLocation = (
+  { node: at, storage: to, content }: DownloadInput,
   { file }: Pick<DownloadReadings, 'file'>,
 ): FileLocation | null => (file === null ? null : { node: at, storage: to, content, file })
 
-export async function readDownload(input: Download, pve: PveReader): Promise<DownloadReadings> {
+export async function readDownload(input: DownloadInput, pve: PveReader): Promise<DownloadReadings> {
   const { node: at, storage: to, content } = input
   const [{ found, trouble, end }, storages, set, version] = await Promise.all([
     follow(input.url, pve.outside),
@@ -180,49 +195,49 @@ export async function readDownload(input: Download, pve: PveReader): Promise<Dow
     pve.node.version(at),
   ])
   // A short link may not contain the name of the file.
-  const file = input.name ?? nameIn(input.url, content) ?? nameIn(end, content)
+  const file = input.name ?? downloadFileName(input.url, content) ?? downloadFileName(end, content)
   const now = storages.find((one) => one.storage === to)
-  const place = placeIn(input, { file })
+  const place = downloadLocation(input, { file })
   return {
     found,
     trouble,
     file,
     other: found && file !== null ? await otherAt(input, file, pve.outside) : null,
-    isThere: place !== null && set?.includes(content) === true && (await isThere(pve, place)),
+    isThere: place !== null && set?.includes(content) === true && (await fileExists(pve, place)),
     now: now ? { ...now, content: [...now.content] } : null,
     content: set?.toSorted() ?? null,
     version,
-    mayFetch: mayFetchAt(pve, `/nodes/${at}`),
+    mayFetch: mayDownloadAt(pve, `/nodes/${at}`),
     quorate: await pve.cluster.quorate(at),
   }
 }
 
 /** PVE would store a sign-in page as an ISO image without an error. A file that cannot be read is not checked. */
-async function otherAt({ url, content }: Download, file: string, outside: Outside) {
-  const start = await outside.start(url, formatBytes).catch(() => new Uint8Array())
-  return start.length === 0 ? null : formatMismatch(content, file, start)
+async function otherAt({ url, content }: DownloadInput, file: string, outside: ExternalClient) {
+  const start = await outside.start(url, formatDetectionBytes).catch(() => new Uint8Array())
+  return start.length === 0 ? null : findFormatMismatch(content, file, start)
 }
 
-async function follow(url: string, outside: Outside) {
+async function follow(url: string, outside: ExternalClient) {
   try {
     const { bytes, via, url: end } = await outside.find(url)
     return { found: { bytes, via: [...via], host: /^https?:\/\/([^/]+)/.exec(end)?.[1] ?? '' }, trouble: null, end }
   } catch (error) {
-    if (!(error instanceof OutsideError)) throw error
-    return { found: null, trouble: sayOutside(error), end: '' }
+    if (!(error instanceof ExternalError)) throw error
+    return { found: null, trouble: externalErrorMessage(error), end: '' }
   }
 }
 
 function fileChecks(
-  { content, checksum, storage }: Download,
+  { content, checksum, storage }: DownloadInput,
   { found, trouble, file, other, isThere: exists, version }: DownloadReadings,
 ): RunCheck[] {
-  const sum = readChecksum(checksum ?? '')
+  const sum = parseChecksum(checksum ?? '')
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')
   return [
     ...(trouble ? [block('file', trouble)] : []),
     ...(other ? [block('kind', say(other === 'text' ? 'storage.is-page' : `storage.not-${content}`))] : []),
-    ...(file === null || (isPlain && !takesPlainTemplates(version))
+    ...(file === null || (isPlain && !supportsUncompressedTemplates(version))
       ? [block('name', say(`upload.name-${content}`))]
       : []),
     ...(file !== null && exists
@@ -236,7 +251,10 @@ function fileChecks(
       ? [
           found.bytes === null
             ? ok('file', say('template.image-found', { name: file, host: found.host }))
-            : ok('file', say('template.image-sized', { name: file, host: found.host, size: sizeText(found.bytes) })),
+            : ok(
+                'file',
+                say('template.image-sized', { name: file, host: found.host, size: formatDisplaySize(found.bytes) }),
+              ),
         ]
       : []),
     ...(found && found.via.length > 0
@@ -248,12 +266,12 @@ function fileChecks(
   ]
 }
 
-function storageChecks({ node: at, storage: to, content }: Download, readings: DownloadReadings): RunCheck[] {
+function storageChecks({ node: at, storage: to, content }: DownloadInput, readings: DownloadReadings): RunCheck[] {
   const { now, version, mayFetch } = readings
   if (!now || readings.content === null) return [block('storage', say('template.no-storage', { storage: to }))]
   if (!now.active) return [block('storage', say('template.storage-away', { storage: to }))]
-  if (!keepsFiles(now.kind)) return [block('storage', say('storage.no-files', { storage: to }))]
-  if (content === 'import' && !takesImages(version))
+  if (!isFileBasedStorage(now.kind)) return [block('storage', say('storage.no-files', { storage: to }))]
+  if (content === 'import' && !supportsImageImport(version))
     return [block('version', say('template.too-old', { node: at, version: version ?? '?' }))]
   return [
     ...(mayFetch ? [] : [warn('network', say('storage.upload-instead'))]),

@@ -6,8 +6,8 @@ import type { PveReader } from '../pve-reader.ts'
  * access, and for administrators of everything (pve-storage: src/PVE/API2/Storage/Status.pm, download_url; pve-manager:
  * PVE/API2/Cluster/Notifications.pm).
  */
-export const mayFetchAt = (pve: Pick<PveReader, 'may'>, path: string): boolean =>
+export const mayDownloadAt = (pve: Pick<PveReader, 'may'>, path: string): boolean =>
   pve.may(path, 'Sys.AccessNetwork') || (pve.may('/', 'Sys.Audit') && pve.may('/', 'Sys.Modify'))
 
-export const fetchNeeds = (path: string, mayFetch: boolean): Permission[] =>
+export const networkAccessPermissions = (path: string, mayFetch: boolean): Permission[] =>
   mayFetch ? [] : [{ path, privilege: 'Sys.AccessNetwork' }]

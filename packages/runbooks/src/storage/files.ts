@@ -1,13 +1,13 @@
 import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
-import { endAct } from '../guest/power/end-task.ts'
+import { stopTaskAct } from '../guest/power/end-task.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { momentOf, say } from '../say.ts'
+import { timeParameter, say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { call } from '../template/calls.ts'
-import { output, path, text, type Known, type Output, type Json } from '../text.ts'
-import { sayInUse } from './in-use.ts'
+import { pveshAct } from '../template/calls.ts'
+import { output, path, text, type OutputLookup, type Output, type Json } from '../text.ts'
+import { volumeInUseMessage } from './in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
 export type FileLocation = { node: string; storage: string; content: UploadContent; file: string }
@@ -16,33 +16,33 @@ export const volidOf = ({ storage, content, file }: Omit<FileLocation, 'node'>):
   `${storage}:${content}/${file}`
 
 /** The location of an image or template file; null for a volume of any other type. */
-export function placeOf(node: string, volid: string): FileLocation | null {
+export function fileLocationOf(node: string, volid: string): FileLocation | null {
   const [, storage = '', content, file = ''] = /^([^:]+):(iso|vztmpl|import)\/([^/]+)$/.exec(volid) ?? []
   return content === 'iso' || content === 'vztmpl' || content === 'import' ? { node, storage, content, file } : null
 }
 
-export async function isThere(pve: PveReader, place: FileLocation): Promise<boolean> {
+export async function fileExists(pve: PveReader, place: FileLocation): Promise<boolean> {
   const { node, storage, content } = place
   return (await pve.storage.files({ node, storage, content })).some(({ volid }) => volid === volidOf(place))
 }
 
-export const removeFile = (place: FileLocation): PveAct => removeVolume({ ...place, volid: volidOf(place) })
+export const removeFileAct = (place: FileLocation): PveAct => removeVolumeAct({ ...place, volid: volidOf(place) })
 type Volume = { node: string; storage: string; volid: string; vmid?: number }
 /** The call that deletes a volume. The task for a guest's disk also has the VMID in its id. */
-export const removeVolume = ({ node, storage, volid, vmid }: Volume): PveAct =>
-  call('DELETE', path`/nodes/${node}/storage/${storage}/content/${volid}`, {
+export const removeVolumeAct = ({ node, storage, volid, vmid }: Volume): PveAct =>
+  pveshAct('DELETE', path`/nodes/${node}/storage/${storage}/content/${volid}`, {
     node,
     task: { types: ['imgdel'], id: vmid === undefined ? storage : `${vmid}@${storage}` },
   })
 
 const step = 'download'
 /** The name and the volume of the file from `download`, whose name may differ from the plan. */
-export const fetchedName = ({ file }: Pick<FileLocation, 'file'>): Output<'name'> => output(step, 'name', file)
-export const fetchedVolume = (place: Omit<FileLocation, 'node'>): Output<'volume'> =>
+export const downloadedFileName = ({ file }: Pick<FileLocation, 'file'>): Output<'name'> => output(step, 'name', file)
+export const downloadedVolume = (place: Omit<FileLocation, 'node'>): Output<'volume'> =>
   output(step, 'volume', volidOf(place))
 
 /** A name that is unique to this content. */
-export function nameBySum(file: string, { value }: Checksum): string {
+export function fileNameWithChecksum(file: string, { value }: Checksum): string {
   const [, stem = file, ending = ''] = /^(.+?)((?:\.tar)?\.[A-Za-z0-9]+)$/.exec(file) ?? []
   return `${stem}-${value.slice(0, 8).toLowerCase()}${ending}`
 }
@@ -58,9 +58,9 @@ type From = {
  * PVE downloads the file itself, and verifies the checksum before the file gets its name. It does not overwrite files:
  * if another one has that name, this one gets a unique name (pve-common: src/PVE/Tools.pm, download_file_from_url).
  */
-export function download(place: FileLocation, { url, sum, there = false }: From, known: Known): Step {
+export function downloadFileStep(place: FileLocation, { url, sum, there = false }: From, known: OutputLookup): Step {
   const { node, storage, content, file } = place
-  const name = fetchedName(place)
+  const name = downloadedFileName(place)
   const now = (): FileLocation => ({ ...place, file: known(name) })
   const wasThere = (before: Json, volid: string) =>
     // Older records only say whether the planned file existed.
@@ -68,7 +68,7 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
   return {
     id: step,
     title: there ? say('storage.use', { file, storage }) : say('storage.download', { file }),
-    act: call('POST', path`/nodes/${node}/storage/${storage}/download-url`, {
+    act: pveshAct('POST', path`/nodes/${node}/storage/${storage}/download-url`, {
       node,
       parameters: {
         content,
@@ -82,11 +82,11 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
     provenByTask: true,
     capture: async (pve) => (await pve.storage.files({ node, storage, content })).map(({ volid }) => volid),
     // With a checksum, PVE verifies the file that it has, and does not download it twice.
-    ...(sum === null && { isAlreadyDone: (pve) => isThere(pve, place) }),
+    ...(sum === null && { isAlreadyDone: (pve) => fileExists(pve, place) }),
     async retry({ words }, pve) {
       // PVE deletes a download with a wrong checksum, so an existing file was there before.
-      if (sum === null || !/checksum mismatch/.test(words) || !(await isThere(pve, now()))) return null
-      const other = { ...place, file: nameBySum(file, sum) }
+      if (sum === null || !/checksum mismatch/.test(words) || !(await fileExists(pve, now()))) return null
+      const other = { ...place, file: fileNameWithChecksum(file, sum) }
       return {
         says: say('storage.other-sum', { storage }),
         afterSec: 0,
@@ -94,23 +94,24 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
       }
     },
     explainFailure: ({ words }) => whyNot(words, place),
-    verify: async (pve) => ((await isThere(pve, now())) ? null : say('storage.not-downloaded', { file: known(name) })),
-    stopTask: (upid) => endAct(node, upid),
+    verify: async (pve) =>
+      (await fileExists(pve, now())) ? null : say('storage.not-downloaded', { file: known(name) }),
+    stopTask: (upid) => stopTaskAct(node, upid),
     undo: {
       says: say('storage.remove', { file }),
       ...(there && { unlikely: true }),
-      act: (before) => (wasThere(before, volidOf(now())) ? null : removeFile(now())),
+      act: (before) => (wasThere(before, volidOf(now())) ? null : removeFileAct(now())),
       verify: async (pve, before) =>
-        wasThere(before, volidOf(now())) || !(await isThere(pve, now()))
+        wasThere(before, volidOf(now())) || !(await fileExists(pve, now()))
           ? null
           : say('storage.file-still', { file: known(name) }),
-      guard: async (pve) => sayInUse(await pve.storage.usersOf(volidOf(now()))),
+      guard: async (pve) => volumeInUseMessage(await pve.storage.usersOf(volidOf(now()))),
       // Another file may have been stored under this name since.
       overwrites: {
         now: async (pve) => {
           const volid = volidOf(now())
           const found = (await pve.storage.files({ node, storage, content })).find((one) => one.volid === volid)
-          return { [known(name)]: found ? `${found.bytes ?? '?'} B, ${momentOf(found.takenAt)}` : null }
+          return { [known(name)]: found ? `${found.bytes ?? '?'} B, ${timeParameter(found.takenAt)}` : null }
         },
         wrote: {},
         back: () => ({}),

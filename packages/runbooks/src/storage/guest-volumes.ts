@@ -3,7 +3,7 @@ import type { FileNow, PveReader } from '../pve-reader.ts'
 /** The name of a disk on any storage: `local-lvm:vm-203-disk-0`, `nas:203/vm-203-disk-0.raw`. */
 const disk = /^([^:]+):(?:\d+\/)?((?:vm|subvol|base)-(\d+)-[^/]+)$/
 
-export function diskOf(volid: string): { storage: string; file: string; vmid: number } | null {
+export function parseGuestVolume(volid: string): { storage: string; file: string; vmid: number } | null {
   const [, storage = '', file = '', vmid = ''] = disk.exec(volid) ?? []
   return vmid === '' ? null : { storage, file, vmid: Number(vmid) }
 }
@@ -12,7 +12,7 @@ export function diskOf(volid: string): { storage: string; file: string; vmid: nu
  * Lists the disks with this VMID on a storage. PVE lists disks without a guest as images, or as container disks if the
  * storage only accepts those.
  */
-export async function disksOn(
+export async function listGuestVolumes(
   pve: PveReader,
   place: { node: string; storage: string },
   vmid: number,

@@ -1,10 +1,10 @@
 import { pveAct, type PveAct } from '../acts.ts'
 import { parameterPairs } from '../list-parameters.ts'
-import { decoded, type Text } from '../text.ts'
+import { decodePath, type ActText } from '../text.ts'
 
 type Call = {
   node: string | null
-  parameters?: Readonly<Record<string, Text>>
+  parameters?: Readonly<Record<string, ActText>>
   lists?: readonly string[]
   task?: PveAct['task']
   asRoot?: boolean
@@ -13,9 +13,9 @@ type Call = {
 const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 
 /** A call with its equivalent for a shell: `qm` reads keys from files, `pvesh` accepts everything that the API does. */
-export const call = (
+export const pveshAct = (
   method: PveAct['method'],
-  to: Text,
+  to: ActText,
   { node, parameters = {}, lists, task = null, asRoot = false }: Call,
 ): PveAct =>
   pveAct(method, to, {
@@ -27,7 +27,7 @@ export const call = (
     shell: [
       'pvesh',
       verbs[method],
-      decoded(to),
+      decodePath(to),
       ...parameterPairs({ parameters, lists }).flatMap(([name, value]) => [`--${name}`, value]),
     ],
   })

@@ -1,19 +1,19 @@
 import type { RunCheck } from '@steward/contracts'
 import { findImage } from '@steward/images'
-import { sizeText } from '@steward/pve-format'
+import { formatDisplaySize } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../guest/config/kvm.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import { say } from '../say.ts'
-import { takesImages } from '../storage/versions.ts'
-import type { Input } from './input.ts'
+import { supportsImageImport } from '../storage/versions.ts'
+import type { TemplateInput } from './input.ts'
 import type { TemplateReadings } from './read.ts'
 
-export const checksOf = (input: Input, readings: TemplateReadings): RunCheck[] => [
+export const templateChecks = (input: TemplateInput, readings: TemplateReadings): RunCheck[] => [
   ...imageChecks(readings),
   ...nodeChecks(input, readings),
-  quorum(readings),
+  quorateCheck(readings),
   ...storageChecks(input, readings),
   ...cpuChecks(input, readings),
   ...kvmChecks({ ...input, hvm: readings.hvm, starts: false }),
@@ -36,7 +36,7 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
         : say('template.image-sized', {
             name: build === null ? name : `${name} (${build})`,
             host,
-            size: sizeText(bytes),
+            size: formatDisplaySize(bytes),
           }),
     ),
     ...(via.length > 0 ? [ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') }))] : []),
@@ -49,12 +49,14 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   ]
 }
 
-function nodeChecks({ node }: Input, { online, version }: TemplateReadings): RunCheck[] {
+function nodeChecks({ node }: TemplateInput, { online, version }: TemplateReadings): RunCheck[] {
   if (!online) return [block('node', say('template.node-offline', { node }))]
-  return takesImages(version) ? [] : [block('version', say('template.too-old', { node, version: version ?? '?' }))]
+  return supportsImageImport(version)
+    ? []
+    : [block('version', say('template.too-old', { node, version: version ?? '?' }))]
 }
 
-function storageChecks({ source: name, storage }: Input, { from, to, content }: TemplateReadings): RunCheck[] {
+function storageChecks({ source: name, storage }: TemplateInput, { from, to, content }: TemplateReadings): RunCheck[] {
   const missing = (id: string) => block('storage', say('template.no-storage', { storage: id }))
   if (!from || content === null) return [missing(name)]
   if (!to) return [missing(storage)]
@@ -63,7 +65,7 @@ function storageChecks({ source: name, storage }: Input, { from, to, content }: 
   return content.includes('import') ? [] : [warn('content', say('template.content-missing', { storage: name }))]
 }
 
-function cpuChecks({ image: id, node }: Input, { cpus }: TemplateReadings): RunCheck[] {
+function cpuChecks({ image: id, node }: TemplateInput, { cpus }: TemplateReadings): RunCheck[] {
   const image = findImage(id)
   if (!image || image.cpu === 1) return []
   const level = `x86-64-v${image.cpu}`
@@ -77,7 +79,7 @@ function cpuChecks({ image: id, node }: Input, { cpus }: TemplateReadings): RunC
     : [warn('cpu', say('template.cpu-some', { level, nodes: lacking.join(', ') }))]
 }
 
-function accessCheck({ keys, password, user }: Input, readings: TemplateReadings): RunCheck {
+function accessCheck({ keys, password, user }: TemplateInput, readings: TemplateReadings): RunCheck {
   if (readings.keyTrouble) return block('access', readings.keyTrouble)
   const count = keys.length + readings.keys.length
   if (user === undefined) return ok('access', say('template.by-own-user'))

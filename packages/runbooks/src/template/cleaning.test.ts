@@ -12,7 +12,13 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { byHandCommands, cleaningScript, identityFiles, installation, readInstallEnd } from './cleaning.ts'
+import {
+  manualPreparationCommands,
+  cleaningScript,
+  identityFiles,
+  detachedInstallScript,
+  parseInstallResult,
+} from './cleaning.ts'
 
 let root: string
 beforeEach(() => (root = mkdtempSync(join(tmpdir(), 'steward-guest-'))))
@@ -61,11 +67,11 @@ test('a guest without systemd and cloud-init is cleaned too, and errors are not 
 })
 
 test('an installation reports its result', () => {
-  const script = (names: string[]) => installation({ names, docker: true }).replaceAll('/run/', `${root}/run/`)
+  const script = (names: string[]) => detachedInstallScript({ names, docker: true }).replaceAll('/run/', `${root}/run/`)
   mkdirSync(join(root, 'run'))
   program('systemd-run', 'shift; exec "$@"')
   program('apt-get', `case "$*" in *no-such*) echo "E: Unable to locate package"; exit 100;; esac`)
-  const end = () => readInstallEnd(readFileSync(join(root, 'run/template-packages.end'), 'utf8'))
+  const end = () => parseInstallResult(readFileSync(join(root, 'run/template-packages.end'), 'utf8'))
   run(script(['vim', 'git']))
   expect(end().failed).toBe(false)
   expect(readFileSync(join(root, 'called'), 'utf8')).toMatch(/install -y vim git docker\.io\n/)
@@ -74,7 +80,7 @@ test('an installation reports its result', () => {
 })
 
 test('a user gets the same commands, as lines for their system', () => {
-  const lines = byHandCommands({ ostype: 'l26', packages: { names: ['qemu-guest-agent'], docker: false } })
+  const lines = manualPreparationCommands({ ostype: 'l26', packages: { names: ['qemu-guest-agent'], docker: false } })
   expect(lines.map(({ on }) => on)).toEqual([
     'Debian, Ubuntu',
     'Fedora, RHEL, Rocky, Alma',
@@ -84,5 +90,5 @@ test('a user gets the same commands, as lines for their system', () => {
     'Linux',
   ])
   expect(lines.at(-1)?.lines.at(-1)).toBe('poweroff')
-  expect(byHandCommands({ ostype: 'win11', packages: { names: [], docker: false } })).toHaveLength(1)
+  expect(manualPreparationCommands({ ostype: 'win11', packages: { names: [], docker: false } })).toHaveLength(1)
 })

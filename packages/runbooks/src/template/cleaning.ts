@@ -18,7 +18,7 @@ const managers = [
 
 /** Packages to install. Docker has another name in each distribution. */
 export type Packages = { names: readonly string[]; docker: boolean }
-export const isNone = ({ names, docker }: Packages): boolean => names.length === 0 && !docker
+export const hasNoPackages = ({ names, docker }: Packages): boolean => names.length === 0 && !docker
 
 const installLine = ({ tool, install, docker }: (typeof managers)[number], wanted: Packages): string => {
   const names = [...wanted.names, ...(wanted.docker ? [docker] : [])].join(' ')
@@ -28,14 +28,14 @@ const installLine = ({ tool, install, docker }: (typeof managers)[number], wante
 /**
  * The file that is written when the installation has ended: time, exit code, and last output. Removed at the next boot.
  */
-export const installEnd = '/run/template-packages.end'
+export const installResultFile = '/run/template-packages.end'
 const installScript = '/run/template-packages.sh'
 
 /**
  * The script that installs packages. It runs independently of the agent: an upgrade of the agent's package restarts it,
  * which would kill an installation that it has started itself.
  */
-export const installation = (wanted: Packages): string =>
+export const detachedInstallScript = (wanted: Packages): string =>
   [
     `cat > ${installScript} <<'END'`,
     'export DEBIAN_FRONTEND=noninteractive',
@@ -44,10 +44,10 @@ export const installation = (wanted: Packages): string =>
         `${at === 0 ? 'if' : 'elif'} command -v ${manager.tool} > /dev/null; then ${installLine(manager, wanted)}`,
     ),
     'else echo "no known package manager"; false',
-    `fi > ${installEnd}.log 2>&1 < /dev/null`,
+    `fi > ${installResultFile}.log 2>&1 < /dev/null`,
     'code=$?',
-    `{ cat /proc/uptime; echo $code; tail -n 3 ${installEnd}.log; } > ${installEnd}.new`,
-    `mv ${installEnd}.new ${installEnd}`,
+    `{ cat /proc/uptime; echo $code; tail -n 3 ${installResultFile}.log; } > ${installResultFile}.new`,
+    `mv ${installResultFile}.new ${installResultFile}`,
     'END',
     `if command -v systemd-run > /dev/null; then systemd-run --collect /bin/sh ${installScript}`,
     `else nohup /bin/sh ${installScript} > /dev/null 2>&1 & fi`,
@@ -55,7 +55,7 @@ export const installation = (wanted: Packages): string =>
   ].join('\n')
 
 /** Exit code and last output of an installation. */
-export function readInstallEnd(text: string): { failed: boolean; words: string } {
+export function parseInstallResult(text: string): { failed: boolean; words: string } {
   const [, code = '', ...words] = text.split('\n')
   return { failed: code.trim() !== '0', words: words.join(' ').trim() }
 }
@@ -77,7 +77,7 @@ const keysUnit = [
  * have the same host keys. Debian does not create new keys by itself, and would then refuse SSH connections. `root` is
  * for tests.
  */
-export const cleaning = (root = ''): readonly string[] => [
+export const cleaningCommands = (root = ''): readonly string[] => [
   'if command -v cloud-init > /dev/null; then cloud-init clean --logs; fi',
   `if [ -d ${root}/run/systemd/system ]; then printf '%s\\n' ${keysUnit.map((line) => `'${line}'`).join(' ')} > ${root}/etc/systemd/system/ssh-host-keys.service && systemctl enable ssh-host-keys.service; fi`,
   `rm -f ${root}/etc/ssh/ssh_host_* ${root}/var/lib/dbus/machine-id`,
@@ -85,7 +85,7 @@ export const cleaning = (root = ''): readonly string[] => [
   'sync',
 ]
 
-export const cleaningScript = (root = ''): string => ['set -e', ...cleaning(root), ''].join('\n')
+export const cleaningScript = (root = ''): string => ['set -e', ...cleaningCommands(root), ''].join('\n')
 
 /** Files that are missing or empty after a system was cleaned. Of the host keys, only the public ones are read. */
 export const identityFiles = [
@@ -99,11 +99,11 @@ export const identityFiles = [
  * The installation and cleaning commands for the user. The last one shuts the guest down, which shows Steward that all
  * were run.
  */
-export function byHandCommands({ ostype, packages }: { ostype: string; packages: Packages }): Commands {
+export function manualPreparationCommands({ ostype, packages }: { ostype: string; packages: Packages }): Commands {
   if (isWindows(ostype))
     return [{ on: 'Windows', lines: [String.raw`C:\Windows\System32\Sysprep\sysprep.exe /generalize /oobe /shutdown`] }]
-  const install = isNone(packages)
+  const install = hasNoPackages(packages)
     ? []
     : managers.map((manager) => ({ on: manager.on, lines: [installLine(manager, packages)] }))
-  return [...install, { on: 'Linux', lines: [...cleaning(), 'poweroff'] }]
+  return [...install, { on: 'Linux', lines: [...cleaningCommands(), 'poweroff'] }]
 }

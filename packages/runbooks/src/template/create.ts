@@ -1,33 +1,33 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { defineRunbook, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
-import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
-import { formatOn } from '../guest/config/slots.ts'
+import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
+import { formatOptionFor } from '../guest/config/slots.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { allowContent } from '../storage/content.ts'
-import { fetchNeeds } from '../storage/fetch-right.ts'
-import { download, fetchedVolume, placeOf } from '../storage/files.ts'
-import type { Before } from '../stored-readings.ts'
-import { path, text, type Known } from '../text.ts'
+import { allowContentSteps } from '../storage/content.ts'
+import { networkAccessPermissions } from '../storage/fetch-right.ts'
+import { downloadFileStep, downloadedVolume, fileLocationOf } from '../storage/files.ts'
+import type { WithOptional } from '../stored-readings.ts'
+import { path, text, type OutputLookup } from '../text.ts'
 import { installsAgent, writeAgentSnippet } from './agent-snippet.ts'
-import { call } from './calls.ts'
-import { checksOf } from './checks.ts'
-import { isFetched, upgradeImageSource } from './image-source.ts'
-import { Input } from './input.ts'
-import { likeTemplate } from './like.ts'
-import { optionsOf } from './machine.ts'
+import { pveshAct } from './calls.ts'
+import { templateChecks } from './checks.ts'
+import { isDownloadedImage, upgradeImageSource } from './image-source.ts'
+import { TemplateInput } from './input.ts'
+import { formValuesFromTemplate } from './like.ts'
+import { templateVmOptions } from './machine.ts'
 import { readTemplate, type TemplateReadings } from './read.ts'
 
 /** Creates a template from a cloud image, entirely through the API, without a shell. */
-export const templateCreate = defineRunbook<Input, TemplateReadings>({
+export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
   id: 'template-create',
-  input: Input,
+  input: TemplateInput,
   form: {
     title: 'template.form',
-    like: likeTemplate,
+    like: formValuesFromTemplate,
     steps: [
       // Every field without a default is on the first page.
       {
@@ -55,7 +55,7 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
   read: readTemplate,
   stored: {
     version: 2,
-    upgrade: (old: Before<TemplateReadings, 'hvm' | 'number'>) => ({
+    upgrade: (old: WithOptional<TemplateReadings, 'hvm' | 'number'>) => ({
       hvm: null,
       number: null,
       ...old,
@@ -63,18 +63,23 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
     }),
   },
   title: ({ name }) => say('template.title', { name }),
-  checks: checksOf,
+  checks: templateChecks,
   steps: stepsOf,
   effects: ({ node, source: files, storage, gib }, { source }) => [
-    ...(source !== null && isFetched(source) ? [takesSpace({ node, storage: files }, 'file', source.bytes)] : []),
+    ...(source !== null && isDownloadedImage(source)
+      ? [takesSpace({ node, storage: files }, 'file', source.bytes)]
+      : []),
     takesSpace({ node, storage }, 'template', gib * 1024 ** 3),
   ],
   impact: ({ source: storage }, { source }) => ({
     downtime: 'none',
     data: 'none',
-    says: source && isFetched(source) ? say('template.keeps', { storage }) : null,
+    says: source && isDownloadedImage(source) ? say('template.keeps', { storage }) : null,
   }),
-  permissions: [{ privilege: 'VM.Allocate' }, (input, readings) => atVmid(input.newid, needsOf(input, readings))],
+  permissions: [
+    { privilege: 'VM.Allocate' },
+    (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),
+  ],
   next: ({ name }) => [
     {
       runbook: 'template-test',
@@ -97,61 +102,62 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
       : [],
 })
 
-function stepsOf(input: Input, readings: TemplateReadings, known: Known): Step[] {
+function stepsOf(input: TemplateInput, readings: TemplateReadings, known: OutputLookup): Step[] {
   const { source, content, from } = readings
   if (!source || !from || !content) return []
   const agent = installsAgent(input)
   const volid = input.file ?? `${from.storage}:import/${source.file}`
-  const place = placeOf(input.node, volid)
+  const place = fileLocationOf(input.node, volid)
   return [
-    ...allowContent(from.storage, content, agent ? ['import', 'snippets'] : ['import']),
+    ...allowContentSteps(from.storage, content, agent ? ['import', 'snippets'] : ['import']),
     ...(agent ? [writeAgentSnippet({ node: input.node, storage: from.storage })] : []),
-    ...(place && isFetched(source) ? [download(place, source, known)] : []),
-    allocate({ vmid: input.newid, node: input.node, known }),
-    createGuest({
+    ...(place && isDownloadedImage(source) ? [downloadFileStep(place, source, known)] : []),
+    allocateVmidStep({ vmid: input.newid, node: input.node, known }),
+    createGuestStep({
       node: input.node,
       name: input.name,
       title: say('template.create', { name: input.name }),
       drives: {
-        scsi0: text`${input.storage}:0,import-from=${place && isFetched(source) ? fetchedVolume(place) : volid}${formatOn(readings.to?.kind ?? null)},iothread=1,discard=on,ssd=1`,
+        scsi0: text`${input.storage}:0,import-from=${place && isDownloadedImage(source) ? downloadedVolume(place) : volid}${formatOptionFor(readings.to?.kind ?? null)},iothread=1,discard=on,ssd=1`,
       },
-      options: optionsOf(input, readings, source),
+      options: templateVmOptions(input, readings, source),
       known,
     }),
-    growDisk({ node: input.node, place: 'scsi0', gib: input.gib, known }),
+    growNewDiskStep({ node: input.node, place: 'scsi0', gib: input.gib, known }),
     ...(input.password ? [setPassword(input, known)] : []),
     convert(input, known),
   ]
 }
 
 /** PVE stores a password in plain text if it comes with the first configuration; this way it only stores the hash. */
-function setPassword({ node, password }: Input, known: Known): Step {
+function setPassword({ node, password }: TemplateInput, known: OutputLookup): Step {
   const kept = async (pve: PveReader) =>
-    'cipassword' in (await pve.guest.config({ kind: 'qemu', node, vmid: known(made) })).values
+    'cipassword' in (await pve.guest.config({ kind: 'qemu', node, vmid: known(allocatedVmid) })).values
   return {
     id: 'password',
     title: say('template.password'),
-    act: call('POST', path`/nodes/${node}/qemu/${made}/config`, {
+    act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/config`, {
       node,
       parameters: { cipassword: password ? text`${password}` : '' },
-      task: { types: ['qmconfig'], id: text`${made}` },
+      task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
     }),
     verify: async (pve) => ((await kept(pve)) ? null : say('template.no-password')),
     undo: 'nothing-to-undo',
   }
 }
 
-function convert({ node, name }: Input, known: Known): Step {
-  const isTemplate = async (pve: PveReader) => (await pve.guest.find(known(made)))?.template ?? false
+function convert({ node, name }: TemplateInput, known: OutputLookup): Step {
+  const isTemplate = async (pve: PveReader) => (await pve.guest.find(known(allocatedVmid)))?.template ?? false
   return {
     id: 'convert',
     title: say('template.convert', { name }),
-    act: call('POST', path`/nodes/${node}/qemu/${made}/template`, {
+    act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/template`, {
       node,
-      task: { types: ['qmtemplate'], id: text`${made}` },
+      task: { types: ['qmtemplate'], id: text`${allocatedVmid}` },
     }),
     isAlreadyDone: isTemplate,
-    verify: async (pve): Promise<Said | null> => ((await isTemplate(pve)) ? null : say('template.not-converted')),
+    verify: async (pve): Promise<TranslatableMessage | null> =>
+      (await isTemplate(pve)) ? null : say('template.not-converted'),
     undo: 'nothing-to-undo',
   }
 }
@@ -168,7 +174,7 @@ const createVmPrivileges = [
 ]
 
 function needsOf(
-  { node, source: from, storage, bridge }: Input,
+  { node, source: from, storage, bridge }: TemplateInput,
   { source, content, mayFetch }: TemplateReadings,
 ): Permission[] {
   return [
@@ -176,10 +182,10 @@ function needsOf(
     { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
     { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
     ...(content?.includes('import') === false ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : []),
-    ...(source && isFetched(source)
+    ...(source && isDownloadedImage(source)
       ? [
           { path: `/storage/${from}`, privilege: 'Datastore.AllocateTemplate' },
-          ...fetchNeeds(`/nodes/${node}`, mayFetch),
+          ...networkAccessPermissions(`/nodes/${node}`, mayFetch),
         ]
       : [{ path: `/storage/${from}`, privilege: 'Datastore.Audit', or: 'Datastore.AllocateSpace' }]),
   ]

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { choice, freeVmid, guest, guestName, text, toggle } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
+import { refinementError } from '../form/form.ts'
 import type { VmidReadings } from '../guest/clone/vmid.ts'
 import type { GuestReadings } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
@@ -17,7 +17,7 @@ export type FromGuestReadings = GuestReadings & {
 
 const isCopy = ({ typed }: { typed: Readonly<Record<string, unknown>> }) => typed['way'] !== 'itself'
 
-export const Form = z
+export const FromGuestSchema = z
   .object({
     vmid: guest({ fits: ({ template, kind }) => !template && kind === 'qemu' }),
     way: choice(
@@ -51,5 +51,5 @@ export const Form = z
       { label: 'convert.inside', rare: true },
     ).default('agent'),
   })
-  .refine(({ way, name }) => way === 'itself' || name !== undefined, wrong(say('rule.name'), 'name'))
-export type Input = z.infer<typeof Form>
+  .refine(({ way, name }) => way === 'itself' || name !== undefined, refinementError(say('rule.name'), 'name'))
+export type FromGuestInput = z.infer<typeof FromGuestSchema>

@@ -1,29 +1,29 @@
-import { guestSource, replaceNotes } from '@steward/images'
-import { isEnabled, isNetworkKey, withOption } from '@steward/pve-format'
-import { made } from '../guest/clone/new-guest.ts'
-import { allocate } from '../guest/clone/vmid.ts'
+import { guestSourceLabel, replaceTemplateNotes } from '@steward/images'
+import { isSettingEnabled, isNetworkKey, withOption } from '@steward/pve-format'
+import { allocatedVmid } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
-import { present } from '../guest/shared/read-guest.ts'
+import { requireGuest } from '../guest/shared/read-guest.ts'
 import { unprotectStep } from '../guest/shared/unprotect.ts'
-import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
+import { needsRootToCopy } from '../guest/shared/vm-privileges.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { path, text, type Known, type Text } from '../text.ts'
-import { call } from './calls.ts'
+import { path, text, type OutputLookup, type ActText } from '../text.ts'
+import { pveshAct } from './calls.ts'
 import {
-  byHandCommands,
+  manualPreparationCommands,
   cleaningScript,
   identityFiles,
-  installation,
-  installEnd,
-  isNone,
-  readInstallEnd,
+  detachedInstallScript,
+  installResultFile,
+  hasNoPackages,
+  parseInstallResult,
   type Packages,
 } from './cleaning.ts'
-import type { FromGuestReadings, Input } from './from-guest-readings.ts'
+import type { FromGuestReadings, FromGuestInput } from './from-guest-readings.ts'
 
-type Making = { input: Input; readings: FromGuestReadings; known: Known; byHand: boolean }
+type Making = { input: FromGuestInput; readings: FromGuestReadings; known: OutputLookup; byHand: boolean }
 
 /** The future template: the guest itself, or a clone whose VMID is assigned during the run. */
 type Subject = {
@@ -32,26 +32,26 @@ type Subject = {
   isCopy: boolean
   vmid: () => number
   /** Builds the API path of a call for the future template. */
-  to: (rest: string) => Text
-  id: Text
+  to: (rest: string) => ActText
+  id: ActText
 }
 
-export const packagesOf = ({ vim, git, docker, packages = '' }: Input): Packages => ({
+export const packagesOf = ({ vim, git, docker, packages = '' }: FromGuestInput): Packages => ({
   names: [...(vim ? ['vim'] : []), ...(git ? ['git'] : []), ...packages.split(' ').filter(Boolean)],
   docker,
 })
 
-export function stepsOf(making: Making): Step[] {
+export function fromGuestSteps(making: Making): Step[] {
   const { input, readings, known, byHand } = making
-  const source = present(readings)
+  const source = requireGuest(readings)
   const { node, vmid, status } = source
   const isCopy = input.way === 'copy'
-  const ref = isCopy ? made : vmid
+  const ref = isCopy ? allocatedVmid : vmid
   const subject: Subject = {
     node,
     isCopy,
     name: (isCopy ? input.name : undefined) ?? source.name,
-    vmid: () => (isCopy ? known(made) : vmid),
+    vmid: () => (isCopy ? known(allocatedVmid) : vmid),
     to: (rest) => text`${path`/nodes/${node}/qemu/`}${ref}${rest}`,
     id: text`${ref}`,
   }
@@ -61,13 +61,13 @@ export function stepsOf(making: Making): Step[] {
     ? [insideByHand(subject, making)]
     : [
         agentStep(subject),
-        ...(isNone(packages) ? [] : [installStep(subject, making), installedStep(subject)]),
+        ...(hasNoPackages(packages) ? [] : [installStep(subject, making), installedStep(subject)]),
         cleanStep(subject),
         shutdownStep(subject),
       ]
   const steps = [
-    ...(isCopy ? [allocate({ vmid: input.newid, node, known }), cloneStep(subject, source, readings)] : []),
-    ...(isCopy && isEnabled(readings.config, 'protection') ? [unprotectCopy(subject)] : []),
+    ...(isCopy ? [allocateVmidStep({ vmid: input.newid, node, known }), cloneStep(subject, source, readings)] : []),
+    ...(isCopy && isSettingEnabled(readings.config, 'protection') ? [unprotectCopy(subject)] : []),
     ...(Object.keys(cables).length > 0 ? [cableStep(subject, cables, 'unplug')] : []),
     ...(isCopy || status === 'stopped' ? [startStep(subject)] : []),
     ...inside,
@@ -99,9 +99,9 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
   return {
     id: 'clone',
     title: say('convert.clone', { name }),
-    act: call('POST', path`/nodes/${node}/qemu/${source.vmid}/clone`, {
+    act: pveshAct('POST', path`/nodes/${node}/qemu/${source.vmid}/clone`, {
       node,
-      asRoot: isRootsCopy(config),
+      asRoot: needsRootToCopy(config),
       parameters: { newid: id, name, full: '1' },
       task: { types: ['qmclone'], id: String(source.vmid) },
     }),
@@ -113,7 +113,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
     },
     undo: {
       says: say('template.create-undo', { name }),
-      act: () => call('DELETE', to(''), { node, parameters: { purge: '1' }, task: { types: ['qmdestroy'], id } }),
+      act: () => pveshAct('DELETE', to(''), { node, parameters: { purge: '1' }, task: { types: ['qmdestroy'], id } }),
       verify: async (pve) => ((await isThere(pve)) ? say('template.still-there', { name, vmid: vmid() }) : null),
       effects: () => [{ kind: 'deletes-disks', guest: { kind: 'qemu', node, name, vmid: vmid() }, by: 'undo' }],
       harmless: true,
@@ -147,7 +147,7 @@ function cableStep({ node, vmid, to, name }: Subject, cables: Record<string, str
   return {
     id: way,
     title: say(`convert.${way}`, { name }),
-    act: call('PUT', to('/config'), { node, parameters }),
+    act: pveshAct('PUT', to('/config'), { node, parameters }),
     isAlreadyDone: isSet,
     verify: async (pve) => ((await isSet(pve)) ? null : say(`convert.not-${way}`)),
     undo: 'nothing-to-undo',
@@ -161,13 +161,13 @@ function startStep(subject: Subject): Step {
   return {
     id: 'start',
     title: say('template.test-start', { name }),
-    act: call('POST', to('/status/start'), { node, task: { types: ['qmstart'], id } }),
+    act: pveshAct('POST', to('/status/start'), { node, task: { types: ['qmstart'], id } }),
     isAlreadyDone: async (pve) => !(await isOff(pve, subject)),
     verify: async (pve) => ((await isOff(pve, subject)) ? say('clone.not-running') : null),
     undo: isCopy
       ? {
           says: say('template.test-stop', { name }),
-          act: () => call('POST', to('/status/stop'), { node, task: { types: ['qmstop'], id } }),
+          act: () => pveshAct('POST', to('/status/stop'), { node, task: { types: ['qmstop'], id } }),
           effects: () => [{ kind: 'stops-guest', node, guest: null }],
           verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name })),
           harmless: true,
@@ -191,15 +191,15 @@ const agentStep = ({ node, name, vmid }: Subject): Step => ({
 
 /** The script is sent to the shell's standard input: it needs no quoting, and the plan shows it unchanged. */
 const execute = ({ node, to }: Subject, script: string) =>
-  call('POST', to('/agent/exec'), { node, parameters: { command: '/bin/sh', 'input-data': script } })
+  pveshAct('POST', to('/agent/exec'), { node, parameters: { command: '/bin/sh', 'input-data': script } })
 
 const endOf = async (pve: PveReader, { node, vmid }: Subject) =>
-  (await pve.guest.fileInside({ node, vmid: vmid() }, installEnd))?.text ?? null
+  (await pve.guest.fileInside({ node, vmid: vmid() }, installResultFile))?.text ?? null
 
 const installStep = (subject: Subject, { input }: Making): Step => ({
   id: 'install',
   title: say('convert.install'),
-  act: execute(subject, installation(packagesOf(input))),
+  act: execute(subject, detachedInstallScript(packagesOf(input))),
   capture: (pve) => endOf(pve, subject),
   async verify(pve, before) {
     const end = await endOf(pve, subject)
@@ -214,7 +214,7 @@ const installedStep = (subject: Subject): Step => ({
   title: say('convert.installed'),
   act: null,
   async verify(pve) {
-    const { failed, words } = readInstallEnd((await endOf(pve, subject)) ?? '')
+    const { failed, words } = parseInstallResult((await endOf(pve, subject)) ?? '')
     return failed ? say('convert.install-failed', { words }) : null
   },
   waitSec: 0,
@@ -242,7 +242,7 @@ const cleanStep = (subject: Subject): Step => ({
 const shutdownStep = (subject: Subject): Step => ({
   id: 'shutdown',
   title: say('power.title-shutdown', { name: subject.name }),
-  act: call('POST', subject.to('/status/shutdown'), {
+  act: pveshAct('POST', subject.to('/status/shutdown'), {
     node: subject.node,
     task: { types: ['qmshutdown'], id: subject.id },
   }),
@@ -255,7 +255,7 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
   const packages = packagesOf(input)
   const ostype = readings.config['ostype'] ?? ''
   const system = isWindows(ostype) ? 'windows' : 'linux'
-  const isOnline = !(subject.isCopy && present(readings).status === 'running')
+  const isOnline = !(subject.isCopy && requireGuest(readings).status === 'running')
   const names = readings.agent === null && isOnline ? ['qemu-guest-agent', ...packages.names] : packages.names
   return {
     id: 'inside',
@@ -263,7 +263,7 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
     act: {
       kind: 'person',
       says: say(`convert.inside-${system}`, { name: subject.name }),
-      commands: byHandCommands({ ostype, packages: { ...packages, names } }),
+      commands: manualPreparationCommands({ ostype, packages: { ...packages, names } }),
     },
     isAlreadyDone: (pve) => isOff(pve, subject),
     verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name: subject.name })),
@@ -274,7 +274,7 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
 const convertStep = (subject: Subject): Step => ({
   id: 'convert',
   title: say('template.convert', { name: subject.name }),
-  act: call('POST', subject.to('/template'), {
+  act: pveshAct('POST', subject.to('/template'), {
     node: subject.node,
     task: { types: ['qmtemplate'], id: subject.id },
   }),
@@ -285,13 +285,13 @@ const convertStep = (subject: Subject): Step => ({
 
 /** Replaces the source's notes by a description of how the template was made. */
 function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Step {
-  const source = present(readings)
-  const description = replaceNotes(readings.config['description'] ?? '', {
+  const source = requireGuest(readings)
+  const description = replaceTemplateNotes(readings.config['description'] ?? '', {
     template: name,
     image: null,
     name: source.name,
     build: null,
-    source: guestSource(source.vmid),
+    source: guestSourceLabel(source.vmid),
     sum: null,
     user: readings.config['ciuser'] ?? null,
     agent: readings.agent === 'runs' || readings.agent === 'refuses' ? true : null,
@@ -302,7 +302,7 @@ function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Ste
   return {
     id: 'notes',
     title: say('convert.notes'),
-    act: call('PUT', to('/config'), { node, parameters: { description } }),
+    act: pveshAct('PUT', to('/config'), { node, parameters: { description } }),
     isAlreadyDone: isKept,
     verify: async (pve) => ((await isKept(pve)) ? null : say('template.changed', { option: 'description' })),
     undo: 'nothing-to-undo',

@@ -1,24 +1,30 @@
-import { agentIsOn } from '@steward/pve-format'
+import { isAgentEnabled } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
-import { disksIn, sourceNeeds } from '../guest/clone/clone.ts'
-import { sourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
+import { disksToCopy, cloneSourcePermissions } from '../guest/clone/clone.ts'
+import { cloneSourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
 import { vmidChecks, vmidLocks, readVmid } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
-import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
-import { displayName, present, readGuest, titleParams } from '../guest/shared/read-guest.ts'
+import {
+  guestExistsCheck,
+  notTemplateChecks,
+  quorateCheck,
+  qemuRespondsChecks,
+  unlockedChecks,
+} from '../guest/shared/checks.ts'
+import { displayName, requireGuest, readGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { withDefaults } from '../stored-readings.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
 import { output } from '../text.ts'
-import { isNone } from './cleaning.ts'
-import { Form, type FromGuestReadings, type Input } from './from-guest-readings.ts'
-import { packagesOf, stepsOf } from './from-guest-steps.ts'
+import { hasNoPackages } from './cleaning.ts'
+import { FromGuestSchema, type FromGuestReadings, type FromGuestInput } from './from-guest-readings.ts'
+import { packagesOf, fromGuestSteps } from './from-guest-steps.ts'
 
 /** Turns any VM, or a clone of it, into a template: everything that identifies the system is removed first. */
-export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
+export const templateFromGuest = defineRunbook<FromGuestInput, FromGuestReadings>({
   id: 'template-from-guest',
-  input: Form,
+  input: FromGuestSchema,
   form: { title: 'convert.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ way, newid }) => vmidLocks(way === 'copy' ? newid : undefined),
@@ -31,7 +37,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
     const { digest: _, ...config } = values
     const answers = await pve.guest.agent(source)
     const runs = answers === 'answers' ? await pve.guest.agentRuns(source) : null
-    const isOff = source.status === 'stopped' && agentIsOn(values['agent'])
+    const isOff = source.status === 'stopped' && isAgentEnabled(values['agent'])
     return {
       ...readings,
       agent: runs === null ? (isOff ? 'off' : answers && 'silent') : runs ? 'runs' : 'refuses',
@@ -41,10 +47,10 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
       number: way === 'copy' ? await readVmid(newid, source.node, pve) : null,
     }
   },
-  stored: withDefaults(2, { number: null }),
-  title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, titleParams(vmid, source)),
-  checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
-  steps: (input, readings, known) => stepsOf({ input, readings, known, byHand: isByHand(input, readings) }),
+  stored: upgradeWithDefaults(2, { number: null }),
+  title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, guestTitleParams(vmid, source)),
+  checks: (input, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  steps: (input, readings, known) => fromGuestSteps({ input, readings, known, byHand: isByHand(input, readings) }),
   effects: effectsOf,
   impact: ({ way }) =>
     way === 'copy'
@@ -72,8 +78,8 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
         ],
 })
 
-function effectsOf({ way }: Input, readings: FromGuestReadings): Effect[] {
-  const source = present(readings)
+function effectsOf({ way }: FromGuestInput, readings: FromGuestReadings): Effect[] {
+  const source = requireGuest(readings)
   const { node } = source
   const config = { values: readings.config }
   if (way === 'itself')
@@ -82,7 +88,7 @@ function effectsOf({ way }: Input, readings: FromGuestReadings): Effect[] {
       { kind: 'stops-guest', node, guest: source, after: 'more-steps' },
     ]
   return [
-    ...spaceForCopies(disksIn(readings.config), { node, isFull: true }),
+    ...spaceForCopies(disksToCopy(readings.config), { node, isFull: true }),
     ...spaceForCloudInit(readings.config, { node }),
     { kind: 'starts-guest', node, guest: null, config },
     { kind: 'stops-guest', node, guest: null },
@@ -90,18 +96,18 @@ function effectsOf({ way }: Input, readings: FromGuestReadings): Effect[] {
 }
 
 /** Whether a user has to run the commands inside. */
-const isByHand = ({ inside }: Input, { agent, config }: FromGuestReadings): boolean =>
+const isByHand = ({ inside }: FromGuestInput, { agent, config }: FromGuestReadings): boolean =>
   inside === 'hand' || isWindows(config['ostype'] ?? '') || (agent !== 'runs' && agent !== 'off')
 
-function checksFor(input: Input, readings: FromGuestReadings): RunCheck[] {
-  const source = present(readings)
+function checksFor(input: FromGuestInput, readings: FromGuestReadings): RunCheck[] {
+  const source = requireGuest(readings)
   if (source.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
   const { name } = source
   return [
-    quorum(readings),
-    ...notATemplate(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
+    quorateCheck(readings),
+    ...notTemplateChecks(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
     ...(input.way === 'copy' ? copyChecks(input, readings) : itselfChecks(readings)),
     isByHand(input, readings)
       ? warn('inside', say(`convert.hand-${readings.agent ?? 'none'}`, { name }))
@@ -111,19 +117,19 @@ function checksFor(input: Input, readings: FromGuestReadings): RunCheck[] {
   ]
 }
 
-function copyChecks(input: Input, readings: FromGuestReadings): RunCheck[] {
-  const { status, name } = present(readings)
+function copyChecks(input: FromGuestInput, readings: FromGuestReadings): RunCheck[] {
+  const { status, name } = requireGuest(readings)
   const runs = status === 'running'
   return [
     ok('keeps', say('convert.keeps', { name })),
-    ...sourceChecks(present(readings), readings.config),
+    ...cloneSourceChecks(requireGuest(readings), readings.config),
     ...vmidChecks(input.newid, readings.number),
-    ...(runs && !isNone(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
+    ...(runs && !hasNoPackages(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
   ]
 }
 
 function itselfChecks(readings: FromGuestReadings): RunCheck[] {
-  const { name, ha } = present(readings)
+  const { name, ha } = requireGuest(readings)
   return [
     warn('one-way', say('convert.one-way-or-copy', { name })),
     ...(readings.snapshots > 0 ? [block('snapshots', say('convert.snapshots', { count: readings.snapshots }))] : []),
@@ -131,12 +137,14 @@ function itselfChecks(readings: FromGuestReadings): RunCheck[] {
   ]
 }
 
-function needsOf(input: Input, readings: FromGuestReadings): Permission[] {
+function needsOf(input: FromGuestInput, readings: FromGuestReadings): Permission[] {
   const { vmid, way, newid } = input
   const at = way === 'itself' ? `/vms/${vmid}` : newid === undefined ? '/vms' : `/vms/${newid}`
   return [
     ...['VM.Allocate', 'VM.PowerMgmt', 'VM.Config.Options'].map((privilege) => ({ path: at, privilege })),
-    ...(way === 'copy' ? [...sourceNeeds(vmid, readings.config), { path: at, privilege: 'VM.Config.Network' }] : []),
+    ...(way === 'copy'
+      ? [...cloneSourcePermissions(vmid, readings.config), { path: at, privilege: 'VM.Config.Network' }]
+      : []),
     // Before PVE 9, all functions of the agent required VM.Monitor.
     ...(isByHand(input, readings) ? [] : [{ path: at, privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' }]),
   ]

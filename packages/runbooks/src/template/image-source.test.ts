@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import type { Outside } from '../outside.ts'
-import { findSource } from './image-source.ts'
+import type { ExternalClient } from '../outside.ts'
+import { findImageSource } from './image-source.ts'
 
 const disk = (start: string) => {
-  const outside: Pick<Outside, 'find' | 'start'> = {
+  const outside: Pick<ExternalClient, 'find' | 'start'> = {
     find: async (url) => ({ url, via: [], bytes: 4096 }),
     start: async (_, bytes) => Uint8Array.from(start.padEnd(bytes, '\0'), (char) => char.codePointAt(0) ?? 0),
   }
   // Custom addresses only need these two functions.
-  return outside as Outside
+  return outside as ExternalClient
 }
-const found = (url: string, start: string) => findSource({ image: 'url', mirror: 'vendor', url }, disk(start))
+const found = (url: string, start: string) => findImageSource({ image: 'url', mirror: 'vendor', url }, disk(start))
 
 test('a disk is stored with the extension of its real format, whatever its address says', async () => {
   expect(await found('https://example.org/noble.img', 'QFI\xfb')).toMatchObject({ file: 'noble.qcow2' })

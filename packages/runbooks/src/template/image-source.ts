@@ -1,24 +1,24 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import {
-  atMirror,
+  mirrorUrlOf,
   findImage,
-  findNewest,
-  formatBytes,
-  formatOf,
-  readChecksum,
-  storedName,
+  findNewestBuild,
+  formatDetectionBytes,
+  detectImageFormat,
+  parseChecksum,
+  storedImageName,
   type Checksum,
-  type Image,
+  type CloudImage,
   type ImageFormat,
 } from '@steward/images'
-import { OutsideError, sayOutside, type Outside } from '../outside.ts'
+import { ExternalError, externalErrorMessage, type ExternalClient } from '../outside.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { nameBySum } from '../storage/files.ts'
-import type { Before } from '../stored-readings.ts'
+import { fileNameWithChecksum } from '../storage/files.ts'
+import type { WithOptional } from '../stored-readings.ts'
 
 /** The file from which a template's disk is created. */
-export type Source = {
+export type ImageSource = {
   /** The id in the catalogue; null for a custom image. */
   image: string | null
   name: string
@@ -39,11 +39,14 @@ export type Source = {
   mirrorLacks: boolean
 }
 
-export const upgradeImageSource = (old: Before<Source, 'renamed'>): Source => ({ renamed: null, ...old })
+export const upgradeImageSource = (old: WithOptional<ImageSource, 'renamed'>): ImageSource => ({
+  renamed: null,
+  ...old,
+})
 
 /** An image that PVE downloads. */
-export type Fetched = Source & { url: string }
-export const isFetched = (source: Source): source is Fetched => source.url !== null
+export type DownloadedImage = ImageSource & { url: string }
+export const isDownloadedImage = (source: ImageSource): source is DownloadedImage => source.url !== null
 
 export type ImageRequest = {
   image: string
@@ -57,13 +60,16 @@ export type ImageRequest = {
  * Asks the vendor now, because the newest build can change at any time. Returns the problem if the image is not
  * available.
  */
-export async function findSource(wanted: ImageRequest, outside: Outside): Promise<Source | { trouble: Said }> {
+export async function findImageSource(
+  wanted: ImageRequest,
+  outside: ExternalClient,
+): Promise<ImageSource | { trouble: TranslatableMessage }> {
   const image = findImage(wanted.image)
   try {
     if (image) return await ofCatalog(image, wanted.mirror, outside)
     if (wanted.url !== undefined) return await ofAddress(wanted.url, wanted.checksum, outside)
   } catch (error) {
-    if (error instanceof OutsideError) return { trouble: sayOutside(error) }
+    if (error instanceof ExternalError) return { trouble: externalErrorMessage(error) }
     if (image && error instanceof Error) return { trouble: say('template.no-build', { name: image.name }) }
     throw error
   }
@@ -83,9 +89,9 @@ const ofSomebody = {
   mirrorLacks: false,
 }
 
-async function ofCatalog(image: Image, mirror: string, outside: Outside): Promise<Source> {
-  const build = await findNewest(image, (url) => outside.text(url))
-  const near = atMirror(mirror, build)
+async function ofCatalog(image: CloudImage, mirror: string, outside: ExternalClient): Promise<ImageSource> {
+  const build = await findNewestBuild(image, (url) => outside.text(url))
+  const near = mirrorUrlOf(mirror, build)
   const there = near === null ? null : await outside.find(near).catch(() => null)
   const url = there && near !== null ? near : build.url
   const found = there ?? (await outside.find(url))
@@ -94,7 +100,7 @@ async function ofCatalog(image: Image, mirror: string, outside: Outside): Promis
     name: image.name,
     build: build.build,
     url,
-    file: storedName(image, build),
+    file: storedImageName(image, build),
     sum: build.sum,
     bytes: found.bytes,
     via: found.via,
@@ -107,17 +113,17 @@ async function ofCatalog(image: Image, mirror: string, outside: Outside): Promis
 async function ofAddress(
   url: string,
   checksum: string | undefined,
-  outside: Outside,
-): Promise<Source | { trouble: Said }> {
+  outside: ExternalClient,
+): Promise<ImageSource | { trouble: TranslatableMessage }> {
   const { bytes, via } = await outside.find(url)
-  const start = await outside.start(url, formatBytes).catch(() => new Uint8Array())
+  const start = await outside.start(url, formatDetectionBytes).catch(() => new Uint8Array())
   // PVE trusts the extension; with a wrong one, it creates a disk that does not boot.
-  const { format, isPart } = start.length === 0 ? unknown : formatOf(start)
+  const { format, isPart } = start.length === 0 ? unknown : detectImageFormat(start)
   if (isPart) return { trouble: say('template.url-part') }
   if (format !== null && !isDisk(format)) return { trouble: say(`template.url-${format}`) }
-  const named = fileOf(url) ?? ''
+  const named = imageFileNameOf(url) ?? ''
   const file = format === null ? named : named.replace(/\.\w+$/, `.${format}`)
-  return { ...ofSomebody, name: file, file, url, sum: readChecksum(checksum ?? ''), bytes, via }
+  return { ...ofSomebody, name: file, file, url, sum: parseChecksum(checksum ?? ''), bytes, via }
 }
 
 const unknown = { format: null, isPart: false }
@@ -127,19 +133,19 @@ const isDisk = (format: ImageFormat) => format === 'qcow2' || format === 'raw' |
  * Gives an image a unique file name if needed. PVE does not overwrite files, and recognizes another file of the same
  * name by its checksum (`download`). The new name ensures that no template is created from an old image.
  */
-export async function namedAnew(
-  source: Source,
+export async function withUniqueFileName(
+  source: ImageSource,
   { node, storage }: { node: string; storage: string },
   pve: PveReader,
-): Promise<Source> {
-  if (!isFetched(source) || !(await pve.storage.content(storage))?.includes('import')) return source
+): Promise<ImageSource> {
+  if (!isDownloadedImage(source) || !(await pve.storage.content(storage))?.includes('import')) return source
   const files = await pve.storage.files({ node, storage, content: 'import' })
   const sizes = new Map(files.map(({ volid, bytes }) => [volid.slice(volid.indexOf('/') + 1), bytes]))
   const { sum } = source
   if (sum !== null) {
     const size = sizes.get(source.file)
     const renamed = size !== undefined && source.bytes !== null && size !== source.bytes
-    const name = renamed ? nameBySum(source.file, sum) : source.file
+    const name = renamed ? fileNameWithChecksum(source.file, sum) : source.file
     return { ...source, file: name, there: sizes.has(name), renamed }
   }
   if (source.image !== null) return source
@@ -154,7 +160,7 @@ export async function namedAnew(
  * The file name for an image's URL. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in
  * qcow2 format (docs/pve-behaviour.md §10.1).
  */
-export function fileOf(url: string): string | null {
+export function imageFileNameOf(url: string): string | null {
   const [, path = ''] = /^https?:\/\/[^/?#]+\/([^?#]+)/.exec(url) ?? []
   const name = (path.split('/').at(-1) ?? '').replaceAll(/%[0-9A-Fa-f]{2}|[^A-Za-z0-9_.-]/g, '_')
   const [, stem, ending] = /^(.{1,200})\.(qcow2|img|raw|vmdk)$/i.exec(name) ?? []
@@ -164,7 +170,7 @@ export function fileOf(url: string): string | null {
 }
 
 /** A guest name derived from an image file: `local:import/debian_13.qcow2` → `debian-13`. */
-export function nameAfter(file: string): string {
+export function guestNameFromImage(file: string): string {
   const [, stem = ''] = /([^/]+?)(\.[A-Za-z0-9]+)?$/.exec(file) ?? []
   const name = stem.replaceAll(/[^A-Za-z0-9]+/g, '-').slice(0, 40)
   return name.replaceAll(/^-|-$/g, '')

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { fieldOf, type About, type Typed } from '../form/fields.ts'
-import { Input } from './input.ts'
+import { fieldOf, type FormContext, type FieldValue } from '../form/fields.ts'
+import { TemplateInput } from './input.ts'
 
-const about = (typed: Record<string, Typed>): About => ({
+const about = (typed: Record<string, FieldValue>): FormContext => ({
   typed,
   guests: [],
   nodes: [],
@@ -11,9 +11,9 @@ const about = (typed: Record<string, Typed>): About => ({
   config: null,
   inside: null,
 })
-const suggested = (typed: Record<string, Typed>) => ({
-  name: fieldOf(Input.shape.name)?.suggest?.(about(typed)),
-  user: fieldOf(Input.shape.user)?.suggest?.(about(typed)),
+const suggested = (typed: Record<string, FieldValue>) => ({
+  name: fieldOf(TemplateInput.shape.name)?.suggest?.(about(typed)),
+  user: fieldOf(TemplateInput.shape.user)?.suggest?.(about(typed)),
 })
 
 test('a template is named after its image, and its user is the distribution’s default', () => {

@@ -1,5 +1,5 @@
-import { atMirror, catalog, findImage, mirrors, readChecksum, type Image } from '@steward/images'
-import { keepsFiles } from '@steward/pve-format'
+import { mirrorUrlOf, imageCatalog, findImage, imageMirrors, parseChecksum, type CloudImage } from '@steward/images'
+import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
 import {
   nameservers,
@@ -16,27 +16,27 @@ import {
   storage,
   text,
   toggle,
-  type About,
+  type FormContext,
 } from '../form/fields.ts'
-import { wrong } from '../form/form.ts'
-import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
+import { refinementError } from '../form/form.ts'
+import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { vmidField } from '../guest/clone/vmid.ts'
 import { kvmField } from '../guest/config/kvm.ts'
-import { privateHost } from '../outside.ts'
+import { privateHostRemark } from '../outside.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
 import { canInstallAgent } from './agent-snippet.ts'
-import { fileOf, nameAfter } from './image-source.ts'
+import { imageFileNameOf, guestNameFromImage } from './image-source.ts'
 
-const imageOf = (about: About): Image | null => findImage(chosen(about, 'image'))
-const isOwn = (what: 'url' | 'file') => (about: About) => chosen(about, 'image') === what
+const imageOf = (about: FormContext): CloudImage | null => findImage(fieldValueOf(about, 'image'))
+const isOwn = (what: 'url' | 'file') => (about: FormContext) => fieldValueOf(about, 'image') === what
 
 /** The custom file that was chosen. */
-const ownFile = (about: About) => (isOwn('url')(about) ? chosen(about, 'url') : chosen(about, 'file'))
+const ownFile = (about: FormContext) => (isOwn('url')(about) ? fieldValueOf(about, 'url') : fieldValueOf(about, 'file'))
 
 /** Names a template after its image; a second template of the same name gets a number. */
-function freeName(about: About): string | null {
-  const base = (imageOf(about)?.id.replaceAll('.', '') ?? nameAfter(ownFile(about))) || 'template'
+function freeName(about: FormContext): string | null {
+  const base = (imageOf(about)?.id.replaceAll('.', '') ?? guestNameFromImage(ownFile(about))) || 'template'
   const taken = new Set(about.guests.map(({ name }) => name))
   for (let count = 1; ; count += 1) {
     const name = count === 1 ? base : `${base}-${count}`
@@ -45,25 +45,25 @@ function freeName(about: About): string | null {
 }
 
 /** Most custom files are images of a distribution, too; '' uses the image's default. */
-function userOf(about: About): string {
+function userOf(about: FormContext): string {
   const file = ownFile(about).toLowerCase()
-  return (imageOf(about) ?? catalog.find(({ id }) => file.includes(id.split('-')[0] ?? id)))?.user ?? ''
+  return (imageOf(about) ?? imageCatalog.find(({ id }) => file.includes(id.split('-')[0] ?? id)))?.user ?? ''
 }
 
-const hasMirror = (id: string, image: Image | null): boolean =>
-  image?.builds !== undefined && image.builds !== null && atMirror(id, { url: image.builds.url, build: '' }) !== null
+const hasMirror = (id: string, image: CloudImage | null): boolean =>
+  image?.builds !== undefined && image.builds !== null && mirrorUrlOf(id, { url: image.builds.url, build: '' }) !== null
 
 /** The vendors' servers are slow from China. */
 const inChina = /^Asia\/(Shanghai|Urumqi|Chongqing|Harbin|Kashgar)$/
-function nearMirror(about: About): string {
-  const [near] = inChina.test(Intl.DateTimeFormat().resolvedOptions().timeZone) ? mirrors : []
+function nearMirror(about: FormContext): string {
+  const [near] = inChina.test(Intl.DateTimeFormat().resolvedOptions().timeZone) ? imageMirrors : []
   return near && hasMirror(near.id, imageOf(about)) ? near.id : 'vendor'
 }
 
 /** PVE reads an appliance's disks one by one, not the file as a whole. */
 const isAppliance = (volid: string) => /\.ova$/i.test(volid)
 
-export const Input = z
+export const TemplateInput = z
   .object({
     image: image({
       label: 'template.image',
@@ -77,10 +77,10 @@ export const Input = z
       help: 'template.url-why',
       form: /^https?:\/\/[^\s/]+\/\S+$/,
       rule: say('template.url-rule'),
-      remark: privateHost,
+      remark: privateHostRemark,
       shown: isOwn('url'),
       refused: (url) =>
-        url === '' ? say('template.url-rule') : fileOf(url) === null ? say('template.url-ending') : null,
+        url === '' ? say('template.url-rule') : imageFileNameOf(url) === null ? say('template.url-ending') : null,
     }).optional(),
     checksum: checksum({ shown: isOwn('url') }).optional(),
     mirror: choice(
@@ -104,22 +104,22 @@ export const Input = z
     source: storage({
       label: 'template.source',
       help: 'template.source-why',
-      fits: (row, about) => row.node === chosen(about, 'node') && keepsFiles(row.kind),
-      suggest: (about) => bestStorage(about, chosen(about, 'node'), 'import'),
+      fits: (row, about) => row.node === fieldValueOf(about, 'node') && isFileBasedStorage(row.kind),
+      suggest: (about) => bestStorage(about, fieldValueOf(about, 'node'), 'import'),
     }),
     file: file({
       shown: isOwn('file'),
       refused: (volid) => (volid === '' ? say('rule.file') : isAppliance(volid) ? say('template.url-ova') : null),
       to: (about) => {
-        const [on, source] = [chosen(about, 'node'), chosen(about, 'source')]
+        const [on, source] = [fieldValueOf(about, 'node'), fieldValueOf(about, 'source')]
         return on === '' || source === '' ? null : { node: on, storage: source, content: 'import' }
       },
     }).optional(),
     storage: storage({
       label: 'template.storage',
       help: 'template.storage-why',
-      fits: (row, about) => row.node === chosen(about, 'node') && row.content.includes('images'),
-      suggest: (about) => bestStorage(about, chosen(about, 'node'), 'images'),
+      fits: (row, about) => row.node === fieldValueOf(about, 'node') && row.content.includes('images'),
+      suggest: (about) => bestStorage(about, fieldValueOf(about, 'node'), 'images'),
     }),
 
     name: guestName({
@@ -138,7 +138,7 @@ export const Input = z
         return Number(gib) < min ? say('template.too-small', { gib: min }) : null
       },
     }),
-    bridge: bridge({ node: (about) => chosen(about, 'node') || null }),
+    bridge: bridge({ node: (about) => fieldValueOf(about, 'node') || null }),
     vlan: number({ label: 'template.vlan', min: 1, max: 4094, rare: true }).optional(),
     firmware: choice(
       [
@@ -164,7 +164,7 @@ export const Input = z
       // Without KVM, the node's own CPU type is not available.
       { label: 'template.cpu', rare: true, shown: ({ typed }) => typed['kvm'] !== false },
     ).default('auto'),
-    kvm: kvmField((about) => chosen(about, 'node')),
+    kvm: kvmField((about) => fieldValueOf(about, 'node')),
 
     user: text({
       label: 'template.user',
@@ -176,7 +176,7 @@ export const Input = z
     }).optional(),
     keys: sshKeys({
       refused: (_, about) =>
-        ['keys', 'github', 'gitlab', 'password'].every((name) => chosen(about, name).trim() === '')
+        ['keys', 'github', 'gitlab', 'password'].every((name) => fieldValueOf(about, name).trim() === '')
           ? say('template.no-access')
           : null,
     }).default([]),
@@ -196,22 +196,28 @@ export const Input = z
     agent: toggle({
       label: 'template.agent',
       help: 'template.agent-why',
-      shown: (about) => canInstallAgent(chosen(about, 'image')),
+      shown: (about) => canInstallAgent(fieldValueOf(about, 'image')),
     }).default(false),
     dns: nameservers({ label: 'template.dns', help: 'template.dns-why', rare: true }).optional(),
     domain: guestName({ label: 'template.domain', remark: () => null, rare: true }).optional(),
     upgrade: toggle({ label: 'template.upgrade', rare: true }).default(true),
   })
-  .refine(({ image: id, url }) => id !== 'url' || fileOf(url ?? '') !== null, wrong(say('template.url-rule'), 'url'))
   .refine(
-    ({ checksum }) => checksum === undefined || readChecksum(checksum) !== null,
-    wrong(say('template.checksum-rule'), 'checksum'),
+    ({ image: id, url }) => id !== 'url' || imageFileNameOf(url ?? '') !== null,
+    refinementError(say('template.url-rule'), 'url'),
   )
-  .refine(({ image: id, file: volid }) => id !== 'file' || volid !== undefined, wrong(say('rule.file'), 'file'))
-  .refine(({ file: volid = '' }) => !isAppliance(volid), wrong(say('template.url-ova'), 'file'))
+  .refine(
+    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
+    refinementError(say('template.checksum-rule'), 'checksum'),
+  )
+  .refine(
+    ({ image: id, file: volid }) => id !== 'file' || volid !== undefined,
+    refinementError(say('rule.file'), 'file'),
+  )
+  .refine(({ file: volid = '' }) => !isAppliance(volid), refinementError(say('template.url-ova'), 'file'))
   .refine(
     ({ keys, github, gitlab, password }) =>
       keys.length > 0 || github !== undefined || gitlab !== undefined || password !== undefined,
-    wrong(say('template.no-access'), 'keys'),
+    refinementError(say('template.no-access'), 'keys'),
   )
-export type Input = z.infer<typeof Input>
+export type TemplateInput = z.infer<typeof TemplateInput>

@@ -1,8 +1,8 @@
-import { writeNotes } from '@steward/images'
+import { formatTemplateNotes } from '@steward/images'
 import { expect, test } from 'vitest'
-import { fillIn, formOf } from '../form/form.ts'
+import { parseForm, formOf } from '../form/form.ts'
 import { templateCreate } from './create.ts'
-import { likeTemplate } from './like.ts'
+import { formValuesFromTemplate } from './like.ts'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDJbXKAh5cWVtCVTUVBKvDQqqGHRjuCCjnqyCUxKkTpN home'
 const notes = {
@@ -17,7 +17,7 @@ const notes = {
   created: '2026-08-19',
 }
 const config = {
-  description: writeNotes(notes),
+  description: formatTemplateNotes(notes),
   boot: 'order=scsi0',
   scsi0: 'nas:900/base-900-disk-0.qcow2,discard=on,size=8G',
   scsi1: 'nas:900/vm-900-cloudinit.qcow2,media=cdrom,size=4M',
@@ -35,7 +35,7 @@ const config = {
   ciupgrade: '0',
 }
 const like = (more: Record<string, string>, name = 'debian-13', others: string[] = []) =>
-  likeTemplate({
+  formValuesFromTemplate({
     guest: { name, node: 'ash' },
     config: { ...config, ...more },
     guests: [name, ...others].map((one) => ({ name: one })),
@@ -75,7 +75,7 @@ test('a new template gets the settings of the old one, on the same storage and w
     config: null,
     inside: null,
   }
-  expect(fillIn(form, about)).toMatchObject({ problems: {}, input: { cores: 4, vlan: 7, keys: [key] } })
+  expect(parseForm(form, about)).toMatchObject({ problems: {}, input: { cores: 4, vlan: 7, keys: [key] } })
 })
 
 test('the number of a release does not count as a counter', () => {
@@ -88,11 +88,13 @@ test('the number of a release does not count as a counter', () => {
 test('nothing is preselected if the image is not known, except for a custom address or file', () => {
   expect(like({ description: 'ask Mia' }, 'base')['image']).toBe('')
   const own = { ...notes, image: null, build: null }
-  expect(like({ description: writeNotes({ ...own, source: 'https://example.org/a.qcow2' }) }, 'base')).toMatchObject({
+  expect(
+    like({ description: formatTemplateNotes({ ...own, source: 'https://example.org/a.qcow2' }) }, 'base'),
+  ).toMatchObject({
     image: 'url',
     url: 'https://example.org/a.qcow2',
   })
-  expect(like({ description: writeNotes({ ...own, source: 'local:import/a.qcow2' }) }, 'base')).toMatchObject({
+  expect(like({ description: formatTemplateNotes({ ...own, source: 'local:import/a.qcow2' }) }, 'base')).toMatchObject({
     image: 'file',
     file: 'local:import/a.qcow2',
   })
@@ -112,5 +114,5 @@ test('no disk size is suggested that is full after the first start (15)', () => 
     config: null,
     inside: null,
   }
-  expect(fillIn(form, about).problems['gib']).toEqual({ key: 'template.too-small', params: { gib: 8 } })
+  expect(parseForm(form, about).problems['gib']).toEqual({ key: 'template.too-small', params: { gib: 8 } })
 })

@@ -1,22 +1,22 @@
-import { findImage, readOrigin } from '@steward/images'
+import { findImage, detectTemplateOrigin } from '@steward/images'
 import {
   type ConfigValues,
-  isEnabled,
-  isOn,
-  keysOf,
-  memoryIn,
+  isSettingEnabled,
+  isPveTrue,
+  decodeSshKeys,
+  configuredMemoryMib,
   parseCpuType,
   parseDisk,
   parseProperty,
   systemDisk,
 } from '@steward/pve-format'
-import type { SourceGuest, Typed } from '../form/fields.ts'
-import { sizeOf } from '../guest/config/disk.ts'
+import type { SourceGuest, FieldValue } from '../form/fields.ts'
+import { diskGibOf } from '../guest/config/disk.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
 import { hasAgentSnippet } from './agent-snippet.ts'
 
 /** The settings of an old template as form values. PVE returns everything except the password. */
-export function likeTemplate({ guest, config, guests }: SourceGuest): Record<string, Typed> {
+export function formValuesFromTemplate({ guest, config, guests }: SourceGuest): Record<string, FieldValue> {
   const disk = systemDisk(config) ?? 'scsi0'
   const { bridge, tag } = parseProperty(config['net0'] ?? '').options
   const image = imageOf(config, guest.name)
@@ -26,15 +26,15 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
     storage: parseDisk(disk, config[disk] ?? '').storage,
     name: nextName(guest.name ?? 'template', new Set(guests.map(({ name }) => name))),
     cores: config['cores'],
-    memory: config['memory'] && memoryIn(config),
+    memory: config['memory'] && configuredMemoryMib(config),
     // A disk that was too small for its image is not suggested again.
-    gib: String(Math.max(Math.ceil(sizeOf(config[disk]) ?? 0), findImage(image.image)?.minGib ?? 0) || ''),
+    gib: String(Math.max(Math.ceil(diskGibOf(config[disk]) ?? 0), findImage(image.image)?.minGib ?? 0) || ''),
     bridge,
     vlan: tag,
     firmware: firmwareOf(config, image.image),
     cpu: parseCpuType(config['cpu']) === 'host' ? 'host' : undefined,
     user: config['ciuser'],
-    keys: keysOf(config['sshkeys'] ?? ''),
+    keys: decodeSshKeys(config['sshkeys'] ?? ''),
     dns: config['nameserver'],
     domain: config['searchdomain'],
   }
@@ -42,7 +42,7 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
   return {
     ...Object.fromEntries(given),
     image: image.image,
-    upgrade: isEnabled(config, 'ciupgrade'),
+    upgrade: isSettingEnabled(config, 'ciupgrade'),
     agent: hasAgentSnippet(config),
     kvm: usesKvm(config),
   }
@@ -50,7 +50,10 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
 
 /** The image that a template was made from; '' if it is not known, so that the user has to choose. */
 function imageOf(config: ConfigValues, name: string | null): { image: string; url?: string; file?: string } {
-  const { image, source } = readOrigin(config['description'] ?? '', name ?? '') ?? { image: null, source: null }
+  const { image, source } = detectTemplateOrigin(config['description'] ?? '', name ?? '') ?? {
+    image: null,
+    source: null,
+  }
   if (image !== null) return { image }
   if (source === null) return { image: '' }
   if (/^https?:/.test(source)) return { image: 'url', url: source }
@@ -58,7 +61,7 @@ function imageOf(config: ConfigValues, name: string | null): { image: string; ur
 }
 
 function firmwareOf(config: ConfigValues, image: string): string {
-  const secure = isOn(parseProperty(config['efidisk0'] ?? '').options['pre-enrolled-keys'])
+  const secure = isPveTrue(parseProperty(config['efidisk0'] ?? '').options['pre-enrolled-keys'])
   const firmware = config['bios'] !== 'ovmf' ? 'bios' : secure ? 'secure-boot' : 'uefi'
   return findImage(image)?.firmware[0] === firmware ? 'auto' : firmware
 }

@@ -1,20 +1,24 @@
-import { findImage, writeNotes, type Firmware } from '@steward/images'
+import { findImage, formatTemplateNotes, type Firmware } from '@steward/images'
 import { agentSnippet, installsAgent } from './agent-snippet.ts'
-import type { Source } from './image-source.ts'
-import type { Input } from './input.ts'
-import { cpuFor, type TemplateReadings } from './read.ts'
+import type { ImageSource } from './image-source.ts'
+import type { TemplateInput } from './input.ts'
+import { chooseCpuType, type TemplateReadings } from './read.ts'
 
 /** PVE requires keys to be percent-encoded, whatever the encoding of the request. */
 const encodedKeys = (keys: readonly string[]) => encodeURIComponent(keys.join('\n'))
 
-const firmwareOf = ({ image, firmware }: Input): Firmware =>
+const firmwareOf = ({ image, firmware }: TemplateInput): Firmware =>
   firmware === 'auto' ? (findImage(image)?.firmware[0] ?? 'bios') : firmware
 
 /**
  * The options of a VM from a cloud image. Its cloud-init drive is on SCSI, where every image finds it, and it has a
  * serial port, without which some images panic after their disk has grown (docs/pve-behaviour.md §10.10).
  */
-export function optionsOf(input: Input, readings: TemplateReadings, source: Source): Record<string, string> {
+export function templateVmOptions(
+  input: TemplateInput,
+  readings: TemplateReadings,
+  source: ImageSource,
+): Record<string, string> {
   const { name, cores, memory, bridge, vlan, storage, user, keys, dns, domain, upgrade } = input
   const image = findImage(input.image)
   const firmware = firmwareOf(input)
@@ -25,7 +29,7 @@ export function optionsOf(input: Input, readings: TemplateReadings, source: Sour
     ostype: 'l26',
     cores: String(cores),
     memory: String(memory),
-    cpu: cpuFor(input, readings.cpus),
+    cpu: chooseCpuType(input, readings.cpus),
     ...(!input.kvm && { kvm: '0' }),
     scsihw: 'virtio-scsi-single',
     scsi1: `${storage}:cloudinit`,
@@ -45,7 +49,7 @@ export function optionsOf(input: Input, readings: TemplateReadings, source: Sour
     ...(dns !== undefined && { nameserver: dns }),
     ...(domain !== undefined && { searchdomain: domain }),
     ...(!upgrade && { ciupgrade: '0' }),
-    description: writeNotes({
+    description: formatTemplateNotes({
       template: name,
       image: source.image,
       name: source.name,

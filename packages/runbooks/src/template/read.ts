@@ -1,28 +1,28 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { cpuLevel, findImage, type CpuLevel } from '@steward/images'
 import { isPublicKey } from '../form/fields.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
-import { OutsideError, sayOutside, type Outside } from '../outside.ts'
+import { ExternalError, externalErrorMessage, type ExternalClient } from '../outside.ts'
 import type { StorageNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { mayFetchAt } from '../storage/fetch-right.ts'
-import { findSource, namedAnew, type Source } from './image-source.ts'
-import type { Input } from './input.ts'
+import { mayDownloadAt } from '../storage/fetch-right.ts'
+import { findImageSource, withUniqueFileName, type ImageSource } from './image-source.ts'
+import type { TemplateInput } from './input.ts'
 
 /** The features of a node's CPU. */
-export type Cpu = { node: string; level: CpuLevel; aes: boolean }
+export type NodeCpu = { node: string; level: CpuLevel; aes: boolean }
 
 export type TemplateReadings = {
-  source: Source | null
+  source: ImageSource | null
   /** Why the image is not available. */
-  trouble: Said | null
+  trouble: TranslatableMessage | null
   /** SSH keys of the named accounts. */
   keys: string[]
   /** Why the keys are not available. */
-  keyTrouble: Said | null
+  keyTrouble: TranslatableMessage | null
   online: boolean
   version: string | null
-  cpus: Cpu[]
+  cpus: NodeCpu[]
   /** The storage for the file, with its settings. */
   from: StorageNow | null
   content: string[] | null
@@ -36,14 +36,15 @@ export type TemplateReadings = {
   today: string
 }
 
-export async function readTemplate(input: Input, pve: PveReader): Promise<TemplateReadings> {
+export async function readTemplate(input: TemplateInput, pve: PveReader): Promise<TemplateReadings> {
   const [found, account, storages, nodes] = await Promise.all([
-    findSource(input, pve.outside),
+    findImageSource(input, pve.outside),
     readKeys(input, pve.outside),
     pve.storage.on(input.node),
     pve.cluster.nodes(),
   ])
-  const source = 'trouble' in found ? null : await namedAnew(found, { node: input.node, storage: input.source }, pve)
+  const source =
+    'trouble' in found ? null : await withUniqueFileName(found, { node: input.node, storage: input.source }, pve)
   const online = nodes.filter((node) => node.online).map(({ name }) => name)
   const isOnline = online.includes(input.node)
   const storageNow = (name: string) => {
@@ -64,12 +65,12 @@ export async function readTemplate(input: Input, pve: PveReader): Promise<Templa
     quorate: await pve.cluster.quorate(input.node),
     hvm: nodes.find(({ name }) => name === input.node)?.hvm ?? null,
     number: isOnline ? await readVmid(input.newid, input.node, pve) : null,
-    mayFetch: mayFetchAt(pve, `/nodes/${input.node}`),
+    mayFetch: mayDownloadAt(pve, `/nodes/${input.node}`),
     today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
   }
 }
 
-export async function readCpus(nodes: readonly string[], pve: PveReader): Promise<Cpu[]> {
+export async function readCpus(nodes: readonly string[], pve: PveReader): Promise<NodeCpu[]> {
   const all = await Promise.all(nodes.map(async (node) => ({ node, flags: await pve.node.cpuFlags(node) })))
   return all.flatMap(({ node, flags }) =>
     flags === null ? [] : [{ node, level: cpuLevel(flags), aes: /\baes\b/.test(flags) }],
@@ -78,8 +79,8 @@ export async function readCpus(nodes: readonly string[], pve: PveReader): Promis
 
 /** Reads the public SSH keys of accounts on sites that publish them as text. */
 async function readKeys(
-  { github, gitlab }: Input,
-  outside: Outside,
+  { github, gitlab }: TemplateInput,
+  outside: ExternalClient,
 ): Promise<Pick<TemplateReadings, 'keys' | 'keyTrouble'>> {
   const accounts = [
     ...(github === undefined ? [] : [{ host: 'github.com', name: github }]),
@@ -93,18 +94,21 @@ async function readKeys(
       if (own.length === 0) return { keys, keyTrouble: say('template.account-empty', { host, name }) }
       keys.push(...own)
     } catch (error) {
-      if (!(error instanceof OutsideError)) throw error
+      if (!(error instanceof ExternalError)) throw error
       const isMissing = error.message.startsWith('404')
-      return { keys, keyTrouble: isMissing ? say('template.account-missing', { host, name }) : sayOutside(error) }
+      return {
+        keys,
+        keyTrouble: isMissing ? say('template.account-missing', { host, name }) : externalErrorMessage(error),
+      }
     }
   }
   return { keys, keyTrouble: null }
 }
 
 /** The CPU type that runs on as many nodes as possible and meets the image's requirements. */
-export function cpuFor(
-  { image, cpu, node, kvm = true }: Pick<Input, 'image' | 'cpu' | 'node'> & { kvm?: boolean },
-  cpus: readonly Cpu[],
+export function chooseCpuType(
+  { image, cpu, node, kvm = true }: Pick<TemplateInput, 'image' | 'cpu' | 'node'> & { kvm?: boolean },
+  cpus: readonly NodeCpu[],
 ): string {
   // QEMU refuses the CPU type `host` without KVM.
   if (cpu === 'host' && kvm) return 'host'

@@ -1,31 +1,31 @@
-import { isEnabled } from '@steward/pve-format'
-import { readNotes } from '@steward/images'
+import { isSettingEnabled } from '@steward/pve-format'
+import { parseTemplateNotes } from '@steward/images'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
   addressChecks,
   addressLocks,
-  noAddress,
-  readAddresses,
+  noAddressReadings,
+  readAddressConflicts,
   type AddressReadings,
 } from '../guest/clone/addresses.ts'
-import { disksIn, losesFirstAddress, sourceNeeds } from '../guest/clone/clone.ts'
+import { disksToCopy, imageIgnoringFirstAddress, cloneSourcePermissions } from '../guest/clone/clone.ts'
 import { spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
-import { dhcpInstead } from '../guest/clone/fresh-network.ts'
-import { hasOwnDisk, linkedStorages, linksOn } from '../guest/clone/linked.ts'
-import { made } from '../guest/clone/new-guest.ts'
-import { allocate, readVmid, vmidChecks, vmidField, vmidLocks, type VmidReadings } from '../guest/clone/vmid.ts'
+import { replaceStaticWithDhcp } from '../guest/clone/fresh-network.ts'
+import { hasUnsharableDisk, linkedStorages, supportsLinkedClones } from '../guest/clone/linked.ts'
+import { allocatedVmid } from '../guest/clone/new-guest.ts'
+import { allocateVmidStep, readVmid, vmidChecks, vmidField, vmidLocks, type VmidReadings } from '../guest/clone/vmid.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
-import { exists, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
-import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks } from '../guest/shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { needsRootToCopy } from '../guest/shared/vm-privileges.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { withDefaults } from '../stored-readings.ts'
-import { output, path, text, type Known } from '../text.ts'
-import { call } from './calls.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { output, path, text, type OutputLookup } from '../text.ts'
+import { pveshAct } from './calls.ts'
 
 const Input = z.object({
   vmid: guest({ label: 'template.template', fits: ({ template, kind }) => template && kind === 'qemu' }),
@@ -65,28 +65,29 @@ export const templateTest = defineRunbook<Input, Readings>({
   async read({ vmid, address: given, newid }, pve) {
     const readings = await readGuest(vmid, pve)
     if (!readings.guest)
-      return { ...readings, ...unread, agent: null, full: false, network: {}, late: null, addresses: noAddress }
+      return { ...readings, ...unread, agent: null, full: false, network: {}, late: null, addresses: noAddressReadings }
     const { values } = await pve.guest.config(readings.guest)
     const kinds = new Map((await pve.storage.on(readings.guest.node)).map(({ storage, kind }) => [storage, kind]))
     return {
       ...readings,
-      agent: readNotes(values['description'] ?? '')?.agent ?? null,
+      agent: parseTemplateNotes(values['description'] ?? '')?.agent ?? null,
       full:
-        hasOwnDisk(values) || linkedStorages(values).some((storage) => !linksOn('qemu', kinds.get(storage) ?? null)),
-      network: dhcpInstead(values),
+        hasUnsharableDisk(values) ||
+        linkedStorages(values).some((storage) => !supportsLinkedClones('qemu', kinds.get(storage) ?? null)),
+      network: replaceStaticWithDhcp(values),
       config: values,
-      late: losesFirstAddress(values),
-      addresses: await readAddresses(given === undefined ? [] : [given], pve),
+      late: imageIgnoringFirstAddress(values),
+      addresses: await readAddressConflicts(given === undefined ? [] : [given], pve),
       number: await readVmid(newid, readings.guest.node, pve),
       kvm: usesKvm(values),
     }
   },
-  stored: withDefaults(2, unread),
-  title: ({ vmid }, { guest: template }) => say('template.test-title', titleParams(vmid, template)),
+  stored: upgradeWithDefaults(2, unread),
+  title: ({ vmid }, { guest: template }) => say('template.test-title', guestTitleParams(vmid, template)),
   checks: (input, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
     ...vmidChecks(input.newid, readings.number),
     ...(readings.kvm === false ? [warn('kvm', say('kvm.slow'))] : []),
     ...(readings.guest && !readings.guest.template
@@ -105,10 +106,10 @@ export const templateTest = defineRunbook<Input, Readings>({
   ],
   steps: stepsOf,
   effects(_, readings) {
-    const { node } = present(readings)
+    const { node } = requireGuest(readings)
     const { config: values, full } = readings
     return [
-      ...spaceForCopies(disksIn(values), { node, isFull: full }),
+      ...spaceForCopies(disksToCopy(values), { node, isFull: full }),
       ...spaceForCloudInit(values, { node }),
       { kind: 'starts-guest', node, guest: null, config: { values } },
       { kind: 'stops-guest', node, guest: null },
@@ -117,12 +118,12 @@ export const templateTest = defineRunbook<Input, Readings>({
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('template.test-costs') }),
   next: ({ vmid }, { guest: template }) => [
-    { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', titleParams(vmid, template)), ask: true },
+    { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', guestTitleParams(vmid, template)), ask: true },
   ],
   permissions: [
     { privilege: 'VM.Clone' },
     ({ vmid, newid }, { guest: template, config }) => [
-      ...sourceNeeds(vmid, config),
+      ...cloneSourcePermissions(vmid, config),
       ...['VM.Allocate', 'VM.Config.Network', 'VM.Config.Cloudinit', 'VM.PowerMgmt'].map((privilege) => ({
         path: newid === undefined ? '/vms' : `/vms/${newid}`,
         privilege,
@@ -132,25 +133,25 @@ export const templateTest = defineRunbook<Input, Readings>({
   ],
 })
 
-function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
-  const { node, vmid, name } = present(readings)
+function stepsOf(input: Input, readings: Readings, known: OutputLookup): Step[] {
+  const { node, vmid, name } = requireGuest(readings)
   const copy = `${name.slice(0, 50)}-test`
   const clone = async (pve: PveReader) => {
-    const found = await pve.guest.find(known(made))
+    const found = await pve.guest.find(known(allocatedVmid))
     return found?.name === copy ? found : null
   }
   const isOff = async (pve: PveReader) => ((await clone(pve))?.status ?? 'stopped') === 'stopped'
-  const remove = call('DELETE', path`/nodes/${node}/qemu/${made}`, {
+  const remove = pveshAct('DELETE', path`/nodes/${node}/qemu/${allocatedVmid}`, {
     node,
     parameters: { purge: '1' },
-    task: { types: ['qmdestroy'], id: text`${made}` },
+    task: { types: ['qmdestroy'], id: text`${allocatedVmid}` },
   })
-  const stop = call('POST', path`/nodes/${node}/qemu/${made}/status/stop`, {
+  const stop = pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/status/stop`, {
     node,
-    task: { types: ['qmstop'], id: text`${made}` },
+    task: { types: ['qmstop'], id: text`${allocatedVmid}` },
   })
   // The clone inherits the protection, and could not be removed again.
-  const isProtected = isEnabled(readings.config, 'protection')
+  const isProtected = isSettingEnabled(readings.config, 'protection')
   const stillThere = say('template.test-still', { name: copy })
   const settings = {
     // Skips upgrades, so that the first start is fast.
@@ -161,25 +162,27 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
     }),
   }
   return [
-    allocate({ vmid: input.newid, node, known }),
+    allocateVmidStep({ vmid: input.newid, node, known }),
     {
       id: 'clone',
       title: say('template.test-clone', { name: copy }),
-      act: call('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
+      act: pveshAct('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
         node,
-        parameters: { newid: text`${made}`, name: copy, ...(readings.full && { full: '1' }) },
-        asRoot: isRootsCopy(readings.config),
+        parameters: { newid: text`${allocatedVmid}`, name: copy, ...(readings.full && { full: '1' }) },
+        asRoot: needsRootToCopy(readings.config),
         task: { types: ['qmclone'], id: String(vmid) },
       }),
       guard: async (pve) =>
-        (await pve.guest.find(known(made))) ? say('template.vmid-taken', { vmid: known(made) }) : null,
+        (await pve.guest.find(known(allocatedVmid)))
+          ? say('template.vmid-taken', { vmid: known(allocatedVmid) })
+          : null,
       verify: async (pve) => ((await clone(pve))?.lock === null ? null : say('template.not-created')),
       undo: {
         says: say('template.test-remove', { name: copy }),
         act: () => remove,
         verify: async (pve) => ((await clone(pve)) ? stillThere : null),
         effects: () => [
-          { kind: 'deletes-disks', guest: { kind: 'qemu', node, name: copy, vmid: known(made) }, by: 'undo' },
+          { kind: 'deletes-disks', guest: { kind: 'qemu', node, name: copy, vmid: known(allocatedVmid) }, by: 'undo' },
         ],
         harmless: true,
         untilDone: true,
@@ -188,15 +191,16 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
     {
       id: 'settings',
       title: say('template.test-settings'),
-      act: call('POST', path`/nodes/${node}/qemu/${made}/config`, {
+      act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/config`, {
         node,
         parameters: { ...settings, ...(isProtected && { delete: 'protection' }) },
-        task: { types: ['qmconfig'], id: text`${made}` },
+        task: { types: ['qmconfig'], id: text`${allocatedVmid}` },
       }),
       async verify(pve) {
-        const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(made) })
+        const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(allocatedVmid) })
         const changed = Object.entries(settings).find(([key, value]) => values[key] !== value)
-        if (isProtected && isEnabled(values, 'protection')) return say('template.changed', { option: 'protection' })
+        if (isProtected && isSettingEnabled(values, 'protection'))
+          return say('template.changed', { option: 'protection' })
         return changed ? say('template.changed', { option: changed[0] }) : null
       },
       undo: 'nothing-to-undo',
@@ -204,9 +208,9 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
     {
       id: 'start',
       title: say('template.test-start', { name: copy }),
-      act: call('POST', path`/nodes/${node}/qemu/${made}/status/start`, {
+      act: pveshAct('POST', path`/nodes/${node}/qemu/${allocatedVmid}/status/start`, {
         node,
-        task: { types: ['qmstart'], id: text`${made}` },
+        task: { types: ['qmstart'], id: text`${allocatedVmid}` },
       }),
       isAlreadyDone: async (pve) => !(await isOff(pve)),
       verify: async (pve) => ((await isOff(pve)) ? say('template.test-off') : null),
@@ -261,7 +265,7 @@ const nowhere = '-'
 const isBlind = ({ address: given }: Input, { agent }: Pick<Readings, 'agent'>) =>
   given === undefined && agent === false
 
-type Greeting = { input: Input; node: string; agent: boolean | null; known: Known }
+type Greeting = { input: Input; node: string; agent: boolean | null; known: OutputLookup }
 
 /**
  * Waits until it is possible to sign in: a server that sends its greeting has booted, has an address and has its keys.
@@ -270,7 +274,7 @@ function greetStep({ input, node, agent, known }: Greeting): Step {
   const blind = isBlind(input, { agent })
   const addresses = async (pve: PveReader) =>
     input.address === undefined
-      ? ((await pve.guest.addresses({ node, vmid: known(made) })) ?? [])
+      ? ((await pve.guest.addresses({ node, vmid: known(allocatedVmid) })) ?? [])
       : [input.address.split('/')[0] ?? '']
   const greeting = async (pve: PveReader) => {
     for (const at of await addresses(pve)) {
@@ -293,7 +297,7 @@ function greetStep({ input, node, agent, known }: Greeting): Step {
       name: async (pve) => (blind ? nowhere : ((await greeting(pve))?.words ?? nowhere)),
     },
     waitSec: 300,
-    abortReason: async (pve) => ((await pve.guest.find(known(made))) === null ? say('migrate.nowhere') : null),
+    abortReason: async (pve) => ((await pve.guest.find(known(allocatedVmid))) === null ? say('migrate.nowhere') : null),
     optional: true,
     undo: 'nothing-to-undo',
   }

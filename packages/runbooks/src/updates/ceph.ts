@@ -2,13 +2,13 @@ import type { RunCheck } from '@steward/contracts'
 import { pveAct, type PveAct } from '../acts.ts'
 import { warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { whenNodeFails } from '../repair/off.ts'
+import { nodeFailedReason } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 
 /** The state of Ceph before a node reboots. */
-export type CephBefore = {
+export type CephBeforeReboot = {
   osds: readonly number[]
   degraded: number
   /** The other nodes with Ceph. */
@@ -24,14 +24,15 @@ export type CephBefore = {
 }
 
 /** Upgrades the readings of Ceph from version 1, which may lack them altogether. */
-export const upgradeCeph = (old: Before<CephBefore, 'others'> | null | undefined): CephBefore | null =>
-  old ? { others: [], ...old } : null
+export const upgradeCeph = (
+  old: WithOptional<CephBeforeReboot, 'others'> | null | undefined,
+): CephBeforeReboot | null => (old ? { others: [], ...old } : null)
 
 /** How long to wait for Ceph's recovery, allowing for backfill after a long reboot. */
 const recoverySec = 3600
 
 /** Reads the state of Ceph before a reboot; null if the node has no OSD that is up. */
-export async function readCephBefore(node: string, pve: PveReader): Promise<CephBefore | null> {
+export async function readCephBefore(node: string, pve: PveReader): Promise<CephBeforeReboot | null> {
   const ceph = await pve.safety.ceph(node)
   if (ceph === null || ceph === 'none' || ceph.osds.length === 0) return null
   const { osds, degraded, hosts, noout } = ceph
@@ -50,12 +51,12 @@ export async function readCephBefore(node: string, pve: PveReader): Promise<Ceph
   }
 }
 
-export const cephChecks = (ceph: CephBefore | null): RunCheck[] =>
+export const cephChecks = (ceph: CephBeforeReboot | null): RunCheck[] =>
   ceph && !ceph.noout && !ceph.maySetFlags
     ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }]
     : []
 
-const nooutAct = ({ via, isPinned }: CephBefore, value: boolean): PveAct =>
+const nooutAct = ({ via, isPinned }: CephBeforeReboot, value: boolean): PveAct =>
   pveAct('PUT', '/cluster/ceph/flags/noout', {
     parameters: { value },
     shell: ['ceph', 'osd', value ? 'set' : 'unset', 'noout'],
@@ -68,7 +69,7 @@ const nooutAct = ({ via, isPinned }: CephBefore, value: boolean): PveAct =>
  */
 export function cephSteps(
   node: string,
-  ceph: CephBefore | null,
+  ceph: CephBeforeReboot | null,
   reboots: (pve: PveReader) => Promise<boolean> = async () => true,
 ): { before: Step[]; after: Step[] } {
   if (!ceph) return { before: [], after: [] }
@@ -110,7 +111,7 @@ export function cephSteps(
 }
 
 /** HEALTH_OK is not required: warnings about slow operations can stay for a day. */
-const recoveryStep = (node: string, { osds, degraded, others }: CephBefore): Step => ({
+const recoveryStep = (node: string, { osds, degraded, others }: CephBeforeReboot): Step => ({
   id: 'ceph',
   title: say('ceph.recovery'),
   act: null,
@@ -122,7 +123,8 @@ const recoveryStep = (node: string, { osds, degraded, others }: CephBefore): Ste
   },
   // Ceph cannot recover either while another of its nodes is down.
   abortReason: async (pve) =>
-    (await Promise.all([node, ...others].map((one) => whenNodeFails(pve, one)))).find((says) => says !== null) ?? null,
+    (await Promise.all([node, ...others].map((one) => nodeFailedReason(pve, one)))).find((says) => says !== null) ??
+    null,
   waitSec: recoverySec,
   undo: 'nothing-to-undo',
 })

@@ -1,13 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { inOrder } from './node.ts'
-import { guestsAway } from './readings.ts'
+import { ownNodeLast } from './node.ts'
+import { guestHandlingField } from './readings.ts'
 
-const Input = z.object({ guests: guestsAway() })
+const Input = z.object({ guests: guestHandlingField() })
 type Input = z.infer<typeof Input>
 type Readings = {
   quorate: boolean | null
@@ -57,7 +57,7 @@ async function readClusterUpdate(_: Input, pve: PveReader): Promise<Readings> {
   return {
     quorate: await pve.cluster.quorate(),
     offline: all.filter((node) => !node.online).map(({ name }) => name),
-    nodes: inOrder(
+    nodes: ownNodeLast(
       read.filter(({ hasWork }) => hasWork).map(({ name }) => name),
       pve.self.node,
     ),
@@ -69,7 +69,7 @@ function checksOf(_: Input, { quorate, offline, nodes, versions }: Readings): Ru
   if (nodes.length === 0) return [block('packages', say('update.none-at-all'))]
   const found = new Set(Object.values(versions))
   return [
-    quorum({ quorate }),
+    quorateCheck({ quorate }),
     offline.length > 0
       ? block('offline', say('update.offline', { names: offline.join(', ') }))
       : ok('order', say('update.order', { names: nodes.join(', ') })),

@@ -1,12 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/shared/checks.ts'
-import { listOf } from '../guest/shared/read-guest.ts'
-import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
+import { findHaMoves, findMoves, migrationTargetsOf } from '../node/moves.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import type { Before } from '../stored-readings.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import { cephChecks, readCephBefore, upgradeCeph } from './ceph.ts'
 import { UpdateForm, type UpdateReadings, type UpdateInput } from './readings.ts'
 import { updateSteps } from './steps.ts'
@@ -20,11 +20,11 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   read: readUpdate,
   resolveInput: (input, { passengers: movingGuests }) => ({
     ...input,
-    targets: targetsOf(movingGuests.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
+    targets: migrationTargetsOf(movingGuests.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
   }),
   stored: {
     version: 2,
-    upgrade: (old: Before<UpdateReadings, 'pinned' | 'ceph'>) => ({
+    upgrade: (old: WithOptional<UpdateReadings, 'pinned' | 'ceph'>) => ({
       pinned: null,
       ...old,
       ceph: upgradeCeph(old.ceph),
@@ -112,24 +112,26 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
   const stopping = staying.filter((guest) => !pinned.includes(guest))
   const moving = [...movingGuests.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
   return [
-    quorum({ quorate }),
+    quorateCheck({ quorate }),
     updates.length > 0
       ? ok('packages', say('update.packages', { node, count: updates.length }))
       : ok('packages', say('update.only-reboot', { node })),
     ...(ssh ? [] : [warn('ssh', say('update.by-hand', { node }))]),
-    ...(moving.length > 0 ? [ok('moves', say('update.moves', { count: moving.length, names: listOf(moving) }))] : []),
+    ...(moving.length > 0
+      ? [ok('moves', say('update.moves', { count: moving.length, names: joinGuestNames(moving) }))]
+      : []),
     ...(stopping.length > 0
       ? [
           warn(
             'stops',
             say(guests === 'migrate' ? 'update.stays' : 'update.stops', {
               count: stopping.length,
-              names: listOf(stopping),
+              names: joinGuestNames(stopping),
             }),
           ),
         ]
       : []),
-    ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: listOf(pinned) }))] : []),
+    ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: joinGuestNames(pinned) }))] : []),
     ...cephChecks(readings.ceph),
     ...tasks.map(({ upid, type, user }) => ({
       ...warn(`task-${upid}`, say('update.task', { context: 'node', node, type, user })),
@@ -139,5 +141,5 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
 }
 
 /** Sorts nodes for an update. The one that runs Steward comes last, because the run stops while it is off. */
-export const inOrder = (nodes: readonly string[], own: string | null): string[] =>
+export const ownNodeLast = (nodes: readonly string[], own: string | null): string[] =>
   nodes.toSorted((a, b) => Number(a === own) - Number(b === own) || (a < b ? -1 : 1))

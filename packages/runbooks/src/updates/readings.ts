@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { choice, node as nodeField } from '../form/fields.ts'
-import { Targets } from '../node/moves.ts'
+import { MigrationTargets } from '../node/moves.ts'
 import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
-import type { CephBefore } from './ceph.ts'
+import type { CephBeforeReboot } from './ceph.ts'
 
 /** A running guest of the node to update. `target` is null if it is shut down for the reboot instead of migrated. */
-export type MovingGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }
+export type UpdateGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }
 
 export type UpdateReadings = {
   online: boolean
@@ -15,7 +15,7 @@ export type UpdateReadings = {
   reboot: boolean | null
   /** Steward has SSH access to the node. */
   ssh: boolean
-  passengers: readonly MovingGuest[]
+  passengers: readonly UpdateGuest[]
   /** Guests that HA moves away and back. */
   managed: readonly GuestNow[]
   /** VMIDs of HA guests that cannot move, and are off during maintenance mode. null: not read. */
@@ -25,11 +25,11 @@ export type UpdateReadings = {
   storages: readonly string[]
   tasks: readonly LiveTask[]
   uptime: number | null
-  ceph: CephBefore | null
+  ceph: CephBeforeReboot | null
 }
 
 /** The choice for guests that run on a node during its update. */
-export const guestsAway = () =>
+export const guestHandlingField = () =>
   choice(
     [
       { value: 'migrate', label: 'update.migrate', help: 'update.migrate-why' },
@@ -40,7 +40,7 @@ export const guestsAway = () =>
 
 export const UpdateForm = z.object({
   node: nodeField({ fits: ({ ghost, state }) => !ghost && state === 'online' }),
-  guests: guestsAway(),
-  targets: Targets.optional(),
+  guests: guestHandlingField(),
+  targets: MigrationTargets.optional(),
 })
 export type UpdateInput = z.infer<typeof UpdateForm>

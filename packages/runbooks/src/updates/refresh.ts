@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
-import { refresh } from '../node/repositories.ts'
+import { refreshPackagesStep } from '../node/repositories.ts'
 import { say } from '../say.ts'
 
 const Input = z.object({})
@@ -23,7 +23,7 @@ export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   ],
   steps: (_, { nodes }) =>
     nodes.map((node) => ({
-      ...refresh(node),
+      ...refreshPackagesStep(node),
       id: `refresh-${node}`,
       title: say('update.refresh', { node }),
       // One node without internet must not keep the others from their updates.

@@ -1,17 +1,17 @@
-import type { Said } from '@steward/contracts'
-import { packagesIn, upgradeIn, type UpgradeState } from '../channel/answers.ts'
+import type { TranslatableMessage } from '@steward/contracts'
+import { parsePackagePreview, parseUpgradeState, type UpgradeState } from '../channel/answers.ts'
 import { migrateStep } from '../guest/migrate/migrate.ts'
 import { powerStep } from '../guest/power/power.ts'
-import { listOf } from '../guest/shared/read-guest.ts'
-import { emptiedStep, modeStep, returnedStep } from '../node/maintenance.ts'
+import { joinGuestNames } from '../guest/shared/read-guest.ts'
+import { awaitHaMovedAwayStep, maintenanceModeStep, awaitHaMovedBackStep } from '../node/maintenance.ts'
 import { nodePowerStep } from '../node/power.ts'
-import { refresh } from '../node/repositories.ts'
+import { refreshPackagesStep } from '../node/repositories.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output } from '../text.ts'
 import { cephSteps } from './ceph.ts'
-import type { MovingGuest, UpdateReadings, UpdateInput } from './readings.ts'
+import type { UpdateGuest, UpdateReadings, UpdateInput } from './readings.ts'
 
 /** The timeout of an upgrade, which allows for a new release on a slow disk. */
 const upgradeSec = 2 * 3600
@@ -28,9 +28,11 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
   const boots = rebootWanted(node)
   const ceph = cephSteps(node, readings.ceph, boots)
   return [
-    refresh(node),
+    refreshPackagesStep(node),
     ...pinned.map((guest) => off(guest, async () => true)),
-    ...(managed.length > 0 ? [modeStep({ node, on: true }), emptiedStep({ node, on: true }, managed)] : []),
+    ...(managed.length > 0
+      ? [maintenanceModeStep({ node, on: true }), awaitHaMovedAwayStep({ node, on: true }, managed)]
+      : []),
     ...moving.map((one) => away(node, one)),
     ...(ssh ? [listStep(node), upgradeStep(node)] : [byHandStep(node)]),
     ...stopping.flatMap((guest) => (pinned.includes(guest) ? [] : [off(guest, boots)])),
@@ -38,14 +40,14 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
     rebootStep(node, readings, boots),
     healthyStep(node, readings),
     ...ceph.after,
-    ...(managed.length > 0 ? [{ ...modeStep({ node, on: false }), id: 'mode-end' }] : []),
+    ...(managed.length > 0 ? [{ ...maintenanceModeStep({ node, on: false }), id: 'mode-end' }] : []),
     ...moving.map((one) => home(node, one)),
     ...stopping.map((guest) => ({
       ...powerStep('start', guest, { config: 'present', optional: true }),
       id: `on-${guest.vmid}`,
     })),
     // A run that did not read `pinned` was planned without this step.
-    ...(managed.length > 0 && readings.pinned ? [returnedStep(node, managed)] : []),
+    ...(managed.length > 0 && readings.pinned ? [awaitHaMovedBackStep(node, managed)] : []),
   ]
 }
 
@@ -61,7 +63,7 @@ function rebootWanted(node: string): (pve: PveReader) => Promise<boolean> {
   }
 }
 
-type Moving = MovingGuest & { target: string }
+type Moving = UpdateGuest & { target: string }
 
 function away(node: string, { guest, target, allowed }: Moving): Step {
   const there = { ...guest, node: target }
@@ -105,7 +107,7 @@ function off(guest: GuestNow, boots: (pve: PveReader) => Promise<boolean>): Step
 
 const upgradeOn = async (node: string, pve: PveReader): Promise<UpgradeState | null> => {
   const printed = await pve.node.printed({ name: 'packages-state' }, node)
-  return printed === null ? null : upgradeIn(printed.output)
+  return printed === null ? null : parseUpgradeState(printed.output)
 }
 
 /**
@@ -114,7 +116,7 @@ const upgradeOn = async (node: string, pve: PveReader): Promise<UpgradeState | n
  */
 function listStep(node: string): Step {
   const list = async (pve: PveReader) =>
-    packagesIn((await pve.node.printed({ name: 'packages-preview' }, node))?.output ?? '')
+    parsePackagePreview((await pve.node.printed({ name: 'packages-preview' }, node))?.output ?? '')
   let digest: string | null = null
   return {
     id: 'packages',
@@ -137,7 +139,7 @@ function listStep(node: string): Step {
 const lastLine = ({ log }: UpgradeState) => log.findLast((line) => /^E: |^dpkg: error/.test(line)) ?? log.at(-1) ?? ''
 
 function upgradeStep(node: string): Step {
-  const broken = (now: UpgradeState | null): Said | null =>
+  const broken = (now: UpgradeState | null): TranslatableMessage | null =>
     now?.state === 'cut-off' || (now?.state === 'ended' && now.status !== 0)
       ? say('update.failed', { node, words: lastLine(now).slice(0, 300) })
       : null
@@ -193,7 +195,7 @@ function rebootStep(node: string, { own, uptime }: UpdateReadings, boots: (pve: 
       const running = (await pve.node.guests(node)).filter(
         ({ status, vmid }) => status === 'running' && vmid !== own?.vmid,
       )
-      if (running.length > 0) return say('node-power.came', { names: listOf(running) })
+      if (running.length > 0) return say('node-power.came', { names: joinGuestNames(running) })
       const [task] = (await pve.node.activeTasks(node)).filter(({ type }) => !/proxy|shell/.test(type))
       return task ? say('update.task', { context: 'node', node, type: task.type, user: task.user }) : null
     },

@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import { rmSync, statSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { corosyncConf, fakeNode, membersText, type FakeNode } from './testing/node.ts'
+import { sampleCorosyncConf, fakeNode, renderMembersFile, type FakeNode } from './testing/node.ts'
 
 /**
  * These tests write corosync.conf with a stolen Steward key. Only valid successors of the current file may be accepted.
  */
 const file = '/etc/pve/corosync.conf'
-const next = corosyncConf.replace('config_version: 3', 'config_version: 4')
+const next = sampleCorosyncConf.replace('config_version: 3', 'config_version: 4')
 const nextWith = (from: string | RegExp, to: string) => next.replace(from, to)
 const member = (name: string, id: number) =>
   `  node {\n    name: ${name}\n    nodeid: ${id}\n    quorum_votes: 1\n    ring0_addr: 203.0.113.${id}\n  }\n`
@@ -24,7 +24,7 @@ afterEach(() => node.remove())
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 
-function send(content: string, { shell = '/bin/sh', bytes = content.length, present = corosyncConf } = {}) {
+function send(content: string, { shell = '/bin/sh', bytes = content.length, present = sampleCorosyncConf } = {}) {
   return node.ask(`corosync-conf replace ${sha256(present)} ${bytes}`, { input: content, shell })
 }
 
@@ -63,7 +63,7 @@ const attacks: Record<string, [content: string, words: RegExp]> = {
     /may not change: quorum\/device/,
   ],
   'an impatient token': [nextWith('version: 2', 'version: 2\n  token: 1'), /totem\/token=1/],
-  'the same version': [corosyncConf, /must be higher than 3/],
+  'the same version': [sampleCorosyncConf, /must be higher than 3/],
   'an older version': [nextWith('config_version: 4', 'config_version: 2'), /must be higher than 3/],
   'a version after which none is left': [nextWith('config_version: 4', 'config_version: 999999999'), /too high/],
   'a version beyond all numbers': [
@@ -87,18 +87,18 @@ const sendLocal = (content: string, present = node.read(local), shell = '/bin/sh
 
 describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
   test.each(Object.entries(attacks))('corosync’s own file is not replaced: %s', (_, [content, words]) => {
-    node.write('/etc/pve/.members', membersText({ attic: true, barn: false }, false))
-    const { status, err } = sendLocal(content, corosyncConf, shell)
+    node.write('/etc/pve/.members', renderMembersFile({ attic: true, barn: false }, false))
+    const { status, err } = sendLocal(content, sampleCorosyncConf, shell)
     expect(err).toMatch(words)
     expect(status).toBe(1)
-    expect(node.read(local)).toBe(corosyncConf)
+    expect(node.read(local)).toBe(sampleCorosyncConf)
   })
 
   test.each(Object.entries(attacks))('the file is not replaced: %s', (_, [content, words]) => {
     const { status, err } = send(content, { shell })
     expect(err).toMatch(words)
     expect(status).toBe(1)
-    expect(node.read(file)).toBe(corosyncConf)
+    expect(node.read(file)).toBe(sampleCorosyncConf)
     expect(node.has(`${file}.new`)).toBe(false)
   })
 })
@@ -108,11 +108,11 @@ test('the file is not replaced by text that is truncated, empty, huge or from an
   expect(send('').status).toBe(126)
   expect(send(`${next}${'#\n'.repeat(20_000)}`).status).toBe(126)
   expect(send(next, { present: next }).err).toContain('changed meanwhile')
-  expect(node.read(file)).toBe(corosyncConf)
+  expect(node.read(file)).toBe(sampleCorosyncConf)
 })
 
 test('a node never removes itself from its own cluster', () => {
-  const own = corosyncConf.replace('name: attic', `name: ${hostname()}`)
+  const own = sampleCorosyncConf.replace('name: attic', `name: ${hostname()}`)
   node.write(file, own)
   const left = without(own, hostname()).replace('config_version: 3', 'config_version: 4')
   expect(send(left, { present: own }).err).toContain('this very node may not leave')
@@ -120,19 +120,19 @@ test('a node never removes itself from its own cluster', () => {
 })
 
 describe('corosync’s own file', () => {
-  const broken = corosyncConf.replace('nodelist {', 'nodelist')
-  const newer = (version: number) => corosyncConf.replace('config_version: 3', `config_version: ${version}`)
+  const broken = sampleCorosyncConf.replace('nodelist {', 'nodelist')
+  const newer = (version: number) => sampleCorosyncConf.replace('config_version: 3', `config_version: ${version}`)
 
   test('is written by the cluster file system while there is quorum', () => {
     expect(sendLocal(next).err).toContain('this node has quorum')
-    expect(node.read(local)).toBe(corosyncConf)
+    expect(node.read(local)).toBe(sampleCorosyncConf)
   })
 
   test('can be repaired from any remaining version, also without the cluster file system', () => {
     rmSync(`${node.root}/etc/pve`, { recursive: true })
     node.write(local, broken)
     expect(sendLocal(next).err).toContain('its braces do not match')
-    node.write(`${local}.bak`, corosyncConf)
+    node.write(`${local}.bak`, sampleCorosyncConf)
     expect(sendLocal(next)).toMatchObject({ status: 0, err: '' })
     expect([node.read(local), node.read(`${local}.bak`)]).toEqual([next, broken])
     expect(statSync(`${node.root}${local}`).mode & 0o777).toBe(0o644)

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { attacks } from './testing/attacks.ts'
+import { forbiddenCommands } from './testing/attacks.ts'
 import { fakeNode, type FakeNode } from './testing/node.ts'
 
 let node: FakeNode
@@ -9,14 +9,17 @@ beforeEach(() => {
 afterEach(() => node.remove())
 
 describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
-  test.each(attacks.map((line) => [JSON.stringify(line).slice(0, 80), line] as const))('%s is refused', (_, line) => {
-    const { status, out, err } = node.ask(line, { shell })
-    expect(status).toBe(126)
-    expect(out).toBe('')
-    expect(err).toMatch(/^steward-dispatch refuses: [^\n]+\n$/)
-    expect(node.calls()).toEqual([])
-    expect(node.syslog()).toMatch(/^-t steward -p auth.warning -- refused [\x20-\x7e]{1,400}\n$/)
-  })
+  test.each(forbiddenCommands.map((line) => [JSON.stringify(line).slice(0, 80), line] as const))(
+    '%s is refused',
+    (_, line) => {
+      const { status, out, err } = node.ask(line, { shell })
+      expect(status).toBe(126)
+      expect(out).toBe('')
+      expect(err).toMatch(/^steward-dispatch refuses: [^\n]+\n$/)
+      expect(node.calls()).toEqual([])
+      expect(node.syslog()).toMatch(/^-t steward -p auth.warning -- refused [\x20-\x7e]{1,400}\n$/)
+    },
+  )
 })
 
 test('a connection without a command gets no shell', () => {

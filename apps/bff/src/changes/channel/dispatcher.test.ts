@@ -2,15 +2,15 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
   commandText,
-  commandWords,
+  dispatcherArguments,
   pveServices,
   shellCommandNames,
-  timeoutSecOf,
+  commandTimeoutSec,
   type ShellCommand,
 } from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { dispatcherDigest, dispatcherText } from './dispatcher.ts'
-import { corosyncConf, fakeNode, interfaces, samples, type FakeNode } from './testing/node.ts'
+import { dispatcherDigest, dispatcherScript } from './dispatcher.ts'
+import { sampleCorosyncConf, fakeNode, sampleInterfacesFile, sampleCommands, type FakeNode } from './testing/node.ts'
 
 let node: FakeNode
 beforeEach(() => {
@@ -27,15 +27,15 @@ const send = (command: ShellCommand) => node.send(command)
 const asked =
   /^(pvesm status --storage |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |systemctl is-active steward-upgrade$)/
 
-const all: readonly ShellCommand[] = Object.values(samples).flat()
+const all: readonly ShellCommand[] = Object.values(sampleCommands).flat()
 /** The fixed prefixes of the accepted commands, as the script lists them. */
-const taken = [...dispatcherText.matchAll(/^ {2}'([^']+)'\*?\) /gm)].map((found) => found[1] ?? '')
+const taken = [...dispatcherScript.matchAll(/^ {2}'([^']+)'\*?\) /gm)].map((found) => found[1] ?? '')
 
 describe('the list of allowed commands', () => {
   test('is the same in the dispatcher and in the runbooks', () => {
-    expect(Object.keys(samples).toSorted()).toEqual([...shellCommandNames].toSorted())
+    expect(Object.keys(sampleCommands).toSorted()).toEqual([...shellCommandNames].toSorted())
     const beginnings = all.map((command) => {
-      const line = commandWords(command).join(' ')
+      const line = dispatcherArguments(command).join(' ')
       const fits = taken.filter((begin) => (begin.endsWith(' ') ? line.startsWith(begin) : line === begin))
       expect(fits, line).toHaveLength(1)
       return fits[0]
@@ -44,12 +44,12 @@ describe('the list of allowed commands', () => {
     expect(taken.length).toBeGreaterThan(20)
   })
 
-  test.each(all.map((command) => [commandWords(command).slice(0, 4).join(' ').slice(0, 60), command] as const))(
+  test.each(all.map((command) => [dispatcherArguments(command).slice(0, 4).join(' ').slice(0, 60), command] as const))(
     '%s is not refused, and runs exactly these words',
     (_, command) => {
       const { status } = send(command)
       expect(status).not.toBe(126)
-      const words = commandWords(command).join(' ').replace(' /etc/ssh', ` ${node.root}/etc/ssh`)
+      const words = dispatcherArguments(command).join(' ').replace(' /etc/ssh', ` ${node.root}/etc/ssh`)
       const run = words.replace(' /etc/pve', ` ${node.root}/etc/pve`)
       const isProgram =
         /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs) /.test(run)
@@ -60,7 +60,7 @@ describe('the list of allowed commands', () => {
 
   test('has the same services on both sides', () => {
     for (const service of pveServices) expect(send({ name: 'service-state', service }).status).toBe(0)
-    const inScript = /service\(\) \{\n {2}case \$1 in\n([\s\S]*?) {4}\*\)/.exec(dispatcherText)?.[1] ?? ''
+    const inScript = /service\(\) \{\n {2}case \$1 in\n([\s\S]*?) {4}\*\)/.exec(dispatcherScript)?.[1] ?? ''
     expect(new Set(inScript.match(/[a-z-]+/g))).toEqual(new Set(pveServices))
   })
 
@@ -71,21 +71,24 @@ describe('the list of allowed commands', () => {
 
   test('gets more time from Steward than from the dispatcher', () => {
     for (const command of all) {
-      const begin = commandWords(command).join(' ')
-      const row = dispatcherText.split('\n').find((line) => {
+      const begin = dispatcherArguments(command).join(' ')
+      const row = dispatcherScript.split('\n').find((line) => {
         const [, taken] = /^ {2}'([^']+)'/.exec(line) ?? []
         return taken !== undefined && (taken.endsWith(' ') ? begin.startsWith(taken) : begin === taken)
       })
-      expect(timeoutSecOf(command), begin).toBeGreaterThan(Number(/ run (\d+) /.exec(row ?? '')?.[1] ?? 60))
+      expect(commandTimeoutSec(command), begin).toBeGreaterThan(Number(/ run (\d+) /.exec(row ?? '')?.[1] ?? 60))
     }
   })
 
   test('accepts no argument of another kind', () => {
-    expect(() => commandWords({ name: 'guest-unlock', kind: 'qemu', vmid: 1.5 })).toThrow()
-    expect(() => commandWords({ name: 'pvecm-delnode', node: '-f' })).toThrow()
-    expect(() => commandWords({ name: 'qdevice-setup', address: '--force' })).toThrow()
+    expect(() => dispatcherArguments({ name: 'guest-unlock', kind: 'qemu', vmid: 1.5 })).toThrow()
+    expect(() => dispatcherArguments({ name: 'pvecm-delnode', node: '-f' })).toThrow()
+    expect(() => dispatcherArguments({ name: 'qdevice-setup', address: '--force' })).toThrow()
     for (const content of ['post-up id\n', '# ${self}\n', '% import os\n', 'auto a\\\n', 'auto vmbr1', 'auto a\r\n'])
-      expect(() => commandWords({ name: 'interfaces-append', digest: '0'.repeat(64), content }), content).toThrow()
+      expect(
+        () => dispatcherArguments({ name: 'interfaces-append', digest: '0'.repeat(64), content }),
+        content,
+      ).toThrow()
   })
 })
 
@@ -215,15 +218,15 @@ describe('the key of a node', () => {
 
 describe('corosync.conf', () => {
   const file = '/etc/pve/corosync.conf'
-  const next = corosyncConf
+  const next = sampleCorosyncConf
     .replace('config_version: 3', 'config_version: 4')
     .replace('quorum_votes: 1', 'quorum_votes: 2')
   const replace = (digest: string, content: string) => send({ name: 'corosync-replace', digest, content })
 
   test('is replaced by a higher version, and the earlier file is kept', () => {
-    expect(replace(sha256(corosyncConf), next).status).toBe(0)
+    expect(replace(sha256(sampleCorosyncConf), next).status).toBe(0)
     expect(node.read(file)).toBe(next)
-    expect(node.read(`${file}.bak`)).toBe(corosyncConf)
+    expect(node.read(`${file}.bak`)).toBe(sampleCorosyncConf)
     expect(node.has(`${file}.new`)).toBe(false)
   })
 
@@ -240,7 +243,7 @@ describe('corosync.conf', () => {
     ['comments', `# by hand\n${next}`],
   ])('may follow with %s', (_, content) => {
     expect(content).not.toBe(next)
-    expect(replace(sha256(corosyncConf), content)).toMatchObject({ status: 0, err: '' })
+    expect(replace(sha256(sampleCorosyncConf), content)).toMatchObject({ status: 0, err: '' })
     expect(node.read(file)).toBe(content)
   })
 })
@@ -251,25 +254,25 @@ describe('/etc/network/interfaces', () => {
   const append = (digest: string, content: string) => send({ name: 'interfaces-append', digest, content })
 
   test('gets the new lines at its end, and the earlier file is kept', () => {
-    expect(append(sha256(interfaces), more).status).toBe(0)
-    expect(node.read(file)).toBe(interfaces + more)
-    expect(node.read(`${file}.bak`)).toBe(interfaces)
+    expect(append(sha256(sampleInterfacesFile), more).status).toBe(0)
+    expect(node.read(file)).toBe(sampleInterfacesFile + more)
+    expect(node.read(`${file}.bak`)).toBe(sampleInterfacesFile)
   })
 
   test('stays if it has changed, or if changes wait for the next reload', () => {
     expect(append('0'.repeat(64), more).err).toContain('changed meanwhile')
-    node.write(`${file}.new`, interfaces)
-    expect(append(sha256(interfaces), more).err).toContain('wait for the next reload')
-    expect(node.read(file)).toBe(interfaces)
+    node.write(`${file}.new`, sampleInterfacesFile)
+    expect(append(sha256(sampleInterfacesFile), more).err).toContain('wait for the next reload')
+    expect(node.read(file)).toBe(sampleInterfacesFile)
   })
 
   test.each(['post-up id', 'up id', 'source /tmp/x', '# ${__import__("os")}', '<% x %>', '% x', 'address 1;id'])(
     'refuses lines such as %s from every sender',
     (line) => {
       const input = `auto vmbr1\n${line}\n`
-      const { status } = ask(`interfaces append ${sha256(interfaces)} ${input.length}`, { input })
+      const { status } = ask(`interfaces append ${sha256(sampleInterfacesFile)} ${input.length}`, { input })
       expect(status).toBe(1)
-      expect(node.read(file)).toBe(interfaces)
+      expect(node.read(file)).toBe(sampleInterfacesFile)
     },
   )
 })

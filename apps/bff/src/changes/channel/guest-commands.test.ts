@@ -4,8 +4,8 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, syml
 import type { ShellCommand } from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { pollInRealTime } from '../../testing/steward.ts'
-import { holdersIn } from './lock-holders.ts'
-import { fakeNode, membersText, type FakeNode } from './testing/node.ts'
+import { parseLockHolders } from './lock-holders.ts'
+import { fakeNode, renderMembersFile, type FakeNode } from './testing/node.ts'
 
 let node: FakeNode
 const started: ChildProcess[] = []
@@ -25,7 +25,7 @@ describe('the process that holds a guest’s lock file', () => {
     started.push(child)
     return child
   }
-  const holders = () => holdersIn(node.send({ name: 'lock-holders', kind: 'qemu', vmid: 100 }).out)
+  const holders = () => parseLockHolders(node.send({ name: 'lock-holders', kind: 'qemu', vmid: 100 }).out)
   beforeEach(() => {
     node.write(file, '')
     rmSync(`${node.root}/proc`, { recursive: true })
@@ -79,7 +79,7 @@ describe('a guest’s configuration', () => {
   })
 
   test('moves from the folder of a node that is no longer a member', () => {
-    node.write(members, membersText({ attic: true, cellar: true }))
+    node.write(members, renderMembersFile({ attic: true, cellar: true }))
     expect(move().status).toBe(0)
   })
 
@@ -87,7 +87,7 @@ describe('a guest’s configuration', () => {
     ['its node is online', { attic: true, barn: true }, 'barn is online'],
     ['the target is not a member', { barn: false, cellar: true }, 'attic is no member'],
   ])('stays when %s', (_, online, words) => {
-    node.write(members, membersText(online))
+    node.write(members, renderMembersFile(online))
     expect(move()).toMatchObject({ status: 1, err: `steward-dispatch: ${words}\n` })
     expect(node.has(from)).toBe(true)
   })
@@ -97,7 +97,7 @@ describe('a guest’s configuration', () => {
     expect(move().err).toContain('barn is still heard by corosync')
     node.program('pvecm', 'exit 1')
     expect(move().err).toContain('cannot tell')
-    node.write(members, membersText({ attic: true, barn: false }, false))
+    node.write(members, renderMembersFile({ attic: true, barn: false }, false))
     expect(move().err).toContain('no quorum')
     rmSync(`${node.root}${members}`)
     expect(move().err).toContain('no quorum')

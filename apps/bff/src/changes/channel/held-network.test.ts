@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto'
-import { heldNetworkIn } from '@steward/runbooks'
+import { parseNetworkRollbackState } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { fakeNode, interfaces, type FakeNode } from './testing/node.ts'
+import { fakeNode, sampleInterfacesFile, type FakeNode } from './testing/node.ts'
 
 const file = '/etc/network/interfaces'
 const sdn = `${file}.d/sdn`
 const units = '/etc/systemd/system/steward-network'
-const former = `${interfaces}source /etc/network/interfaces.d/*\n`
+const former = `${sampleInterfacesFile}source /etc/network/interfaces.d/*\n`
 const wrong = `${former}auto vmbr9\n`
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 const digest = sha256(former)
@@ -14,7 +14,7 @@ const digest = sha256(former)
 let node: FakeNode
 const hold = (seconds = 90) => node.send({ name: 'interfaces-hold', digest, seconds })
 const keep = () => node.send({ name: 'interfaces-keep', digest })
-const state = () => heldNetworkIn(node.send({ name: 'interfaces-held' }).out)
+const state = () => parseNetworkRollbackState(node.send({ name: 'interfaces-held' }).out)
 /** Simulates the timer firing, by starting the same unit. */
 const timerEnds = () => node.send({ name: 'interfaces-return', digest })
 const reloads = () => node.calls().filter((call) => call.startsWith('ifreload')).length

@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { dispatcherText } from './dispatcher.ts'
-import { installLine, installScript } from './install.ts'
+import { dispatcherScript } from './dispatcher.ts'
+import { buildInstallCommand, installScript } from './install.ts'
 
 const key = 'ssh-ed25519 AAAA steward'
 let folder: string
@@ -24,7 +24,7 @@ function runLine(served: string, sshdSettings = 'authorizedkeysfile /etc/ssh/ste
   }
   for (const [name, text] of Object.entries(programs))
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
-  return spawnSync('sh', ['-c', installLine(key, 'https://[2001:db8::5]:8088/steward')], {
+  return spawnSync('sh', ['-c', buildInstallCommand(key, 'https://[2001:db8::5]:8088/steward')], {
     encoding: 'utf8',
     env: { PATH: `${folder}:${process.env['PATH']}`, TMPDIR: folder },
   })
@@ -32,7 +32,7 @@ function runLine(served: string, sshdSettings = 'authorizedkeysfile /etc/ssh/ste
 
 test('one line installs the dispatcher and the key', () => {
   expect(runLine(installScript(key))).toMatchObject({ status: 0, stdout: expect.stringContaining('is installed') })
-  expect(readFileSync(join(folder, 'steward-dispatch'), 'utf8')).toBe(dispatcherText)
+  expect(readFileSync(join(folder, 'steward-dispatch'), 'utf8')).toBe(dispatcherScript)
   expect(readFileSync(join(folder, 'steward_authorized_keys'), 'utf8')).toContain(key)
 })
 

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { shellWord } from '@steward/runbooks'
-import { dispatcherPath, dispatcherText } from './dispatcher.ts'
+import { dispatcherPath, dispatcherScript } from './dispatcher.ts'
 
 /** Commands for the user to run as root on a node. Steward shows them, but never sends them. */
-export type ChannelCommands = { install: string; remove: string; compare: string }
+export type SshSetupCommands = { install: string; remove: string; compare: string }
 
 const keyFile = '/etc/ssh/steward_authorized_keys'
 const dropIn = '/etc/ssh/sshd_config.d/steward.conf'
@@ -28,7 +28,7 @@ const showSettings = 'sshd -T -C user=root,host=localhost,addr=127.0.0.1'
 
 const writeFiles = (publicKey: string) =>
   [
-    heredoc(dispatcherPath, '0755', dispatcherText),
+    heredoc(dispatcherPath, '0755', dispatcherScript),
     heredoc(keyFile, '0600', `restrict,command="${dispatcherPath}" ${publicKey}\n`),
     heredoc(dropIn, '0644', dropInText),
   ].join('')
@@ -53,13 +53,13 @@ echo "Steward's key is installed. Now test the connection in Steward."
  * One line that downloads the script from Steward at `address` and runs it. Nodes usually do not trust Steward's
  * certificate, so the checksum in the line is what authenticates the script.
  */
-export function installLine(publicKey: string, address: string): string {
+export function buildInstallCommand(publicKey: string, address: string): string {
   const checksum = createHash('sha256').update(installScript(publicKey)).digest('hex')
   const url = shellWord(`${address}${installScriptPath}`)
   return `(cd "$(mktemp -d)" && curl -fsSkO -m 30 ${url} && echo '${checksum} ${scriptName}' | sha256sum -c && sh ${scriptName})`
 }
 
-export function channelCommands(publicKey: string): ChannelCommands {
+export function sshSetupCommands(publicKey: string): SshSetupCommands {
   return {
     install: [
       writeFiles(publicKey),

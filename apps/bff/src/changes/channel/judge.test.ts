@@ -1,6 +1,6 @@
 import type { ShellCommand } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { judge } from './judge.ts'
+import { interpretExitStatus } from './judge.ts'
 
 const unlock: ShellCommand = { name: 'guest-unlock', kind: 'lxc', vmid: 108 }
 const restart: ShellCommand = { name: 'service-restart', service: 'pvestatd' }
@@ -22,13 +22,13 @@ test.each([
   ['a signal leaves the result open', unlock, end(null), 'doubt'],
   ['output that was cut may have ended the command', unlock, end(141, 'x', true), 'doubt'],
 ] as const)('%s', (_, command, ended, kind) => {
-  expect(judge(command, ended).kind).toBe(kind)
+  expect(interpretExitStatus(command, ended).kind).toBe(kind)
 })
 
 test('the output of a successful command is kept', () => {
-  expect(judge(restart, end(0, 'active'))).toEqual({ kind: 'done', status: 0, words: 'active' })
+  expect(interpretExitStatus(restart, end(0, 'active'))).toEqual({ kind: 'done', status: 0, words: 'active' })
 })
 
 test('there is always a message to show', () => {
-  expect(judge(unlock, end(1))).toMatchObject({ words: 'exit status 1', status: 1 })
+  expect(interpretExitStatus(unlock, end(1))).toMatchObject({ words: 'exit status 1', status: 1 })
 })

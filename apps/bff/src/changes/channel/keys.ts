@@ -9,12 +9,12 @@ export type KeyPair = { publicKey: string; privateKey: string }
 export function makeKeyPair(comment: string): KeyPair {
   for (;;) {
     const pair = ssh2.utils.generateKeyPairSync('ed25519', { comment })
-    if (signs(pair.private, pair.public)) return { publicKey: pair.public, privateKey: pair.private }
+    if (isMatchingKeyPair(pair.private, pair.public)) return { publicKey: pair.public, privateKey: pair.private }
   }
 }
 
 /** Whether the two keys form a pair, tested by signing and verifying. */
-export function signs(privateKey: string, publicKey: string): boolean {
+export function isMatchingKeyPair(privateKey: string, publicKey: string): boolean {
   const [own, shown] = [ssh2.utils.parseKey(privateKey), ssh2.utils.parseKey(publicKey)]
   if (own instanceof Error || shown instanceof Error) return false
   const signature: unknown = own.sign('steward')

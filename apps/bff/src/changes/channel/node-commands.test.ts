@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { rmSync, statSync } from 'node:fs'
-import { packagesIn, temperaturesIn, upgradeIn } from '@steward/runbooks'
+import { parsePackagePreview, parseTemperatures, parseUpgradeState } from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { fakeNode, type FakeNode } from './testing/node.ts'
 
@@ -55,9 +55,9 @@ describe('an upgrade of packages', () => {
       'apt-get',
       `case "$*" in *-s*) printf '%s\\n' 'Reading package lists...' ${lines.map((line) => `'${line}'`).join(' ')} 'Conf x' ;; *-y*) ${more || 'echo upgraded; env >&2'} ;; esac`,
     )
-  const preview = () => packagesIn(node.send({ name: 'packages-preview' }).out)
+  const preview = () => parsePackagePreview(node.send({ name: 'packages-preview' }).out)
   const upgrade = (digest: string | null) => node.send({ name: 'packages-upgrade', digest: digest ?? '' })
-  const state = () => upgradeIn(node.send({ name: 'packages-state' }).out)
+  const state = () => parseUpgradeState(node.send({ name: 'packages-state' }).out)
   beforeEach(() => {
     plans(plan)
     // Like systemd: with another parent and its own environment, and without waiting.
@@ -138,7 +138,7 @@ describe('an upgrade of packages', () => {
     node.program('apt-get', 'echo "E: Failed to fetch https://enterprise.proxmox.com 401"; exit 100')
     const refused = node.send({ name: 'packages-preview' })
     expect(refused).toMatchObject({ status: 1, out: expect.stringContaining('401') })
-    expect(packagesIn(refused.out)).toEqual({ changes: [], digest: null })
+    expect(parsePackagePreview(refused.out)).toEqual({ changes: [], digest: null })
     node.program('apt-get', 'case "$*" in *-s*) echo "E: Unmet dependencies"; exit 100 ;; esac')
     expect(node.send({ name: 'packages-preview' }).out).toContain('Unmet dependencies')
   })
@@ -171,7 +171,7 @@ describe('temperatures', () => {
     node.write(`${chip}0/fan1_input`, '900\n')
     const { status, out } = node.send({ name: 'temperatures' })
     expect(status).toBe(0)
-    expect(temperaturesIn(out)).toEqual([
+    expect(parseTemperatures(out)).toEqual([
       { chip: 'coretemp', label: 'Package id 0', celsius: 45 },
       { chip: 'coretemp', label: null, celsius: -1 },
       { chip: 'nvme', label: null, celsius: 38.85 },

@@ -1,8 +1,8 @@
 import type { ChannelProbe } from '@steward/contracts'
-import { cleanText } from '@steward/pve-client'
-import { commandWords, type ShellCommand } from '@steward/runbooks'
+import { sanitizeText } from '@steward/pve-client'
+import { dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import ssh2, { type Client } from 'ssh2'
-import { dispatcherDigest, refusedStatus, timedOutStatuses } from './dispatcher.ts'
+import { dispatcherDigest, refusedExitStatus, timeoutExitStatuses } from './dispatcher.ts'
 import { openSsh, type SshSession, type SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 
@@ -17,7 +17,7 @@ class EmptyAgent extends ssh2.BaseAgent {
   }
 }
 
-const line = (command: ShellCommand) => commandWords(command).join(' ')
+const line = (command: ShellCommand) => dispatcherArguments(command).join(' ')
 const harmless = line({ name: 'service-state', service: 'pveproxy' })
 
 /**
@@ -55,7 +55,7 @@ const openings: Readonly<Record<string, (client: Client, target: SshTarget) => P
       client.shell(false, (error, stream) => {
         if (error) return done(error)
         stream.on('exit', (status: number | null) =>
-          done(status === refusedStatus ? new Error(`exit status ${status}`) : null),
+          done(status === refusedExitStatus ? new Error(`exit status ${status}`) : null),
         )
         stream.resume().end('id\n')
       }),
@@ -85,7 +85,7 @@ function asked(ask: (done: (error?: Error | null) => void) => void): Promise<str
     const timer = setTimeout(() => resolve(null), openingMs)
     ask((error) => {
       clearTimeout(timer)
-      resolve(error ? cleanText(error.message, 200) : null)
+      resolve(error ? sanitizeText(error.message, 200) : null)
     })
   })
 }
@@ -96,7 +96,7 @@ function asked(ask: (done: (error?: Error | null) => void) => void): Promise<str
  *
  * @throws SshFailure when the connection cannot be opened.
  */
-export async function proveChannel(target: SshTarget): Promise<ChannelProbe[]> {
+export async function verifySshAccess(target: SshTarget): Promise<ChannelProbe[]> {
   const probes: ChannelProbe[] = []
   const holds = (probe: ChannelProbe) => {
     probes.push(probe)
@@ -123,7 +123,7 @@ async function sameDispatcher(session: SshSession, what: string, env: Record<str
 }
 
 /** The exit statuses for refused, not found and timed out. */
-const notRun = new Set([refusedStatus, 127, ...timedOutStatuses])
+const notRun = new Set([refusedExitStatus, 127, ...timeoutExitStatuses])
 
 /** The command only has to run. It may fail, as it does on a standalone node, which has no votes. */
 async function works(session: SshSession, command: string): Promise<ChannelProbe> {
@@ -134,7 +134,7 @@ async function works(session: SshSession, command: string): Promise<ChannelProbe
 
 async function refuses(session: SshSession, command: string): Promise<ChannelProbe> {
   const { status, output } = await session.exec(command)
-  return { what: command, expects: 'refused', ok: status === refusedStatus, words: shown(output) }
+  return { what: command, expects: 'refused', ok: status === refusedExitStatus, words: shown(output) }
 }
 
 /** Uses its own connection, because a server may close it after a request that it refuses. */
@@ -149,7 +149,12 @@ async function isShut(
     return { what, expects: 'refused', ok: words !== null, words: words ?? '' }
   } catch (error) {
     if (error instanceof SshFailure) throw error
-    return { what, expects: 'refused', ok: false, words: error instanceof Error ? cleanText(error.message, 200) : '' }
+    return {
+      what,
+      expects: 'refused',
+      ok: false,
+      words: error instanceof Error ? sanitizeText(error.message, 200) : '',
+    }
   } finally {
     session.close()
   }

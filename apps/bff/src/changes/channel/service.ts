@@ -1,44 +1,44 @@
 import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
-import { commandInput, commandWords, riskOf, timeoutSecOf, type ShellCommand } from '@steward/runbooks'
+import { commandInput, dispatcherArguments, commandRisk, commandTimeoutSec, type ShellCommand } from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
-import type { ChannelKey, ChannelStore, StoredChannel } from '../../data/store/tables/channels.ts'
+import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/channels.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { hostOf } from '../../pve/connections/addresses.ts'
+import { parseHostInput } from '../../pve/connections/addresses.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { dispatcherDigest, refusedStatus } from './dispatcher.ts'
-import { channelCommands } from './install.ts'
-import { judge, type ShellSent } from './judge.ts'
-import type { SshAddress, SshEnd, SshTarget } from './ssh.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { dispatcherDigest, refusedExitStatus } from './dispatcher.ts'
+import { sshSetupCommands } from './install.ts'
+import { interpretExitStatus, type ShellOutcome } from './judge.ts'
+import type { SshAddress, SshResult, SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 
 /** The route adds `installLine`, because only it knows the address that the browser uses. */
-export type Channel = Omit<ChannelReply, 'installLine'>
+export type SshAccessStatus = Omit<ChannelReply, 'installLine'>
 
-export type ChannelService = {
+export type SshAccessService = {
   /** null until an administrator has opened the page for SSH access, which creates the key. */
   publicKey(): Promise<string | null>
-  read(cluster: Cluster): Promise<Channel>
+  read(cluster: Cluster): Promise<SshAccessStatus>
   /** Saves the SSH server's address and reads its host key, without signing in. */
-  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Requester): Promise<Channel>
+  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Requester): Promise<SshAccessStatus>
   /** Confirms the most recently shown host key, after the user has verified it. */
-  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Requester): Promise<Channel>
-  prove(cluster: Cluster, node: string, actor: Requester): Promise<Channel>
-  remove(cluster: Cluster, node: string, actor: Requester): Promise<Channel>
+  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Requester): Promise<SshAccessStatus>
+  prove(cluster: Cluster, node: string, actor: Requester): Promise<SshAccessStatus>
+  remove(cluster: Cluster, node: string, actor: Requester): Promise<SshAccessStatus>
   /** Forgets a node that has left the cluster. It can only rejoin with a new host key and without the dispatcher. */
   forgetNode(cluster: string, node: string): Promise<void>
   /** The nodes on which allowed commands can be run over SSH. */
   provenNodes(cluster: string): Promise<ReadonlySet<string>>
   /** Runs an allowed command. The result is `by-hand` if it is certain that nothing was sent. */
-  send(cluster: string, node: string, command: ShellCommand): Promise<ShellSent>
+  send(cluster: string, node: string, command: ShellCommand): Promise<ShellOutcome>
   /** Runs a read-only command, and returns its full output with a digest; null if the node does not respond. */
-  ask(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | null>
+  ask(cluster: string, node: string, command: ShellCommand): Promise<SshResult | null>
 }
 
 type Deps = {
   clock: Clock
-  store: ChannelStore
+  store: SshAccessStore
   audit: AuditLog
   /** Returns the address of a node's SSH server if it is known. */
   suggest: (cluster: string, node: string) => SshAddress | null
@@ -47,36 +47,42 @@ type Deps = {
 /** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
 const ssh = () => import('./over-ssh.ts')
 
-export function createChannelService({ clock, store, audit, suggest }: Deps): ChannelService {
-  let held: ChannelKey | null = null
+export function createSshAccessService({ clock, store, audit, suggest }: Deps): SshAccessService {
+  let held: SshKeyPair | null = null
   /** Returns Steward's key pair, and creates it on first use. The private key never leaves this server. */
-  async function ownKey(): Promise<ChannelKey> {
+  async function ownKey(): Promise<SshKeyPair> {
     held ??= (await store.key()) ?? (await store.keepKey((await ssh()).makeKeyPair('steward')))
     return held
   }
 
-  async function find(cluster: string, node: string): Promise<StoredChannel | null> {
+  async function find(cluster: string, node: string): Promise<StoredSshAccess | null> {
     return (await store.list()).find((channel) => channel.cluster === cluster && channel.node === node) ?? null
   }
-  async function get(cluster: Cluster, node: string): Promise<StoredChannel> {
+  async function get(cluster: Cluster, node: string): Promise<StoredSshAccess> {
     const channel = await find(cluster.record.id, node)
     if (!channel) throw new AppError('channel-unknown', `SSH access is not set up for ${node}.`)
     return channel
   }
-  const targetOf = async ({ host, port, user, hostKey }: StoredChannel): Promise<SshTarget> => {
+  const targetOf = async ({ host, port, user, hostKey }: StoredSshAccess): Promise<SshTarget> => {
     if (hostKey === null) throw new AppError('channel-unconfirmed', 'Confirm the key of the SSH server first.')
     return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
   }
 
   /** Returns null if the node's SSH access is untested, or if its dispatcher is too old for the command. */
-  async function runListed(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | SshFailure | null> {
+  async function runListed(
+    cluster: string,
+    node: string,
+    command: ShellCommand,
+  ): Promise<SshResult | SshFailure | null> {
     const channel = await find(cluster, node)
     if (!channel || !isUsable(channel)) return null
     try {
-      const options = { input: commandInput(command), timeoutMs: timeoutSecOf(command) * 1000 }
-      const ended = await (await ssh()).runOverSsh(await targetOf(channel), commandWords(command).join(' '), options)
+      const options = { input: commandInput(command), timeoutMs: commandTimeoutSec(command) * 1000 }
+      const ended = await (
+        await ssh()
+      ).runOverSsh(await targetOf(channel), dispatcherArguments(command).join(' '), options)
       // An older dispatcher does not know every command, and a refused command was never started.
-      return stateOf(channel) === 'outdated' && ended.status === refusedStatus ? null : ended
+      return stateOf(channel) === 'outdated' && ended.status === refusedExitStatus ? null : ended
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error
       await keepFailure(channel, error)
@@ -85,7 +91,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
   }
 
   /** The failure is kept, so that the reason can be shown later. */
-  const keepFailure = (channel: StoredChannel, failure: SshFailure) =>
+  const keepFailure = (channel: StoredSshAccess, failure: SshFailure) =>
     store.save({
       ...channel,
       problem: `${failure.kind}: ${failure.message}`,
@@ -94,7 +100,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
 
   async function note(cluster: Cluster, actor: Requester, entry: { action: string; detail: string; ok?: boolean }) {
     await audit.append({
-      at: seconds(clock),
+      at: unixSeconds(clock),
       cluster: cluster.record.id,
       user: actor.user,
       address: actor.address,
@@ -110,13 +116,13 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     return suggest(record.id, node) ?? { host: known?.host ?? node, port: 22 }
   }
 
-  async function read(cluster: Cluster): Promise<Channel> {
+  async function read(cluster: Cluster): Promise<SshAccessStatus> {
     const { publicKey } = await ownKey()
     const stored = (await store.list()).filter((channel) => channel.cluster === cluster.record.id)
     const names = new Set([...nodesOf(cluster), ...stored.map((channel) => channel.node)])
     return {
       publicKey,
-      ...channelCommands(publicKey),
+      ...sshSetupCommands(publicKey),
       nodes: [...names].toSorted().map((node) => {
         const channel = stored.find((one) => one.node === node)
         return channel ? toNode(channel) : offNode(node, guess(cluster, node))
@@ -129,16 +135,16 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     publicKey: async () => (held ?? (await store.key()))?.publicKey ?? null,
     async setUp(cluster, node, { host: typed, port }, actor) {
       if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
-      const host = hostOf(typed)
+      const host = parseHostInput(typed)
       const before = await find(cluster.record.id, node)
       // A new address counts as a different server until the user has verified its key.
       const same = before?.host === host && before.port === port
-      const channel: StoredChannel = {
+      const channel: StoredSshAccess = {
         ...fresh(cluster.record.id, node, { host, port }),
         hostKey: same ? before.hostKey : null,
       }
       try {
-        await store.save({ ...channel, seenHostKey: await (await ssh()).lookAtHostKey({ host, port }) })
+        await store.save({ ...channel, seenHostKey: await (await ssh()).fetchHostKey({ host, port }) })
       } catch (error) {
         if (!(error instanceof SshFailure)) throw error
         if (error.kind === 'refused-address') throw new AppError('address-refused', error.message)
@@ -162,9 +168,9 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       const channel = await get(cluster, node)
       const target = await targetOf(channel)
       try {
-        const probes = await (await ssh()).proveChannel(target)
+        const probes = await (await ssh()).verifySshAccess(target)
         const ok = probes.every((probe) => probe.ok)
-        const proven = ok ? { provenAt: seconds(clock), provenDigest: dispatcherDigest } : unproven
+        const proven = ok ? { provenAt: unixSeconds(clock), provenDigest: dispatcherDigest } : unproven
         await store.save({ ...channel, ...proven, probes, problem: null, seenHostKey: channel.hostKey })
         await note(cluster, actor, { action: 'channel-proof', detail: node, ok })
       } catch (error) {
@@ -191,11 +197,11 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     async send(cluster, node, command) {
       const ended = await runListed(cluster, node, command)
       if (ended === null) return { kind: 'by-hand', status: null }
-      if (!(ended instanceof SshFailure)) return judge(command, ended)
+      if (!(ended instanceof SshFailure)) return interpretExitStatus(command, ended)
       return ended.sent ? { kind: 'doubt', words: ended.message, status: null } : { kind: 'by-hand', status: null }
     },
     async ask(cluster, node, command) {
-      if (riskOf(command) !== 'read') throw new Error(`${command.name} is not a read-only command`)
+      if (commandRisk(command) !== 'read') throw new Error(`${command.name} is not a read-only command`)
       const ended = await runListed(cluster, node, command)
       return ended instanceof SshFailure ? null : ended
     },
@@ -204,7 +210,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
 
 const unproven = { provenAt: null, provenDigest: null }
 
-const fresh = (cluster: string, node: string, { host, port }: SshAddress): StoredChannel => ({
+const fresh = (cluster: string, node: string, { host, port }: SshAddress): StoredSshAccess => ({
   cluster,
   node,
   host,
@@ -218,11 +224,11 @@ const fresh = (cluster: string, node: string, { host, port }: SshAddress): Store
 })
 
 function nodesOf(cluster: Cluster): string[] {
-  const picture = cluster.terminalView()?.poller.picture()
+  const picture = cluster.terminalView()?.poller.clusterState()
   return [...(picture?.nodes.keys() ?? [])]
 }
 
-function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: StoredChannel): ChannelState {
+function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: StoredSshAccess): ChannelState {
   if (hostKey === null) return 'unconfirmed'
   if (seenHostKey !== null && seenHostKey !== hostKey) return 'host-key-changed'
   if (provenAt === null) return probes.length === 0 ? 'unproven' : 'not-proven'
@@ -230,9 +236,9 @@ function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: Store
 }
 
 /** An outdated dispatcher was also tested, and still runs the commands that it knows. */
-const isUsable = (channel: StoredChannel) => ['proven', 'outdated'].includes(stateOf(channel))
+const isUsable = (channel: StoredSshAccess) => ['proven', 'outdated'].includes(stateOf(channel))
 
-function toNode(channel: StoredChannel): ChannelNode {
+function toNode(channel: StoredSshAccess): ChannelNode {
   const { node, host, port, user, hostKey, seenHostKey, provenAt, probes, problem } = channel
   return {
     node,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { commandWords } from '@steward/runbooks'
+import { dispatcherArguments } from '@steward/runbooks'
 import { fakeNode, type FakeNode } from './testing/node.ts'
 
 /** These tests write APT sources with a stolen Steward key. No source may let APT install unsigned packages. */
@@ -52,6 +52,6 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     expect(err).toContain('a line that is not allowed')
     expect(status).toBe(1)
     expect(node.has(file)).toBe(false)
-    expect(() => commandWords({ name: 'apt-sources-replace', file, digest: 'none', content })).toThrow()
+    expect(() => dispatcherArguments({ name: 'apt-sources-replace', file, digest: 'none', content })).toThrow()
   })
 })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { isIP, connect as connectSocket, type Socket } from 'node:net'
-import { cleanText, ConnectFailure, guardedLookup } from '@steward/pve-client'
+import { sanitizeText, ConnectFailure, guardedLookup } from '@steward/pve-client'
 import ssh2, { type Client, type ClientChannel } from 'ssh2'
 import { isAllowedAddress } from '../../pve/connections/allowed-addresses.ts'
 import { SshFailure, type SshFailureKind } from './ssh-failure.ts'
@@ -15,7 +15,7 @@ export type SshTarget = SshAddress & {
 }
 
 /** The result of a command. */
-export type SshEnd = {
+export type SshResult = {
   /** null if a signal ended it. */
   status: number | null
   /** stdout and stderr in order of arrival, with control characters removed. Treat it as hostile input. */
@@ -30,7 +30,7 @@ export type SshOptions = { input?: string | null; timeoutMs?: number; env?: Reco
 export type SshSession = {
   /** The raw client, for testing requests that the node must refuse. */
   client: Client
-  exec(command: string, options?: SshOptions): Promise<SshEnd>
+  exec(command: string, options?: SshOptions): Promise<SshResult>
   close(): void
 }
 
@@ -44,7 +44,7 @@ export const fingerprintOf = (key: Buffer): string =>
   `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
 
 /** Reads a server's host key, without signing in. */
-export async function lookAtHostKey(address: SshAddress): Promise<string> {
+export async function fetchHostKey(address: SshAddress): Promise<string> {
   const target = { ...address, user: 'root', privateKey: '', hostKey: '' }
   try {
     const session = await openSsh(target)
@@ -106,7 +106,7 @@ export async function openSsh(target: SshTarget, agent: ssh2.BaseAgent | null = 
 }
 
 /** Runs one command over a new connection. */
-export async function runOverSsh(target: SshTarget, command: string, options: SshOptions = {}): Promise<SshEnd> {
+export async function runOverSsh(target: SshTarget, command: string, options: SshOptions = {}): Promise<SshResult> {
   const session = await openSsh(target)
   try {
     return await session.exec(command, options)
@@ -127,7 +127,7 @@ function openSocket({ host, port }: SshAddress): Promise<Socket> {
     socket.once('error', (error) => {
       clearTimeout(timer)
       const refused = error instanceof ConnectFailure && error.kind === 'target-refused'
-      reject(new SshFailure(refused ? 'refused-address' : 'unreachable', cleanText(error.message, 300)))
+      reject(new SshFailure(refused ? 'refused-address' : 'unreachable', sanitizeText(error.message, 300)))
     })
     socket.once('connect', () => {
       clearTimeout(timer)
@@ -139,7 +139,7 @@ function openSocket({ host, port }: SshAddress): Promise<Socket> {
 }
 
 function failureOf(error: Error & { level?: string }, target: SshTarget, seen: string | null): SshFailure {
-  const words = cleanText(error.message, 300)
+  const words = sanitizeText(error.message, 300)
   if (seen !== null && seen !== target.hostKey)
     return new SshFailure('host-key-changed', 'the server presented a different host key', { seen })
   if (error.level === 'client-authentication') return new SshFailure('key-refused', words)
@@ -147,7 +147,7 @@ function failureOf(error: Error & { level?: string }, target: SshTarget, seen: s
 }
 
 function exec(client: Client, command: string, { input = null, timeoutMs = answerMs, env }: SshOptions) {
-  return new Promise<SshEnd>((resolve, reject) => {
+  return new Promise<SshResult>((resolve, reject) => {
     const timer = setTimeout(() => fail('timeout', 'no answer within the time limit'), timeoutMs)
     const hungUp = () => fail('lost', 'the connection was lost')
     client.once('close', hungUp)
@@ -165,7 +165,7 @@ function exec(client: Client, command: string, { input = null, timeoutMs = answe
       client.exec(command, env ? { env } : {}, (error, stream) => {
         if (error) {
           done()
-          return reject(new SshFailure('lost', cleanText(error.message, 300)))
+          return reject(new SshFailure('lost', sanitizeText(error.message, 300)))
         }
         void collect(stream, () => fail('lost', 'it sent more than any command does')).then((end) => {
           done()
@@ -182,7 +182,7 @@ function exec(client: Client, command: string, { input = null, timeoutMs = answe
 }
 
 /** null if the stream ended without a result. */
-function collect(stream: ClientChannel, flooded: () => void): Promise<SshEnd | null> {
+function collect(stream: ClientChannel, flooded: () => void): Promise<SshResult | null> {
   const chunks: Buffer[] = []
   let kept = 0
   let seen = 0
@@ -204,7 +204,7 @@ function collect(stream: ClientChannel, flooded: () => void): Promise<SshEnd | n
       resolve(
         ended && {
           ...ended,
-          output: cleanText(bytes.toString('utf8'), keptBytes),
+          output: sanitizeText(bytes.toString('utf8'), keptBytes),
           digest: createHash('sha256').update(bytes).digest('hex'),
           cut: seen >= keptBytes,
         },

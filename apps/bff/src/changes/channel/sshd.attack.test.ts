@@ -1,20 +1,20 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { connect, createServer } from 'node:net'
-import { commandInput, commandWords, type ShellCommand } from '@steward/runbooks'
+import { commandInput, dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
-import { dispatcherDigest, dispatcherText } from './dispatcher.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import { dispatcherDigest, dispatcherScript } from './dispatcher.ts'
 import { makeKeyPair } from './keys.ts'
-import { proveChannel } from './prove.ts'
-import { lookAtHostKey, openSsh, runOverSsh } from './ssh.ts'
+import { verifySshAccess } from './prove.ts'
+import { fetchHostKey, openSsh, runOverSsh } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
-import { attacks } from './testing/attacks.ts'
-import { corosyncConf, fakeNode, type FakeNode } from './testing/node.ts'
-import { sshdIsHere, startSshd, type RealSshd } from './testing/sshd.ts'
+import { forbiddenCommands } from './testing/attacks.ts'
+import { sampleCorosyncConf, fakeNode, type FakeNode } from './testing/node.ts'
+import { isSshdInstalled, startSshd, type RealSshd } from './testing/sshd.ts'
 
 /** These tests use a real OpenSSH server, set up with the commands that Steward shows. */
-describe.runIf(sshdIsHere())('over a real sshd', () => {
+describe.runIf(isSshdInstalled())('over a real sshd', () => {
   let node: FakeNode
   let sshd: RealSshd
   let keyLine: string
@@ -33,7 +33,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
   })
 
   const send = (command: ShellCommand) =>
-    runOverSsh(sshd.target, commandWords(command).join(' '), { input: commandInput(command) })
+    runOverSsh(sshd.target, dispatcherArguments(command).join(' '), { input: commandInput(command) })
   const failure = (work: Promise<unknown>) =>
     work.then(
       () => expect.fail('it worked'),
@@ -41,7 +41,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
     )
 
   test('the shown commands install the dispatcher, a restricted key, and a drop-in that keeps root’s own keys', async () => {
-    expect(sshd.installed.dispatcher).toBe(dispatcherText)
+    expect(sshd.installed.dispatcher).toBe(dispatcherScript)
     expect(sshd.installed.keys).toBe(`restrict,command="/usr/local/sbin/steward-dispatch" ${sshd.publicKey}\n`)
     expect(sshd.installed.dropIn).toContain(
       '.ssh/authorized_keys .ssh/authorized_keys2 /etc/ssh/steward_authorized_keys',
@@ -51,7 +51,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
   })
 
   test('the pinned key is the one that ssh-keygen prints', async () => {
-    const seen = await lookAtHostKey(sshd.target)
+    const seen = await fetchHostKey(sshd.target)
     expect(seen).toBe(sshd.target.hostKey)
     const printed = spawnSync('sh', ['-c', `ssh-keygen -lf ${node.folder}/sshd/host_key`]).stdout.toString()
     expect(printed).toContain(seen)
@@ -67,13 +67,13 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
     })
     expect(node.calls()).toEqual(['pct unlock 108'])
     const { digest } = await send({ name: 'corosync-read' })
-    const content = corosyncConf.replace('config_version: 3', 'config_version: 9')
+    const content = sampleCorosyncConf.replace('config_version: 3', 'config_version: 9')
     expect((await send({ name: 'corosync-replace', digest, content })).status).toBe(0)
     expect(node.read('/etc/pve/corosync.conf')).toBe(content)
   })
 
   test('verification passes: the allowed commands work and everything else is refused', async () => {
-    const probes = await proveChannel(sshd.target)
+    const probes = await verifySshAccess(sshd.target)
     expect(probes.filter((probe) => !probe.ok)).toEqual([])
     const tried = probes.map((probe) => probe.what)
     for (const what of ['id', 'shell', 'terminal', 'sftp', 'port-forwarding', 'listening-port', 'environment'])
@@ -83,7 +83,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
 
   describe('verification fails', () => {
     const failing = async () =>
-      (await proveChannel(sshd.target)).filter((probe) => !probe.ok).map((probe) => probe.what)
+      (await verifySshAccess(sshd.target)).filter((probe) => !probe.ok).map((probe) => probe.what)
 
     test('for a key without the forced command, before anything else is tried', async () => {
       sshd.authorize(`restrict ${sshd.publicKey}`)
@@ -116,7 +116,8 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
         const told = JSON.stringify(line).slice(0, 200)
         expect([status, output.split(':')[0]], told).toEqual([126, 'steward-dispatch refuses'])
       }
-      for (let at = 0; at < attacks.length; at += 6) await Promise.all(attacks.slice(at, at + 6).map(tried))
+      for (let at = 0; at < forbiddenCommands.length; at += 6)
+        await Promise.all(forbiddenCommands.slice(at, at + 6).map(tried))
       session.close()
       expect(node.calls()).toEqual([])
     })
@@ -226,7 +227,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
       const timer = setInterval(() => node.calls().length > 0 && near.destroy(), 50)
       near.on('close', () => clearInterval(timer))
     })
-    const port = await listen(proxy)
+    const port = await listenOnFreePort(proxy)
     expect(await failure(runOverSsh({ ...sshd.target, port }, 'pvecm status'))).toMatchObject({
       kind: 'lost',
       sent: true,
@@ -235,9 +236,9 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
   })
 
   test('a server that does not exist or is not allowed is reported', async () => {
-    expect(await failure(lookAtHostKey({ host: '127.0.0.1', port: 1 }))).toMatchObject({ kind: 'unreachable' })
+    expect(await failure(fetchHostKey({ host: '127.0.0.1', port: 1 }))).toMatchObject({ kind: 'unreachable' })
     // If the guard fails, this address still means this machine.
-    expect(await failure(lookAtHostKey({ host: '0.0.0.0', port: 1 }))).toMatchObject({
+    expect(await failure(fetchHostKey({ host: '0.0.0.0', port: 1 }))).toMatchObject({
       kind: 'refused-address',
     })
   })

@@ -4,8 +4,8 @@ import { locksOf, type StoredRun } from '../../data/store/tables/runs.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { may } from '../../users/access/visibility.ts'
-import { inItsZone } from './plan/vnet-needs.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import { withVnetZone } from './plan/vnet-needs.ts'
 
 /** A user or token that reads a cluster. */
 export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }
@@ -38,36 +38,37 @@ export const tokenActor = ({ token, ...access }: TokenAccess): Actor => ({
 })
 
 /** The cluster and user whose permissions are checked. */
-export type Holder = {
+export type PermissionHolder = {
   user: string
   cluster: Pick<Cluster, 'userAccess'>
-  clusterView: { poller: Pick<ClusterView['poller'], 'picture' | 'gathered'> }
+  clusterView: { poller: Pick<ClusterView['poller'], 'clusterState' | 'gathered'> }
 }
 
-const rightsOf = ({ cluster, user }: Pick<Holder, 'cluster' | 'user'>) => cluster.userAccess.get(user)?.rights ?? {}
-export const isAdmin = (viewer: Viewer): boolean => may(rightsOf(viewer), '/', 'Sys.Modify')
+const rightsOf = ({ cluster, user }: Pick<PermissionHolder, 'cluster' | 'user'>) =>
+  cluster.userAccess.get(user)?.permissions ?? {}
+export const isAdmin = (viewer: Viewer): boolean => hasPrivilegeAt(rightsOf(viewer), '/', 'Sys.Modify')
 
 /** Whether the user has a permission as PVE checks it, including permissions from the guest's pool. */
-export function hasPrivilege(viewer: Holder, need: Permission): boolean {
-  const placed = inItsZone(need, viewer.clusterView.poller.gathered().facts)
+export function hasPrivilege(viewer: PermissionHolder, need: Permission): boolean {
+  const placed = withVnetZone(need, viewer.clusterView.poller.gathered().inputs)
   if (!placed) return true
   const { path, privilege, or, orOn } = placed
   if (or !== undefined && hasPrivilege(viewer, { path, privilege: or })) return true
   if (orOn !== undefined && hasPrivilege(viewer, { path: orOn, privilege })) return true
-  if (may(rightsOf(viewer), path, privilege)) return true
+  if (hasPrivilegeAt(rightsOf(viewer), path, privilege)) return true
   const guest = /^\/vms\/(\d+)$/.exec(path)?.[1]
-  const pool = guest === undefined ? null : (viewer.clusterView.poller.picture().guests.get(guest)?.pool ?? null)
-  return pool !== null && may(rightsOf(viewer), `/pool/${pool}`, privilege)
+  const pool = guest === undefined ? null : (viewer.clusterView.poller.clusterState().guests.get(guest)?.pool ?? null)
+  return pool !== null && hasPrivilegeAt(rightsOf(viewer), `/pool/${pool}`, privilege)
 }
 
 /**
  * Whether a user may use SSH access. It runs commands as root, so only root@pam may; others run the command themselves.
  * This excludes root's API tokens too, whose ids are `root@pam!name`.
  */
-export const mayUseChannel = (user: string): boolean => user === 'root@pam'
+export const mayUseSsh = (user: string): boolean => user === 'root@pam'
 
 /** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
-export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
+export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (record.user === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
@@ -75,19 +76,19 @@ export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
     viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.key === 'all'
   // The run may be about a former guest with the same VMID.
   const seesItsGuest = (vmid: string) =>
-    seesGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
+    canSeeGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
   if (guests.some((guest) => guest.cluster !== undefined || !seesItsGuest(guest.id))) return false
   if (kind === 'guest') return true
   // The forecast of a node's run names the guests on it.
-  const all = [...viewer.clusterView.poller.picture().guests.keys()]
-  return kind === 'node' && may(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every(seesItsGuest)
+  const all = [...viewer.clusterView.poller.clusterState().guests.keys()]
+  return kind === 'node' && hasPrivilegeAt(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every(seesItsGuest)
 }
 
-export function seesGuest({ clusterView }: Viewer, id: string): boolean {
-  const guest = clusterView.poller.picture().guests.get(id)
+export function canSeeGuest({ clusterView }: Viewer, id: string): boolean {
+  const guest = clusterView.poller.clusterState().guests.get(id)
   return guest !== undefined && clusterView.view.access.row.guests(guest) !== null
 }
 
 /** Whether a guest exists but is hidden from this user. */
-export const isHidden = (viewer: Viewer, id: string): boolean =>
-  viewer.clusterView.poller.picture().guests.has(id) && !seesGuest(viewer, id)
+export const isGuestHidden = (viewer: Viewer, id: string): boolean =>
+  viewer.clusterView.poller.clusterState().guests.has(id) && !canSeeGuest(viewer, id)

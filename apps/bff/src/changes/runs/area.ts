@@ -1,6 +1,6 @@
-import type { Json, Outside } from '@steward/runbooks'
+import type { Json, ExternalClient } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
-import type { Seal } from '../../data/store/seal.ts'
+import type { SecretCipher } from '../../data/store/seal.ts'
 import { actorTokenStore } from '../../data/store/tables/actor-tokens.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { clusterStore } from '../../data/store/tables/clusters.ts'
@@ -11,12 +11,12 @@ import { versionStore } from '../../data/store/tables/versions.ts'
 import type { ServerCertificate } from '../../http/certificate/service.ts'
 import { trustCommand } from '../../http/certificate/trust-command.ts'
 import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/access.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
-import type { ChannelService } from '../channel/service.ts'
+import type { SshAccessService } from '../channel/service.ts'
 import { createActorTokens } from './actor-tokens.ts'
 import { createCredentials } from './credentials.ts'
 import { createDirectConnections } from './execute/reach.ts'
@@ -36,15 +36,15 @@ type Deps = {
   clock: Clock
   log: Log
   database: Database
-  seal: Seal
+  seal: SecretCipher
   audit: AuditLog
   sessions: Sessions
-  channel: ChannelService
-  outside: Outside
+  channel: SshAccessService
+  outside: ExternalClient
   certificate: ServerCertificate | null
   pveMessages: Pick<PveMessages, 'keyOf'>
   /** The registry is passed as a function, because it is created after the runs. */
-  registry: () => Registry
+  registry: () => ClusterRegistry
   boardTokens: () => BoardTokens
 }
 
@@ -158,7 +158,7 @@ export async function createRuns(deps: Deps) {
       clock,
       store,
       settings: clusterStore(database),
-      pictureOf: (cluster) => findCluster(cluster)?.terminalView()?.poller.picture() ?? null,
+      pictureOf: (cluster) => findCluster(cluster)?.terminalView()?.poller.clusterState() ?? null,
     }),
     async forget(cluster: string) {
       await scheduler.forget(cluster)

@@ -1,9 +1,9 @@
-import { toWebPage } from '@steward/pve-format'
+import { normalizeWebPageUrl } from '@steward/pve-format'
 import type { RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { configRound } from '../../pve/readers/rounds/config-round.ts'
-import { may } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 
 const Input = z.object({ vmid: z.number(), url: z.string().nullable() })
 
@@ -13,11 +13,11 @@ export async function confirmWebPage(run: RunRecord, cluster: Cluster): Promise<
   const { vmid, url } = Input.parse(run.input)
   const id = String(vmid)
   // If the notes had the link already, nothing was sent, and PVE has not checked the permission.
-  if (!may(cluster.userAccess.get(run.user)?.rights ?? {}, `/vms/${id}`, 'VM.Config.Options')) return
+  if (!hasPrivilegeAt(cluster.userAccess.get(run.user)?.permissions ?? {}, `/vms/${id}`, 'VM.Config.Options')) return
   const poller = cluster.clusterView(run.user)?.poller
   // The configuration comes first: it may show that the guest has replaced another one with its VMID.
   await poller?.readNow([{ round: configRound.id, target: id, withinMs: 0 }])
   if (poller) cluster.identities.unconfirmed(poller)
-  await cluster.webPages.confirm(id, url === null ? null : toWebPage(url))
+  await cluster.webPages.confirm(id, url === null ? null : normalizeWebPageUrl(url))
   cluster.showChange()
 }

@@ -1,6 +1,6 @@
 import type { PveAuth } from '@steward/pve-client'
-import { TicketGone, type RunRecord } from '@steward/runbooks'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import { TicketExpired, type RunRecord } from '@steward/runbooks'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { BoardTokens } from '../../users/boards/access.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import { tokenActor, type Actor } from './actor.ts'
@@ -16,7 +16,7 @@ export type Credentials = {
    * for `run`.
    */
   authOf: (owner: RunOwner, run: number) => PveAuth | null
-  /** @throws TicketGone where `authOf` returns null */
+  /** @throws TicketExpired where `authOf` returns null */
   actorOf(run: RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>): Actor
 }
 
@@ -24,7 +24,7 @@ type Deps = {
   sessions: Pick<Sessions, 'ticketOf'>
   tokens: Pick<ActorTokens, 'authOf'>
   boardTokens: () => Pick<BoardTokens, 'ticketOf'>
-  registry: () => Pick<Registry, 'get'>
+  registry: () => Pick<ClusterRegistry, 'get'>
 }
 
 export function createCredentials({ sessions, tokens, boardTokens, registry }: Deps): Credentials {
@@ -38,7 +38,7 @@ export function createCredentials({ sessions, tokens, boardTokens, registry }: D
       const cluster = registry().get(run.cluster)
       const auth = credentials.authOf(run, run.id)
       const clusterView = cluster.clusterView(user)
-      if (!auth || !clusterView) throw new TicketGone(`${user} is not signed in`)
+      if (!auth || !clusterView) throw new TicketExpired(`${user} is not signed in`)
       const common = { user, address, cluster, clusterView }
       if (actor.kind === 'token' && auth.kind === 'token')
         return tokenActor({ ...common, token: auth.token, scope: actor.scope })

@@ -2,9 +2,9 @@ import type { RunReply } from '@steward/contracts'
 import {
   findRunbook,
   hasChangesToUndo,
-  isOver,
+  hasRunEnded,
   isScheduled,
-  knownTo,
+  outputLookupFor,
   mayHaveChanged,
   permissionsForPlan,
   type Permission,
@@ -33,7 +33,7 @@ export const mayDecide = (record: RunRecord, viewer: Viewer, decision: Decision)
   decisionsFor(record, viewer)[allowedBy[decision]]
 
 /** The engine's event for a decision; null for decisions that only apply to a schedule. */
-export function eventFor(decision: Decision, actor: Actor, at: number): RunEvent | null {
+export function eventForDecision(decision: Decision, actor: Actor, at: number): RunEvent | null {
   switch (decision) {
     case 'confirm':
     case 'cancel':
@@ -56,7 +56,7 @@ export function eventFor(decision: Decision, actor: Actor, at: number): RunEvent
  * The permissions needed to continue another user's run: those of its own writes. Batches, and runs that need root, are
  * left to administrators.
  */
-export function needsOf(record: RunRecord): readonly Permission[] {
+export function permissionsToContinue(record: RunRecord): readonly Permission[] {
   const book = findRunbook(record.runbook)
   const all = book ? permissionsForPlan(book, record.input, record.facts) : []
   const needs = all.filter(({ cluster }) => cluster === undefined)
@@ -69,9 +69,9 @@ const goesElsewhere = ({ elsewhere }: RunRecord) => Object.keys(elsewhere).lengt
 /** The decisions that this user may make about the run now. */
 export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
   const own = record.user === viewer.user
-  const over = isOver(record)
+  const over = hasRunEnded(record)
   const stuck = record.state === 'needs-attention'
-  const able = own || needsOf(record).every((need) => hasPrivilege(viewer, need))
+  const able = own || permissionsToContinue(record).every((need) => hasPrivilege(viewer, need))
   const ahead = isScheduled(record) && !over && !record.cancelling
   return {
     confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
@@ -93,7 +93,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
 
 /** Whether a completed step can still be undone. */
 function canUndoCompletedStep(record: RunRecord): boolean {
-  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
   const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
   // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
   const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
@@ -104,7 +104,7 @@ function canUndoCompletedStep(record: RunRecord): boolean {
 /** Whether at least one step that reached PVE can be undone. */
 function canUndoAnyStep(
   record: RunRecord,
-  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? [],
+  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? [],
 ): boolean {
   return steps.some(({ id, undo }) => {
     const held = record.steps.find((one) => one.id === id)

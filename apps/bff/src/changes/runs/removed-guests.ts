@@ -1,8 +1,8 @@
 import type { RunbookId } from '@steward/contracts'
-import { findRunbook, notRestoredOf, type RunRecord } from '@steward/runbooks'
+import { findRunbook, unrestoredGuestsOf, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
@@ -13,7 +13,7 @@ export type RemovedGuests = {
   /** Called when a change has ended or stopped, to check its guests again. */
   note(): void
   /** The rule input for a cluster. It is the same object as long as nothing has changed. */
-  of(cluster: string): OwnInput['removedGuests']
+  of(cluster: string): InternalRuleInput['removedGuests']
 }
 
 type Deps = {
@@ -21,9 +21,9 @@ type Deps = {
   store: Pick<RunStore, 'ofRunbooks'>
   settings: Pick<ClusterStore, 'setting' | 'saveSetting'>
   /** The cluster state; null until the cluster has been read. */
-  pictureOf: (cluster: string) => ReturnType<ClusterPoller['picture']> | null
+  pictureOf: (cluster: string) => ReturnType<ClusterPoller['clusterState']> | null
 }
-type Removed = { cluster: string; at: number; guest: OwnInput['removedGuests']['value'][number] }
+type Removed = { cluster: string; at: number; guest: InternalRuleInput['removedGuests']['value'][number] }
 
 /** Changes that remove a guest and restore it, and the one with which a user restores it. */
 const removing: readonly RunbookId[] = ['cluster-join', 'guest-restore']
@@ -36,8 +36,8 @@ const setting = 'guests-back'
 const Keys = z.array(z.string())
 
 export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps): RemovedGuests {
-  const none: OwnInput['removedGuests'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
-  const found = new Map<string, OwnInput['removedGuests']>()
+  const none: InternalRuleInput['removedGuests'] = { value: [], readAt: unixSeconds(clock), call: 'seen by Steward' }
+  const found = new Map<string, InternalRuleInput['removedGuests']>()
   let removed: readonly Removed[] | null = null
   /** Guests that have existed again since. A later removal of one is intended. */
   let back: Set<string> | null = null
@@ -51,7 +51,7 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
     )
     return records.flatMap((record) => {
       const book = removing.includes(record.runbook) ? findRunbook(record.runbook) : null
-      const guests = book ? notRestoredOf(record, book) : []
+      const guests = book ? unrestoredGuestsOf(record, book) : []
       return guests
         .filter(({ archive }) => !restored.has(archive))
         .map((guest) => ({
@@ -88,7 +88,7 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
         if (!picture || back.has(keyOf(guest))) continue
         const row = picture.guests.get(String(guest.vmid))
         const isThere = row !== undefined && row.name === guest.name && row.lock !== 'create'
-        const isListed = seconds(clock) - at > certainSec
+        const isListed = unixSeconds(clock) - at > certainSec
         const isHere = picture.nodes.has(guest.node) || (guest.isHere && !isListed)
         if (!isThere) now.set(cluster, [...(now.get(cluster) ?? []), { ...guest, isHere }])
         else if (isListed) seenBack.push(keyOf(guest))
@@ -97,7 +97,7 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
       for (const cluster of new Set([...now.keys(), ...found.keys()])) {
         const value = now.get(cluster) ?? []
         if (JSON.stringify(value) !== JSON.stringify(found.get(cluster)?.value))
-          found.set(cluster, { ...none, value, readAt: seconds(clock) })
+          found.set(cluster, { ...none, value, readAt: unixSeconds(clock) })
       }
     },
   }

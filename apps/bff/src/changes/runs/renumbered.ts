@@ -4,7 +4,7 @@ import * as z from 'zod'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 
 /** A guest that got another VMID when its node joined. Tasks and backups from before `at` (Unix seconds) have the old one. */
-export type Renumbered = {
+export type RenumberedGuest = {
   node: string
   from: number
   to: number
@@ -19,7 +19,7 @@ const Arrival = z.object({
 })
 const Readings = Arrival.extend({ others: z.array(Arrival) })
 
-function renumberedBy({ facts: readings, steps }: Pick<RunRecord, 'facts' | 'steps'>): Renumbered[] {
+function renumberedBy({ facts: readings, steps }: Pick<RunRecord, 'facts' | 'steps'>): RenumberedGuest[] {
   const { data } = Readings.safeParse(readings)
   return (data ? [data, ...data.others] : []).flatMap(({ joining }) => {
     const at = steps.find(({ id, proven }) => proven && id === `join-${joining?.name}`)?.endedAt ?? null
@@ -33,7 +33,10 @@ function renumberedBy({ facts: readings, steps }: Pick<RunRecord, 'facts' | 'ste
 }
 
 /** The guests of a cluster that got another VMID when their node joined. */
-export const readRenumbered = async (store: Pick<RunStore, 'ofRunbooks'>, cluster: string): Promise<Renumbered[]> =>
+export const readRenumberedGuests = async (
+  store: Pick<RunStore, 'ofRunbooks'>,
+  cluster: string,
+): Promise<RenumberedGuest[]> =>
   (await store.ofRunbooks(['cluster-join'])).flatMap((run) => (run.cluster === cluster ? renumberedBy(run) : []))
 
 type Archive = { vmid: number; volid: string; takenAt: number }
@@ -44,10 +47,10 @@ const fileOf = (volid: string) => volid.slice(volid.indexOf(':') + 1)
  * The current VMID of the guest in a backup. Before the join, only the joining node could write to its own storages. A
  * shared one may have backups of both guests under the old VMID, and only the one that the join made is known.
  */
-export function presentVmid(
+export function currentVmidOfBackup(
   { vmid, volid, takenAt }: Archive,
   place: Pick<StorageRow, 'node' | 'shared'>,
-  renumbered: readonly Renumbered[],
+  renumbered: readonly RenumberedGuest[],
 ): number {
   const moved = renumbered.find(
     ({ node, from, at, archive }) =>

@@ -1,7 +1,7 @@
 import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/runbooks'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /** Secrets for a run that was never started are kept as long as a run may wait for its first write. */
 const unusedSec = 12 * 3600
@@ -45,7 +45,7 @@ type Deps = {
 export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecrets {
   async function sealed(owner: SecretOwner, { path, secret }: Found): Promise<Secret> {
     if (!(secret instanceof TypedSecret)) return secret
-    return { secret: path.join('.') || 'secret', id: await store.keep(owner, secret.text(), seconds(clock)) }
+    return { secret: path.join('.') || 'secret', id: await store.keep(owner, secret.text(), unixSeconds(clock)) }
   }
   return {
     async seal(owner, input) {
@@ -82,7 +82,7 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
       }
     },
     async sweep(of) {
-      const ids = of === undefined ? await store.olderThan(seconds(clock) - unusedSec) : idsIn(of)
+      const ids = of === undefined ? await store.olderThan(unixSeconds(clock) - unusedSec) : idsIn(of)
       if (ids.length === 0) return
       const needed = new Set((await inputsInUse()).flatMap(idsIn))
       await store.drop(ids.filter((id) => !needed.has(id)))

@@ -4,8 +4,8 @@ import {
   findRunbook,
   initialStatus,
   isActive,
-  isOver,
-  planOf,
+  hasRunEnded,
+  planFromReadings,
   transition,
   type Json,
   type RunRecord,
@@ -13,26 +13,26 @@ import {
 import { locksOf, type RunStore, type StoredRun } from '../../data/store/tables/runs.ts'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { sees, toRunActor, type Actor, type Viewer } from './actor.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { canSeeRun, toRunActor, type Actor, type Viewer } from './actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'
 import type { StartedChild } from './batch/batch-deps.ts'
-import { decisionsFor, eventFor, mayDecide, needsOf, type Decision } from './decisions.ts'
+import { decisionsFor, eventForDecision, mayDecide, permissionsToContinue, type Decision } from './decisions.ts'
 import { throwUnavailable } from './execute/errors.ts'
 import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
-import { fromPlan } from './plan/from-plan.ts'
-import { hasNow } from './plan/missing.ts'
+import { recordFromPlan } from './plan/from-plan.ts'
+import { hasPermissionsNow } from './plan/missing.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
-import { previewOf } from './schedule/next-run.ts'
+import { previewRunOf } from './schedule/next-run.ts'
 import { assertSchedulable } from './schedule/schedulable.ts'
 import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
-import { toReply, toRow } from './views.ts'
+import { toRunReply, toRunRow } from './views.ts'
 import { inEnglish } from './words.ts'
 
-export type Start = PlanRequest & {
+export type StartRequest = PlanRequest & {
   hash: string
   key: string
   confirm?: string | undefined
@@ -45,7 +45,7 @@ export type ChildStart = StartedChild & Pick<PlanRequest, 'override'> & { parent
 export type RunService = {
   plan(actor: Actor, wanted: PlanRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
-  start(actor: Actor, start: Start): Promise<{ id: number }>
+  start(actor: Actor, start: StartRequest): Promise<{ id: number }>
   /** Starts one child run of a batch, which is checked again but not shown. */
   startChild(actor: Actor, child: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
@@ -82,8 +82,8 @@ export function createRunService(deps: Deps): RunService {
 
   type From = { key: string; parent: number | null; root?: TicketAuth | undefined }
   async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
-    const { plan } = fromPlan(made)
-    const record = newRecord(actor, made, { ...from, at: seconds(clock) })
+    const { plan } = recordFromPlan(made)
+    const record = newRecord(actor, made, { ...from, at: unixSeconds(clock) })
     // A child run uses the readings of its batch, and the batch's own changes since then.
     let created = await store.create({ record, plan }, from.parent === null ? { since: made.since } : {})
     const reserved = created.kind === 'busy' ? await makeRoom(actor, created.id, made) : null
@@ -129,7 +129,7 @@ export function createRunService(deps: Deps): RunService {
   async function leaveOutChildren(parent: number): Promise<void> {
     for (const child of await store.childrenOf(parent)) {
       const { record, plan } = executor.own(child)
-      if (isOver(record) || record.state === 'needs-attention') continue
+      if (hasRunEnded(record) || record.state === 'needs-attention') continue
       transition(record, { kind: 'parent-cancelled' })
       await store.save(record)
       executor.go(record, plan)
@@ -144,25 +144,25 @@ export function createRunService(deps: Deps): RunService {
   async function find(viewer: Viewer, id: number): Promise<StoredRun> {
     const cluster = viewer.cluster.record.id
     const schedule = scheduler.ofRun(id)
-    const stored = schedule?.cluster === cluster ? previewOf(schedule) : await store.find(cluster, id)
-    if (!stored || !sees(viewer, stored)) throw new AppError('run-unknown', `There is no run R-${id}.`)
+    const stored = schedule?.cluster === cluster ? previewRunOf(schedule) : await store.find(cluster, id)
+    if (!stored || !canSeeRun(viewer, stored)) throw new AppError('run-unknown', `There is no run R-${id}.`)
     return asItStands(stored)
   }
 
   /** Deciding about another actor's run needs the run's permissions. PVE is asked, because stored ones may be old. */
   async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
     if (!mayDecide(record, actor, what)) throw tooLate()
-    if (record.user !== actor.user && !(await hasNow(actor, needsOf(record))))
+    if (record.user !== actor.user && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
       throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
         reason: { key: 'run-permissions' },
       })
   }
 
   const logDecision = (actor: Actor, id: number, what: Decision) =>
-    store.note(id, seconds(clock), actor.user, { step: null, kind: 'person', text: what })
+    store.note(id, unixSeconds(clock), actor.user, { step: null, kind: 'person', text: what })
 
   async function decideOnSchedule(actor: Actor, schedule: Schedule, what: Decision): Promise<boolean> {
-    await assertMayDecide(actor, previewOf(schedule).record, what)
+    await assertMayDecide(actor, previewRunOf(schedule).record, what)
     if (!(await scheduled.decide(actor, schedule, what))) return false
     await logDecision(actor, schedule.run, what)
     scheduler.wake()
@@ -170,7 +170,7 @@ export function createRunService(deps: Deps): RunService {
   }
 
   async function decideOnRun(actor: Actor, stored: StoredRun, what: Decision): Promise<void> {
-    const reopens = isOver(stored.record) && what === 'undo' && decisionsFor(stored.record, actor).undo
+    const reopens = hasRunEnded(stored.record) && what === 'undo' && decisionsFor(stored.record, actor).undo
     // A run that has ended or waits for a decision must take its locks again.
     const needsLocks = ['undo', 'undo-anyway', 'retry'].includes(what) && !isActive(stored.record)
     const other = needsLocks ? await store.busy(actor.cluster.record.id, locksOf(stored.plan)) : null
@@ -180,13 +180,13 @@ export function createRunService(deps: Deps): RunService {
     await assertMayDecide(actor, record, what)
     if (record.user === actor.user || what === 'take-over') await tokens.keep(actor)
     // The run may have moved on during the two waits above.
-    const event = mayDecide(record, actor, what) ? eventFor(what, actor, seconds(clock)) : null
+    const event = mayDecide(record, actor, what) ? eventForDecision(what, actor, unixSeconds(clock)) : null
     if (!event) throw tooLate()
     transition(record, event)
     await store.save(record)
     await logDecision(actor, record.id, what)
     if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutChildren(record.id)
-    if (isOver(record)) await executor.close(record, plan)
+    if (hasRunEnded(record)) await executor.close(record, plan)
     else executor.go(record, plan)
     actor.cluster.publishRun(record)
   }
@@ -204,7 +204,7 @@ export function createRunService(deps: Deps): RunService {
       const made = await planNow(actor, wanted)
       refuseUnless(made.plan, { hash, confirm })
       if (planned) {
-        assertSchedulable(made, planned, seconds(clock))
+        assertSchedulable(made, planned, unixSeconds(clock))
         return { id: await scheduled.create(actor, made, { key, window: planned, follows: null, root }) }
       }
       await tokens.keep(actor)
@@ -229,15 +229,17 @@ export function createRunService(deps: Deps): RunService {
     },
     async list(viewer) {
       const cluster = viewer.cluster.record.id
-      const previews = scheduler.all().flatMap((schedule) => (schedule.cluster === cluster ? previewOf(schedule) : []))
+      const previews = scheduler
+        .all()
+        .flatMap((schedule) => (schedule.cluster === cluster ? previewRunOf(schedule) : []))
       // A schedule may have fired between the two reads.
       const byId = new Map([...previews, ...(await store.list(cluster))].map((run) => [run.record.id, run]))
       const visible = [...byId.values()]
-        .filter((run) => sees(viewer, run))
+        .filter((run) => canSeeRun(viewer, run))
         .toSorted((a, b) => b.record.id - a.record.id)
-      return Promise.all(visible.map((run) => toRow(asItStands(run), store)))
+      return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
     },
-    read: async (viewer, id) => toReply(await find(viewer, id), viewer, store),
+    read: async (viewer, id) => toRunReply(await find(viewer, id), viewer, store),
     async decide(actor, id, what) {
       await find(actor, id)
       for (let schedule = scheduler.ofRun(id); schedule; schedule = scheduler.ofRun(id))
@@ -258,7 +260,7 @@ function newRecord(
   { key, parent, at }: { key: string; parent: number | null; at: number },
 ): Omit<RunRecord, 'id'> {
   return {
-    ...fromPlan(made).record,
+    ...recordFromPlan(made).record,
     cluster: actor.cluster.record.id,
     ...initialStatus(actor.user, toRunActor(actor)),
     address: actor.address,
@@ -271,7 +273,7 @@ function newRecord(
 /** Throws if a child run that was planned from a forecast would now send other calls than the plan showed. */
 function refuseOtherForm({ plan, input }: PreparedPlan, forecast: Json): void {
   const book = findRunbook(plan.runbook)
-  const shown = book ? planOf(book, input, forecast).steps : []
+  const shown = book ? planFromReadings(book, input, forecast).steps : []
   const sent = ({ act }: PlannedStep) => (act.kind === 'shell' ? { ...act, by: null } : act)
   if (JSON.stringify(shown.map(sent)) !== JSON.stringify(plan.steps.map(sent)))
     throw new AppError('run-plan-changed', 'The calls no longer match the plan.')

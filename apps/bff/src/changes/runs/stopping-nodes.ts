@@ -1,7 +1,7 @@
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { RunRecord } from '@steward/runbooks'
 
-type StoppingNodes = OwnInput['stoppingNodes']
+type StoppingNodes = InternalRuleInput['stoppingNodes']
 
 /** The nodes that a run is rebooting or shutting down now: the call was sent, and its result is not there yet. */
 const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>

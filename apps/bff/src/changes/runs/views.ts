@@ -1,16 +1,16 @@
 import type { RunReply, RunRow, RunStepView } from '@steward/contracts'
 import {
-  askedStep,
-  askedUntil,
-  fillInput,
-  fillKnown,
+  stepAwaitingConfirmation,
+  confirmationDeadline,
+  resolveInputRefs,
+  resolveKnownOutputs,
   findRunbook,
   isScheduled,
-  isOver,
-  knownTo,
+  hasRunEnded,
+  outputLookupFor,
   batchRunbookId,
   mayHaveChanged,
-  newStep,
+  newStepRecord,
   say,
   toPlannedSteps,
   effectOfCancelling,
@@ -19,22 +19,22 @@ import {
   type RunRecord,
   type Step,
   type StepRecord,
-  type WayOf,
+  type ShellModeOf,
 } from '@steward/runbooks'
 import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
 import { type Viewer } from './actor.ts'
 import { childIndexOf } from './batch/batch.ts'
 import { decisionsFor } from './decisions.ts'
 import { hasSecrets } from './secrets.ts'
-import { whereaboutsOf } from './whereabouts.ts'
+import { locateInterruptedGuests } from './whereabouts.ts'
 
 /** A run as shown in a list. */
-export async function toRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
+export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
   const againAt =
     record.state === 'running' ? record.steps.find((step) => step.againAt !== undefined)?.againAt : undefined
   const batch = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
   const children = batch && (await store.childrenOf(record.id))
-  const over = children?.filter((child) => isOver(child.record)) ?? []
+  const over = children?.filter((child) => hasRunEnded(child.record)) ?? []
   return {
     id: record.id,
     runbook: record.runbook,
@@ -54,7 +54,9 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
       total: batch?.runs.length ?? 0,
       ended: over.length,
       failed: children.filter(({ record: child }) =>
-        isOver(child) ? child.state !== 'succeeded' : record.state === 'partly' && child.state === 'needs-attention',
+        hasRunEnded(child)
+          ? child.state !== 'succeeded'
+          : record.state === 'partly' && child.state === 'needs-attention',
       ).length,
     },
     planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
@@ -71,9 +73,9 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
 function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   if (record.state !== 'running' && record.state !== 'paused') return {}
   const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
-  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
   const asks = steps.find(({ id, confirmation: one }) => one && isDone(one.since) && !isDone(id))?.confirmation
-  return asks ? { returnsAt: askedUntil(asks, record) } : {}
+  return asks ? { returnsAt: confirmationDeadline(asks, record) } : {}
 }
 
 /** The node on which the user has to run a command, which may belong to a step or to its undo. */
@@ -90,17 +92,17 @@ const problemOf = ({ since, problem }: RunRecord): RunReply['problem'] =>
   since ? say('engine.changed-since') : problem
 
 /** A run as shown on its own page: the planned steps, each with its state. */
-export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore): Promise<RunReply> {
+export async function toRunReply(stored: StoredRun, viewer: Viewer, store: RunStore): Promise<RunReply> {
   const { record, plan } = stored
   const book = findRunbook(record.runbook)
-  const steps = (book?.steps(record.input, record.facts, knownTo(record)) ?? []).map((step) => ({
+  const steps = (book?.steps(record.input, record.facts, outputLookupFor(record)) ?? []).map((step) => ({
     ...step,
-    act: step.act && fillKnown(record, step.act),
+    act: step.act && resolveKnownOutputs(record, step.act),
   }))
   const may = decisionsFor(record, viewer)
-  const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStep(id)
+  const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStepRecord(id)
   const children = book?.batch ? await store.childrenOf(record.id) : []
-  const whereabouts = whereaboutsOf(record, children, viewer)
+  const whereabouts = locateInterruptedGuests(record, children, viewer)
   const offers = [
     ...(whereabouts?.next ?? []),
     ...againOf(record, children),
@@ -108,7 +110,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     ...revertRunOf(record),
   ]
   return {
-    ...(await toRow(stored, store)),
+    ...(await toRunRow(stored, store)),
     ...(whereabouts && { guests: whereabouts.guests }),
     input: record.input,
     checks: plan.checks,
@@ -128,18 +130,18 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
     ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
-    runs: await Promise.all(children.map((child) => toRow(child, store))),
+    runs: await Promise.all(children.map((child) => toRunRow(child, store))),
     next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
       ...next,
-      input: fillInput(next.input, (of) => heldOf(of).outputs),
+      input: resolveInputRefs(next.input, (of) => heldOf(of).outputs),
     })),
   }
 }
 
 function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'asks'> {
-  const asked = askedStep(record)
+  const asked = stepAwaitingConfirmation(record)
   const asks = steps.find(({ id }) => id === asked?.id)?.confirmation
-  return asks ? { asks: { says: asks.says, until: askedUntil(asks, record) } } : {}
+  return asks ? { asks: { says: asks.says, until: confirmationDeadline(asks, record) } } : {}
 }
 
 /**
@@ -149,7 +151,7 @@ function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'as
 function hasMoreToCome(record: RunRecord): boolean {
   const book = findRunbook(record.runbook)
   if (record.state !== 'running' || !book || book.batch) return true
-  const steps = book.steps(record.input, record.facts, knownTo(record))
+  const steps = book.steps(record.input, record.facts, outputLookupFor(record))
   const at = steps.findIndex(({ id }) => record.steps.find((one) => one.id === id)?.state === 'doing')
   return at < 0 || at < steps.length - 1 || steps[at]?.stopTask !== undefined
 }
@@ -195,7 +197,7 @@ function nextOf(record: RunRecord) {
 
 /** The run that reverts this one. It is not offered while this run may still write. */
 function revertRunOf(record: RunRecord): NextRun[] {
-  const isStill = isOver(record) || record.state === 'needs-attention'
+  const isStill = hasRunEnded(record) || record.state === 'needs-attention'
   const back = findRunbook(record.runbook)?.revertRun?.(record.input, record.facts)
   // A user's command is not counted as a write.
   const hasBegun = record.steps.some((step) => mayHaveChanged(step) || step.state === 'done')
@@ -204,7 +206,7 @@ function revertRunOf(record: RunRecord): NextRun[] {
 
 /** The remains of a guest whose creation was interrupted: PVE keeps its lock, which blocks both a retry and the undo. */
 function leftIn(record: RunRecord): NextRun[] {
-  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
   return steps.flatMap(({ id, createsGuest: makes }) => {
     const held = record.steps.find((one) => one.id === id)
     const brokeOff = held && ['failed', 'undo-failed'].includes(held.state) && mayHaveChanged(held)
@@ -216,6 +218,6 @@ function leftIn(record: RunRecord): NextRun[] {
 
 /** A command is shown as planned, or as manual if SSH could not be used. */
 const wayOf =
-  ({ viaSsh }: RunRecord, { byHand }: StepRecord): WayOf =>
+  ({ viaSsh }: RunRecord, { byHand }: StepRecord): ShellModeOf =>
   (node) =>
     viaSsh.includes(node) && !byHand ? 'ssh' : 'hand'

@@ -20,7 +20,7 @@ const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
  * Where the guests of an interrupted run are, and the runs that recover them. Read from the current state each time, so
  * that each repair changes the result. null if the run was not interrupted.
  */
-export function whereaboutsOf(
+export function locateInterruptedGuests(
   record: RunRecord,
   children: readonly StoredRun[],
   { clusterView }: Viewer,
@@ -28,7 +28,7 @@ export function whereaboutsOf(
   if (!stopped.has(record.state)) return null
   const records = [record, ...children.map((child) => child.record)]
   const named = records.flatMap(({ input, facts: readings }) => [...guestsIn(input), ...guestsIn(readings)])
-  const { guests, nodes, tasks, memory } = clusterView.poller.picture()
+  const { guests, nodes, tasks, memory } = clusterView.poller.clusterState()
   // A guest that a child run creates is only named as its subject.
   const subjects = children.flatMap(({ plan: { subject } }) => (subject.kind === 'guest' ? Number(subject.id) : []))
   const rows = [...new Set([...named.map(({ vmid }) => vmid), ...subjects])].flatMap((vmid) => {

@@ -1,31 +1,31 @@
 import type { OwnData, OwnDataNotices } from '@steward/contracts'
-import type { OwnInput } from '@steward/diagnostics'
-import { findSelf } from '../../changes/runs/reader/self.ts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import { findOwnLocation } from '../../changes/runs/reader/self.ts'
 import type { Config } from '../../config.ts'
-import { installationOf, restoreCommand } from '../../installation.ts'
+import { installationOf, restoreCommandLine } from '../../installation.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { removeAbandonedFolders } from '../store/backup/work-folder.ts'
-import { backupName } from '../store/backup/write-backup.ts'
-import { connectionOf, type Database } from '../store/database.ts'
+import { removeAbandonedWorkDirectories } from '../store/backup/work-folder.ts'
+import { backupFileName } from '../store/backup/write-backup.ts'
+import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { lostSecrets, lostSecretsKey } from '../store/lost-secrets.ts'
-import type { Seal } from '../store/seal.ts'
+import type { SecretCipher } from '../store/seal.ts'
 import { boardStore } from '../store/tables/boards.ts'
 import { jsonSetting } from '../store/tables/settings.ts'
-import type { SettingsNotes } from '../store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../store/tables/settings-notes.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
-import { createRollbacks, withoutPaired } from './rollbacks.ts'
+import { createRollbackDetector, withoutPairedDevices } from './rollbacks.ts'
 
 type Deps = {
   config: Config
   clock: Clock
   log: Log
   database: Database
-  seal: Seal
-  note: SettingsNotes
+  seal: SecretCipher
+  note: SettingsAuditor
   unpairDevices: () => Promise<string[]>
   /** A function, because the cluster registry is created after this service. */
   clusters: () => readonly Cluster[]
@@ -35,33 +35,33 @@ type Deps = {
  * Creates the services that protect Steward's own data: disk monitoring, backups, and detection of rollbacks and lost
  * secrets.
  */
-export async function createOwnData(deps: Deps) {
+export async function createOwnDataServices(deps: Deps) {
   const { config, clock, database, clusters } = deps
   const { dataDir } = config
   const disk = createDiskMonitor({ ...deps, dataDir })
   const nightly = await createNightlyBackups(deps)
-  const rollbacks = await createRollbacks(deps)
+  const rollbacks = await createRollbackDetector(deps)
   const lostSetting = jsonSetting(database, lostSecretsKey)
-  const missingSecrets = () => lostSecrets(connectionOf(database))
-  let input: OwnInput['ownData'] | null = null
+  const missingSecrets = () => lostSecrets(sqliteConnectionOf(database))
+  let input: InternalRuleInput['ownData'] | null = null
   let isDiskFull = disk.isFull()
 
   /** The VMID of the container that Steward runs in, if it belongs to a connected cluster. */
   function ownContainer(): number | null {
     for (const poller of clusters().flatMap((cluster) => cluster.sharedPoller() ?? [])) {
-      const { vmid } = findSelf(poller)
-      if (poller.picture().guests.get(String(vmid))?.kind === 'lxc') return vmid
+      const { vmid } = findOwnLocation(poller)
+      if (poller.clusterState().guests.get(String(vmid))?.kind === 'lxc') return vmid
     }
     return null
   }
 
   async function checkTasks(cluster: Cluster) {
     const poller = cluster.sharedPoller()
-    if (!poller?.facts().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
+    if (!poller?.status().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
     await rollbacks.checkTasks({
       id: cluster.record.id,
-      tasks: [...poller.picture().tasks.values()],
-      ownVmid: findSelf(poller).vmid,
+      tasks: [...poller.clusterState().tasks.values()],
+      ownVmid: findOwnLocation(poller).vmid,
     })
   }
 
@@ -72,8 +72,8 @@ export async function createOwnData(deps: Deps) {
     async read(): Promise<OwnData> {
       const status = await nightly.read()
       const { kind } = installationOf(false, config)
-      const context = { kind, command: restoreCommand(dataDir), container: kind === 'lxc' ? ownContainer() : null }
-      const downloadName = backupName(clock.now())
+      const context = { kind, command: restoreCommandLine(dataDir), container: kind === 'lxc' ? ownContainer() : null }
+      const downloadName = backupFileName(clock.now())
       const [newest] = status.copies
       const rollback = rollbacks.current()
       const devices = rollback ? await boardStore(database, deps.seal).devices() : []
@@ -84,7 +84,7 @@ export async function createOwnData(deps: Deps) {
           download: restoreSteps(context, { name: downloadName, directory: null }),
           nightly: newest ? restoreSteps(context, { name: newest.name, directory: status.folder }) : [],
         },
-        rollback: rollback && withoutPaired(rollback, paired),
+        rollback: rollback && withoutPairedDevices(rollback, paired),
         lostSecrets: missingSecrets(),
       }
     },
@@ -93,17 +93,17 @@ export async function createOwnData(deps: Deps) {
       return { rollback: rollback && { to: rollback.to }, hasLostSecrets: missingSecrets().length > 0 }
     },
     /** A backup command that was killed leaves its copy of the database. */
-    removeAbandonedFolders: () => removeAbandonedFolders(dataDir),
+    removeAbandonedFolders: () => removeAbandonedWorkDirectories(dataDir),
     dismissLostSecrets: () => lostSetting.save(null),
     /** Rule input about Steward's own data. Returns the same object until something changes. */
-    ruleInput(): OwnInput['ownData'] {
+    ruleInput(): InternalRuleInput['ownData'] {
       const value = {
         fullFolder: isDiskFull ? dataDir : null,
         backupFailure: nightly.failure()?.message ?? null,
         rolledBackAt: rollbacks.current()?.at ?? null,
       }
       if (JSON.stringify(value) === JSON.stringify(input?.value) && input) return input
-      return (input = { value, readAt: seconds(clock), call: 'seen by Steward' })
+      return (input = { value, readAt: unixSeconds(clock), call: 'seen by Steward' })
     },
     async check(): Promise<void> {
       await disk.check()
@@ -116,4 +116,4 @@ export async function createOwnData(deps: Deps) {
   }
 }
 
-export type OwnDataArea = Awaited<ReturnType<typeof createOwnData>>
+export type OwnDataServices = Awaited<ReturnType<typeof createOwnDataServices>>

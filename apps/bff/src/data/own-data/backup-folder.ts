@@ -2,10 +2,10 @@ import { mkdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { nightlyCopiesKept } from '@steward/contracts'
 import { z } from 'zod'
-import { fingerprintOf } from '../store/backup/backup-file.ts'
+import { backupFingerprintOf } from '../store/backup/backup-file.ts'
 import { writeBackup, type BackupOptions } from '../store/backup/write-backup.ts'
-import { errorCode, inFolder } from '../store/file-errors.ts'
-import { replaceContent, type DataLocation } from '../store/files.ts'
+import { errorCode, withFileErrorsExplained } from '../store/file-errors.ts'
+import { writeFileAtomically, type DataLocation } from '../store/files.ts'
 
 const Copy = z.object({
   name: z.string().regex(/^steward-[\d-]+\.backup$/),
@@ -16,21 +16,21 @@ const Copy = z.object({
 type Copy = z.infer<typeof Copy>
 
 /** `id` distinguishes installations that share the directory. */
-export type BackupFolder = { path: string; id: string }
+export type BackupDirectory = { path: string; id: string }
 
 /**
  * The index of backups is a file next to them: an index in the database would lose entries when the database is
  * restored.
  */
-const listPath = ({ path, id }: BackupFolder) => join(path, `.steward-nightly-${id}.json`)
+const listPath = ({ path, id }: BackupDirectory) => join(path, `.steward-nightly-${id}.json`)
 
 const isMissing = (error: unknown) => ['ENOENT', 'ENOTDIR', 'EISDIR'].includes(errorCode(error))
 
 /** Lists the backups that this installation wrote and that are unmodified, newest first. */
-export async function listCopies(directory: BackupFolder): Promise<Copy[]> {
+export async function listNightlyBackups(directory: BackupDirectory): Promise<Copy[]> {
   const copies: Copy[] = []
   for (const copy of await readList(directory)) {
-    const found = await fingerprintOf(join(directory.path, copy.name)).catch((error: unknown) =>
+    const found = await backupFingerprintOf(join(directory.path, copy.name)).catch((error: unknown) =>
       isMissing(error) ? null : Promise.reject(error),
     )
     if (found === copy.fingerprint) copies.push(copy)
@@ -38,7 +38,7 @@ export async function listCopies(directory: BackupFolder): Promise<Copy[]> {
   return copies
 }
 
-async function readList(directory: BackupFolder): Promise<Copy[]> {
+async function readList(directory: BackupDirectory): Promise<Copy[]> {
   try {
     return z.array(Copy).parse(JSON.parse(await readFile(listPath(directory), 'utf8')))
   } catch (error) {
@@ -49,19 +49,19 @@ async function readList(directory: BackupFolder): Promise<Copy[]> {
 }
 
 /** Writes a backup and, once it has been verified, deletes the oldest ones. */
-export function addCopy(
+export function addNightlyBackup(
   place: DataLocation,
-  directory: BackupFolder,
+  directory: BackupDirectory,
   at: number,
   options: BackupOptions,
 ): Promise<void> {
-  return inFolder(directory.path, async () => {
+  return withFileErrorsExplained(directory.path, async () => {
     // Not recursive: if a network share is not mounted, this must fail instead of filling the disk under the mount
     // point.
     await mkdir(directory.path, { mode: 0o700 }).catch((error: unknown) =>
       errorCode(error) === 'EEXIST' ? undefined : Promise.reject(error),
     )
-    const earlier = await listCopies(directory)
+    const earlier = await listNightlyBackups(directory)
     const name = await unusedCopyName(directory.path, at)
     await writeBackup(place, {
       ...options,
@@ -69,7 +69,7 @@ export function addCopy(
       // Add the backup to the index before it gets its final name, so that an interruption cannot leave one that is
       // never pruned.
       onVerified: (written) =>
-        replaceContent(listPath(directory), JSON.stringify([{ name, at, ...written }, ...earlier])),
+        writeFileAtomically(listPath(directory), JSON.stringify([{ name, at, ...written }, ...earlier])),
     })
     for (const old of earlier.slice(nightlyCopiesKept - 1)) await rm(join(directory.path, old.name), { force: true })
   })

@@ -5,7 +5,7 @@ const dueHour = 3
 /** The wall clock and the monotonic clock drift apart by less than this in a day, unless the wall clock was set. */
 const driftMs = 10 * 60_000
 
-export type LastBackup = {
+export type LastNightlyBackup = {
   /** When the backup was written (wall clock). */
   atMs: number
   /** The backup's age by the monotonic clock; null if an earlier process wrote it. */
@@ -13,7 +13,7 @@ export type LastBackup = {
 }
 
 /** Whether the nightly backup is due. A night that was missed is caught up at once. */
-export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
+export function isBackupDue(last: LastNightlyBackup | null, nowMs: number): boolean {
   if (last === null) return true
   const { atMs, elapsedMs } = last
   // The wall clock has jumped, so it does not show how old the backup is. The usual hour is still preferred.
@@ -26,7 +26,7 @@ export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
 }
 
 /** When the next night's backup is due. */
-export function nextDueMs(nowMs: number): number {
+export function nextBackupDueMs(nowMs: number): number {
   const date = new Date(nowMs)
   if (date.getHours() >= dueHour) date.setDate(date.getDate() + 1)
   return date.setHours(dueHour, 0, 0, 0)

@@ -1,7 +1,7 @@
 import type { Log } from '../../runtime/log.ts'
 import { endExclusiveMode, type Database } from '../store/database.ts'
-import { flushDeferred, isWriteFailure } from '../store/deferred-writes.ts'
-import { diskFull, fileProblemOf, hasFreeSpace } from '../store/file-errors.ts'
+import { flushDeferredWrites, isWriteFailure } from '../store/deferred-writes.ts'
+import { diskFullError, fileProblemOf, hasFreeSpace } from '../store/file-errors.ts'
 
 export type DiskMonitor = {
   isFull(): boolean
@@ -21,7 +21,7 @@ export function createDiskMonitor({ log, database, dataDir }: Deps): DiskMonitor
     isFull,
     async check() {
       try {
-        await flushDeferred(database)
+        await flushDeferredWrites(database)
         if (hasFreeSpace(dataDir)) endExclusiveMode(database)
         isRefusing = false
       } catch (error) {
@@ -30,7 +30,7 @@ export function createDiskMonitor({ log, database, dataDir }: Deps): DiskMonitor
       }
       if (isFull() === wasFull) return
       wasFull = !wasFull
-      if (wasFull) log.error(diskFull(dataDir).message)
+      if (wasFull) log.error(diskFullError(dataDir).message)
       else log.warn(`The disk that holds ${dataDir} has free space again.`)
     },
   }

@@ -3,13 +3,13 @@ import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { forwardIn, saveTarget } from '../../outbound/notifications/testing/helpers.ts'
-import { listen } from '../../testing/listen.ts'
+import { advanceClocks, saveTarget } from '../../outbound/notifications/testing/helpers.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
 import { openBoardWorld } from '../../users/boards/testing/helpers.ts'
-import { connectionOf, openDatabase } from '../store/database.ts'
+import { sqliteConnectionOf, openDatabase } from '../store/database.ts'
 import { databasePath } from '../store/files.ts'
-import { testFolder } from '../store/testing/data.ts'
+import { createTestDirectory } from '../store/testing/data.ts'
 
 const disk = vi.hoisted(() => ({ isFull: false }))
 vi.mock('node:fs', async (original) => {
@@ -39,7 +39,7 @@ test('with a full disk users sign in and read, writes name the cause, and one no
   onTestFinished(() => void ntfy.close())
   const world = await openBoardWorld()
   onTestFinished(() => world.end())
-  const settings = { server: `http://127.0.0.1:${await listen(ntfy)}`, topic: 'home' }
+  const settings = { server: `http://127.0.0.1:${await listenOnFreePort(ntfy)}`, topic: 'home' }
   await saveTarget(world, 'target0000000000', { settings, severity: 'critical' })
   await world.saveBoard({})
   const tablet = await world.paired('Kitchen')
@@ -59,7 +59,7 @@ test('with a full disk users sign in and read, writes name the cause, and one no
   const alerts = () => received.filter((body) => body.includes('has no free space'))
   const later = (isDone: () => boolean | Promise<boolean>, what: string) =>
     eventually(async () => {
-      await forwardIn(world, 1)
+      await advanceClocks(world, 1)
       return isDone()
     }, what)
   await later(() => alerts().length > 0, 'the notification')
@@ -76,9 +76,9 @@ test('with a full disk users sign in and read, writes name the cause, and one no
 })
 
 test('a transaction that fills the database fails with that cause', async () => {
-  const database = await openDatabase(testFolder())
+  const database = await openDatabase(createTestDirectory())
   onTestFinished(() => database.destroy())
-  connectionOf(database).pragma('max_page_count = 1')
+  sqliteConnectionOf(database).pragma('max_page_count = 1')
   const write = database.transaction().execute((change) =>
     change
       .insertInto('settings')

@@ -3,7 +3,7 @@ import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { cluster, openWorld, params } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { seenTasksKey } from '../store/backup/rollback-record.ts'
+import { seenTasksSettingKey } from '../store/backup/rollback-record.ts'
 import { databasePath } from '../store/files.ts'
 
 test('after PVE has rolled back its guest, Steward says so until an administrator dismisses it', async () => {
@@ -24,7 +24,7 @@ test('after PVE has rolled back its guest, Steward says so until an administrato
     }, what)
   const sqlite = new SQLite(databasePath(world.steward), { readonly: true })
   await later(
-    () => sqlite.prepare('select 1 from settings where key = ?').get(seenTasksKey(cluster)),
+    () => sqlite.prepare('select 1 from settings where key = ?').get(seenTasksSettingKey(cluster)),
     'the first tasks',
   )
   sqlite.close()

@@ -2,57 +2,62 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readConfig } from '../../config.ts'
-import { choices } from '../../outbound/notifications/testing/helpers.ts'
+import { defaultTargetSettings } from '../../outbound/notifications/testing/helpers.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { startSteward } from '../../testing/steward.ts'
 import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
-import { connectionOf, openDatabase } from '../store/database.ts'
+import { sqliteConnectionOf, openDatabase } from '../store/database.ts'
 import { keyPath } from '../store/files.ts'
 import { lostSecrets } from '../store/lost-secrets.ts'
-import { keyText, newKey, openSeal, type Seal } from '../store/seal.ts'
-import { sealedValues, unreadableValues } from '../store/sealed-values.ts'
+import { formatKeyFile, generateEncryptionKey, loadSecretCipher, type SecretCipher } from '../store/seal.ts'
+import { listEncryptedValues, undecryptableValues } from '../store/sealed-values.ts'
 import { actorTokenStore } from '../store/tables/actor-tokens.ts'
 import { boardStore } from '../store/tables/boards.ts'
-import { channelStore } from '../store/tables/channels.ts'
+import { sshAccessStore } from '../store/tables/channels.ts'
 import { connectionStore } from '../store/tables/connections.ts'
-import { keptSignInStore } from '../store/tables/kept-sign-ins.ts'
+import { runSignInStore } from '../store/tables/kept-sign-ins.ts'
 import { notificationStore } from '../store/tables/notifications.ts'
 import { pushKeyStore } from '../store/tables/push-keys.ts'
 import { pveMessageStore } from '../store/tables/pve-messages.ts'
 import { secretStore } from '../store/tables/secrets.ts'
-import { createData, testFolder } from '../store/testing/data.ts'
-import { buildKeyRecovery } from './key-recovery.ts'
+import { createTestData, createTestDirectory } from '../store/testing/data.ts'
+import { buildKeyRecoveryServer } from './key-recovery.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 
 const log = createLog('silent')
 
 /** Data with one secret of each kind, written by the stores themselves. */
 async function dataWithSecrets(env: Record<string, string> = {}) {
-  const config = readConfig({ STEWARD_DATA_DIR: testFolder(), ...env })
-  await createData(config, 'steward@pve!read=secret')
+  const config = readConfig({ STEWARD_DATA_DIR: createTestDirectory(), ...env })
+  await createTestData(config, 'steward@pve!read=secret')
   const database = await openDatabase(config.dataDir)
   onTestFinished(() => database.destroy())
-  const seal: Seal = openSeal(config.dataDir, config.keyFile)
+  const seal: SecretCipher = loadSecretCipher(config.dataDir, config.keyFile)
   const owner = { cluster: 'home', user: 'root@pam' }
   await database.insertInto('boards').values({ id: 'b', created_at: 0, board: '{"name":"Hall","tiles":[]}' }).execute()
   await boardStore(database, seal).saveAccess({ board: 'b', cluster: 'home', identity: 'board', token: 'secret' })
-  const channels = channelStore(database, seal)
+  const channels = sshAccessStore(database, seal)
   await channels.keepKey({ publicKey: 'public', privateKey: 'secret' })
   const server = { host: 'ash', port: 22, user: 'root', hostKey: 'key', seenHostKey: 'key', problem: null }
   await channels.save({ ...server, cluster: 'home', node: 'ash', provenAt: 1, provenDigest: 'digest', probes: [] })
-  await notificationStore(database, seal).save({ id: 't', choices, secrets: { token: 'secret' }, origin: null })
+  await notificationStore(database, seal).save({
+    id: 't',
+    choices: defaultTargetSettings,
+    secrets: { token: 'secret' },
+    origin: null,
+  })
   await pveMessageStore(database, seal).saveKey('home', 'secret')
   await pushKeyStore(database, seal).save({ publicKey: 'public', privateKey: 'secret' })
   await secretStore(database, seal).keep(owner, 'secret', 0)
   await actorTokenStore(database, seal).save({ ...owner, token: 'secret' })
   const ticket = { kind: 'ticket' as const, ticket: 'secret', csrf: 'secret' }
-  await keptSignInStore(database, seal).save({ run: 1, until: 0, holders: [{ ...owner, ticket, ticketAt: 0 }] })
+  await runSignInStore(database, seal).save({ run: 1, until: 0, holders: [{ ...owner, ticket, ticketAt: 0 }] })
   await (await createNightlyBackups({ clock: systemClock, log, database, seal, config })).setPassword('correct horse')
-  const sqlite = connectionOf(database)
+  const sqlite = sqliteConnectionOf(database)
   async function recover() {
     const clock = { ...systemClock, sleep: () => new Promise<void>((done) => setImmediate(done)) }
-    const recovery = await buildKeyRecovery({
+    const recovery = await buildKeyRecoveryServer({
       config,
       clock,
       log,
@@ -80,13 +85,13 @@ test('the list of sealed values has every store that uses the seal', async () =>
   const sealing = readdirSync(source, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !/test|lost-secrets|device-keys/.test(name))
     .filter((name) => readFileSync(join(source, name), 'utf8').includes('seal.seal('))
-  expect(new Set(sealedValues(sqlite).map(({ kind }) => kind)).size).toBe(sealing.length)
-  expect(unreadableValues(sqlite, seal)).toEqual([])
+  expect(new Set(listEncryptedValues(sqlite).map(({ kind }) => kind)).size).toBe(sealing.length)
+  expect(undecryptableValues(sqlite, seal)).toEqual([])
 })
 
 test('without its key Steward names the file and changes nothing, until the key returns', async () => {
   const { config, sqlite, recover, file } = await dataWithSecrets()
-  const [key, before] = [readFileSync(file), sealedValues(sqlite)]
+  const [key, before] = [readFileSync(file), listEncryptedValues(sqlite)]
   rmSync(file)
   const { app, enter, resolved } = await recover()
   expect((await app.inject('/api/session')).json()).toMatchObject({ missingKey: { file, problem: 'missing' } })
@@ -98,7 +103,7 @@ test('without its key Steward names the file and changes nothing, until the key 
   expect(findKeyProblem(config, sqlite)?.problem).toBe('malformed')
   writeFileSync(file, key)
   await resolved()
-  expect(sealedValues(sqlite)).toEqual(before)
+  expect(listEncryptedValues(sqlite)).toEqual(before)
 })
 
 test.each(['missing', 'wrong'])(
@@ -106,7 +111,7 @@ test.each(['missing', 'wrong'])(
   async (problem) => {
     const { config, database, sqlite, recover, file } = await dataWithSecrets()
     if (problem === 'missing') rmSync(file)
-    else writeFileSync(file, keyText(newKey()))
+    else writeFileSync(file, formatKeyFile(generateEncryptionKey()))
     expect(findKeyProblem(config, sqlite)).toEqual({ file, problem })
     const { code, enter, resolved } = await recover()
     expect((await enter(code)).statusCode).toBe(200)
@@ -114,9 +119,14 @@ test.each(['missing', 'wrong'])(
     const names = () => lostSecrets(sqlite).map(({ kind, name }) => `${kind} ${name}`)
     expect(names()).toEqual(['token Home', 'board Hall', 'ssh Home', 'target Phone', 'pve Home', 'backup '])
     expect(existsSync(join(config.dataDir, 'steward.db.old-key'))).toBe(true)
-    const seal = openSeal(config.dataDir, null)
+    const seal = loadSecretCipher(config.dataDir, null)
     expect(await connectionStore(database, seal).list()).toMatchObject([{ name: 'Home', reading: 'sign-in' }])
-    await notificationStore(database, seal).save({ id: 't', choices, secrets: { token: 'again' }, origin: null })
+    await notificationStore(database, seal).save({
+      id: 't',
+      choices: defaultTargetSettings,
+      secrets: { token: 'again' },
+      origin: null,
+    })
     expect(names()).not.toContain('target Phone')
     await database.deleteFrom('connections').execute()
     await (await startSteward({}, config.dataDir)).end(true)
@@ -124,10 +134,10 @@ test.each(['missing', 'wrong'])(
 )
 
 test('a separate key file with another key is used as it is', async () => {
-  const file = join(testFolder(), 'key')
-  writeFileSync(file, keyText(newKey()))
+  const file = join(createTestDirectory(), 'key')
+  writeFileSync(file, formatKeyFile(generateEncryptionKey()))
   const { config, sqlite, recover } = await dataWithSecrets({ STEWARD_KEY_FILE: file })
-  const mounted = keyText(newKey())
+  const mounted = formatKeyFile(generateEncryptionKey())
   writeFileSync(file, mounted)
   const { code, enter } = await recover()
   await enter(code)
@@ -137,7 +147,7 @@ test('a separate key file with another key is used as it is', async () => {
 
 test('a separate key file on a disk that is not mounted is named when a new key cannot be written', async () => {
   const { config, sqlite } = await dataWithSecrets()
-  const file = join(testFolder(), 'unmounted/key')
+  const file = join(createTestDirectory(), 'unmounted/key')
   await expect(startWithNewKey({ ...config, keyFile: file }, sqlite)).rejects.toMatchObject({
     reason: { key: 'key-unwritable', params: { file } },
   })

@@ -3,21 +3,21 @@ import { contract } from '@steward/contracts/schemas'
 import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance } from 'fastify'
 import { AppError, TooManyAttempts } from '../../http/app-error.ts'
-import { installErrors } from '../../http/plugins/errors.ts'
-import { installGuard } from '../../http/plugins/guard.ts'
-import { installHeaders } from '../../http/plugins/headers.ts'
-import { createRefusalNotes } from '../../http/plugins/refusals.ts'
+import { installErrorHandler } from '../../http/plugins/errors.ts'
+import { installOriginGuard } from '../../http/plugins/guard.ts'
+import { installSecurityHeaders } from '../../http/plugins/headers.ts'
+import { createRefusalRecorder } from '../../http/plugins/refusals.ts'
 import { installStaticWeb } from '../../http/plugins/static-web.ts'
-import { seconds } from '../../runtime/clock.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
 import { createServer } from '../../server.ts'
 import type { AppDeps } from '../../services.ts'
-import { newCode, sameCode } from '../../users/sessions/codes.ts'
+import { generateAccessCode, accessCodesMatch } from '../../users/sessions/codes.ts'
 import { version } from '../../version.ts'
 import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
-import { connectionOf } from '../store/database.ts'
+import { sqliteConnectionOf } from '../store/database.ts'
 import { describeKeyProblem } from '../store/seal.ts'
 import { auditLog } from '../store/tables/audit.ts'
-import { settingsNotes } from '../store/tables/settings-notes.ts'
+import { createSettingsAuditor } from '../store/tables/settings-notes.ts'
 
 export type KeyRecovery = {
   app: FastifyInstance
@@ -33,11 +33,11 @@ const checkEveryMs = 2000
  * A minimal server that runs while the stored secrets cannot be decrypted. It has no service that reads or writes a
  * secret, so everything works again when the key returns.
  */
-export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<KeyRecovery> {
+export async function buildKeyRecoveryServer(deps: Omit<AppDeps, 'seal'>): Promise<KeyRecovery> {
   const { config, clock, log, database, certificate, web } = deps
-  const sqlite = connectionOf(database)
+  const sqlite = sqliteConnectionOf(database)
   const audit = auditLog(database)
-  const code = newCode()
+  const code = generateAccessCode()
   let replacing: Promise<void> | null = null
   const problem = (): MissingKey | null => findKeyProblem(config, sqlite)
   let missingKey = problem()
@@ -45,21 +45,21 @@ export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<Key
     `${missingKey ? describeKeyProblem(missingKey.file, missingKey.problem) : ''} Restore the key file, or open Steward in a browser to create a new one.`
 
   const app = createServer(deps)
-  installErrors(app, createRefusalNotes({ clock, log, audit }), config.dataDir)
+  installErrorHandler(app, createRefusalRecorder({ clock, log, audit }), config.dataDir)
   await app.register(rateLimit, { global: false, errorResponseBuilder: () => new TooManyAttempts() })
-  await installHeaders(app, false)
-  installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
+  await installSecurityHeaders(app, false)
+  installOriginGuard(app, config, (host) => certificate?.isFor(host) ?? false)
   app.get('/healthz', () => ({ ok: true }))
   app.get('/readyz', (_request, reply) => reply.code(503).send({ ready: false, reason: reason() }))
   app.get(routes.readSession.path, (): SessionState => {
     const signedOut = { setup: 'done' as const, session: null, demo: null, otherSessions: 0, replaced: false }
-    return { ...signedOut, now: seconds(clock), version, clusters: [], ...(missingKey && { missingKey }) }
+    return { ...signedOut, now: unixSeconds(clock), version, clusters: [], ...(missingKey && { missingKey }) }
   })
   app.post<{ Body: { code: string } }>(
     routes.replaceKey.path,
     { schema: { body: contract.replaceKey.body }, config: { rateLimit: { max: 12, timeWindow: '1 minute' } } },
     async ({ body, ip }) => {
-      if (!sameCode(body.code, code))
+      if (!accessCodesMatch(body.code, code))
         throw new AppError('terminal-code-wrong', 'This is not the code in Steward’s log.')
       replacing ??= replaceKey(ip).finally(() => (replacing = null))
       await replacing
@@ -76,7 +76,7 @@ export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<Key
     const lost = problem()
     if (!lost) return
     await startWithNewKey(config, sqlite)
-    await settingsNotes({ clock, audit })('key-replaced', { user: 'terminal', address }, lost.file)
+    await createSettingsAuditor({ clock, audit })('key-replaced', { user: 'terminal', address }, lost.file)
   }
 
   async function resolved() {

@@ -6,8 +6,8 @@ import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { restoreBackup } from '../store/backup/restore.ts'
 import { openDatabase } from '../store/database.ts'
-import { openSeal } from '../store/seal.ts'
-import { createData, testFolder, tokenAfterStart } from '../store/testing/data.ts'
+import { loadSecretCipher } from '../store/seal.ts'
+import { createTestData, createTestDirectory, tokenAfterStart } from '../store/testing/data.ts'
 import { isBackupDue } from './backup-schedule.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
@@ -17,16 +17,22 @@ const password = 'correct horse'
 const localTime = (day: number, hour: number) => new Date(2027, 0, day, hour).getTime()
 
 async function setUp() {
-  const share = join(testFolder(), 'share')
+  const share = join(createTestDirectory(), 'share')
   mkdirSync(share)
-  const config = readConfig({ STEWARD_DATA_DIR: testFolder(), STEWARD_BACKUP_DIR: join(share, 'steward') })
-  await createData(config, 'token')
+  const config = readConfig({ STEWARD_DATA_DIR: createTestDirectory(), STEWARD_BACKUP_DIR: join(share, 'steward') })
+  await createTestData(config, 'token')
   const database = await openDatabase(config.dataDir)
   onTestFinished(() => database.destroy())
   let elapsedMs = 0
   const clock = { ...systemClock, now: () => localTime(10, 12) + elapsedMs, monotonic: () => elapsedMs }
   const start = () =>
-    createNightlyBackups({ clock, config, database, log: createLog('silent'), seal: openSeal(config.dataDir, null) })
+    createNightlyBackups({
+      clock,
+      config,
+      database,
+      log: createLog('silent'),
+      seal: loadSecretCipher(config.dataDir, null),
+    })
   const pass = (hours: number) => void (elapsedMs += hours * hourMs)
   const files = () => readdirSync(config.backupDir).filter((name) => !name.startsWith('.'))
   return { share, folder: config.backupDir, start, pass, files }
@@ -47,7 +53,7 @@ test('keeps the last seven copies, and deletes no file that it did not write', a
   const kept = [12, 13, 14, 15, 16, 17, 18].map((day) => `steward-2027-01-${day}-1200.backup`)
   expect(files()).toEqual([...others, ...kept])
   expect((await nightly.read()).copies.map(({ name }) => name)).toEqual(kept.toReversed())
-  const elsewhere = { dataDir: testFolder(), keyFile: null }
+  const elsewhere = { dataDir: createTestDirectory(), keyFile: null }
   await restoreBackup(elsewhere, { file: join(directory, kept[6] ?? ''), passwords: async () => [password] })
   expect(await tokenAfterStart(elsewhere)).toBe('token')
 })

@@ -3,16 +3,16 @@ import { stat } from 'node:fs/promises'
 import type { BackupCopy, NightlyBackup } from '@steward/contracts'
 import PQueue from 'p-queue'
 import type { Config } from '../../config.ts'
-import { messageOf } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { errorMessageOf } from '../../http/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { connectionOf, type Database } from '../store/database.ts'
+import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { writeOrDefer } from '../store/deferred-writes.ts'
 import { fileProblemOf } from '../store/file-errors.ts'
-import type { Seal } from '../store/seal.ts'
-import { jsonSetting, saveText } from '../store/tables/settings.ts'
-import { addCopy, listCopies } from './backup-folder.ts'
-import { isBackupDue, nextDueMs } from './backup-schedule.ts'
+import type { SecretCipher } from '../store/seal.ts'
+import { jsonSetting, saveSettingText } from '../store/tables/settings.ts'
+import { addNightlyBackup, listNightlyBackups } from './backup-folder.ts'
+import { isBackupDue, nextBackupDueMs } from './backup-schedule.ts'
 
 export type NightlyBackups = {
   read(): Promise<NightlyBackup>
@@ -29,7 +29,7 @@ type Deps = {
   clock: Clock
   log: Log
   database: Database
-  seal: Seal
+  seal: SecretCipher
   config: Pick<Config, 'dataDir' | 'keyFile' | 'backupDir'>
 }
 type State = { id: string; failure: NightlyBackup['failure'] }
@@ -62,7 +62,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
 
   const inTurn = (work: () => Promise<void>) =>
     turns.add(() => {
-      busySince = { at: seconds(clock), monotonicMs: clock.monotonic() }
+      busySince = { at: unixSeconds(clock), monotonicMs: clock.monotonic() }
       return work().finally(() => (busySince = null))
     })
 
@@ -94,12 +94,12 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     if (password === null) return
     const started = { atMs: clock.now(), monotonicMs: clock.monotonic() }
     try {
-      await addCopy(config, directory, seconds(clock), { password, live: connectionOf(database) })
+      await addNightlyBackup(config, directory, unixSeconds(clock), { password, live: sqliteConnectionOf(database) })
     } catch (error) {
       failedMs = started.monotonicMs
-      log.error({ cause: messageOf(error) }, 'the nightly backup failed')
+      log.error({ cause: errorMessageOf(error) }, 'the nightly backup failed')
       const problem = fileProblemOf(error, directory.path) ?? 'other'
-      return setFailure({ at: seconds(clock), problem, message: messageOf(error) })
+      return setFailure({ at: unixSeconds(clock), problem, message: errorMessageOf(error) })
     }
     last = started
     failedMs = null
@@ -108,7 +108,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
 
   /** A directory that cannot be read has no copies to show; the next backup reports the cause. */
   const copies = async (): Promise<BackupCopy[]> =>
-    (await listCopies(directory).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
+    (await listNightlyBackups(directory).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
 
   async function isDue(): Promise<boolean> {
     if (state.failure) return failedMs === null || clock.monotonic() - failedMs >= retryMs
@@ -129,7 +129,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   return {
     read: async () => ({
       isOn: password !== null,
-      dueAt: nextDueMs(clock.now()) / 1000,
+      dueAt: nextBackupDueMs(clock.now()) / 1000,
       folder: directory.path,
       ...(await readDirectory()),
       failure: currentFailure(),
@@ -138,7 +138,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     setPassword: (next) =>
       inTurn(async () => {
         await stored.save(state)
-        await saveText(database, passwordKey, next === null ? null : seal.seal(next, passwordKey))
+        await saveSettingText(database, passwordKey, next === null ? null : seal.seal(next, passwordKey))
         password = next
         await (next === null ? setFailure(null) : run())
       }),

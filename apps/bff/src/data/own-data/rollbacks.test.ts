@@ -3,29 +3,29 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
-import { createDevices } from '../../users/boards/devices.ts'
+import { createBoardDeviceService } from '../../users/boards/devices.ts'
 import { restoreBackup } from '../store/backup/restore.ts'
 import { writeBackup } from '../store/backup/write-backup.ts'
 import { openDatabase } from '../store/database.ts'
-import { openSeal } from '../store/seal.ts'
+import { loadSecretCipher } from '../store/seal.ts'
 import { auditLog } from '../store/tables/audit.ts'
 import { boardStore } from '../store/tables/boards.ts'
 import { runStore } from '../store/tables/runs.ts'
-import { settingsNotes } from '../store/tables/settings-notes.ts'
-import { testFolder } from '../store/testing/data.ts'
-import { createRollbacks, type ClusterTasks, type Rollbacks, withoutPaired } from './rollbacks.ts'
+import { createSettingsAuditor } from '../store/tables/settings-notes.ts'
+import { createTestDirectory } from '../store/testing/data.ts'
+import { createRollbackDetector, type ClusterTasks, type RollbackDetector, withoutPairedDevices } from './rollbacks.ts'
 
 async function start(dataDir: string, at: number) {
   const database = await openDatabase(dataDir)
   onTestFinished(() => database.destroy())
   const time = { at }
   const clock = { ...systemClock, now: () => time.at * 1000 }
-  const seal = openSeal(dataDir, null)
+  const seal = loadSecretCipher(dataDir, null)
   const store = boardStore(database, seal)
-  const devices = createDevices({ clock, seal, store, onRollback: (names) => rollbacks.noteNewerKey(names) })
-  const note = settingsNotes({ clock, audit: auditLog(database) })
+  const devices = createBoardDeviceService({ clock, seal, store, onRollback: (names) => rollbacks.noteNewerKey(names) })
+  const note = createSettingsAuditor({ clock, audit: auditLog(database) })
   const log = createLog('silent')
-  const rollbacks: Rollbacks = await createRollbacks({
+  const rollbacks: RollbackDetector = await createRollbackDetector({
     clock,
     log,
     database,
@@ -40,7 +40,7 @@ async function start(dataDir: string, at: number) {
   }
   const visit = async (key: string) => (await devices.open(key, '192.0.2.1')).key
   function snapshot() {
-    const copy = testFolder()
+    const copy = createTestDirectory()
     cpSync(dataDir, copy, { recursive: true })
     return copy
   }
@@ -59,7 +59,7 @@ const tasksOf = (...tasks: [subject: string, startedAt: number, state?: 'failed'
 })
 
 test('after a snapshot rollback a tablet is asked to pair again, without a warning about its key', async () => {
-  const before = await start(testFolder(), 1000)
+  const before = await start(createTestDirectory(), 1000)
   const key = await before.pair('Kitchen')
   const snapshot = before.snapshot()
   const newer = await before.visit(key)
@@ -73,7 +73,7 @@ test('after a snapshot rollback a tablet is asked to pair again, without a warni
 })
 
 test('a copied key is reported, also when it borrows the generation of another device', async () => {
-  const { devices, rollbacks, pair, visit } = await start(testFolder(), 1000)
+  const { devices, rollbacks, pair, visit } = await start(createTestDirectory(), 1000)
   const copied = await pair('Kitchen')
   await visit(await visit(copied))
   let other = await pair('Hall')
@@ -84,7 +84,7 @@ test('a copied key is reported, also when it borrows the generation of another d
 })
 
 test('only a new and successful rollback of its own guest counts, and only once', async () => {
-  const before = await start(testFolder(), 1000)
+  const before = await start(createTestDirectory(), 1000)
   await before.pair('Kitchen')
   await before.rollbacks.checkTasks(tasksOf(['120', 500]))
   const { devices, rollbacks, pair } = await start(before.snapshot(), 2000)
@@ -100,7 +100,7 @@ test('only a new and successful rollback of its own guest counts, and only once'
 })
 
 test('a tablet that was paired again stays paired when the task is found later', async () => {
-  const before = await start(testFolder(), 1000)
+  const before = await start(createTestDirectory(), 1000)
   const first = await before.pair('Kitchen')
   await before.rollbacks.checkTasks(tasksOf())
   const { devices, rollbacks, pair } = await start(before.snapshot(), 2000)
@@ -112,11 +112,11 @@ test('a tablet that was paired again stays paired when the task is found later',
 })
 
 test('a restored backup says so for a week, and its tablets are no longer paired', async () => {
-  const source = { dataDir: testFolder(), keyFile: null }
+  const source = { dataDir: createTestDirectory(), keyFile: null }
   const key = await (await start(source.dataDir, 1000)).pair('Kitchen')
-  const file = join(testFolder(), 'backup')
+  const file = join(createTestDirectory(), 'backup')
   await writeBackup(source, { file, password: 'correct horse' })
-  const place = { dataDir: testFolder(), keyFile: null }
+  const place = { dataDir: createTestDirectory(), keyFile: null }
   const { rollback } = await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
   const { time, devices, rollbacks } = await start(place.dataDir, rollback.at)
   expect(rollbacks.current()).toMatchObject({ cause: 'restore', to: 1000, devices: ['Kitchen'] })
@@ -127,14 +127,14 @@ test('a restored backup says so for a week, and its tablets are no longer paired
 
 test('a tablet that was paired again is no longer listed, but another one of the same name is', () => {
   const rollback = { cause: 'restore' as const, at: 2000, to: 1000, devices: ['Kitchen', 'Hall', 'Hall'] }
-  expect(withoutPaired(rollback, ['Kitchen', 'Hall', 'Garage']).devices).toEqual(['Hall'])
+  expect(withoutPairedDevices(rollback, ['Kitchen', 'Hall', 'Garage']).devices).toEqual(['Hall'])
 })
 
 test('the ids of lost runs are not used again after a rollback or a restore', async () => {
-  const source = { dataDir: testFolder(), keyFile: null }
+  const source = { dataDir: createTestDirectory(), keyFile: null }
   const before = await start(source.dataDir, 1000)
   await before.rollbacks.checkTasks(tasksOf())
-  const file = join(testFolder(), 'backup')
+  const file = join(createTestDirectory(), 'backup')
   await writeBackup(source, { file, password: 'correct horse' })
   await before.nextRunId()
   const snapshot = before.snapshot()
@@ -144,7 +144,7 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
   await rolledBack.rollbacks.checkTasks(tasksOf(['120', 1900]))
   expect(await rolledBack.nextRunId()).toBeGreaterThan(lostId)
 
-  const place = { dataDir: testFolder(), keyFile: null }
+  const place = { dataDir: createTestDirectory(), keyFile: null }
   await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
   expect(await (await start(place.dataDir, 2000)).nextRunId()).toBeGreaterThan(lostId)
 })

@@ -1,10 +1,10 @@
 import type { DataRollback, TaskRow } from '@steward/contracts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { lastStoredAt, rollbackKey, seenTasksKey, skipRunIds } from '../store/backup/rollback-record.ts'
-import { connectionOf, type Database } from '../store/database.ts'
+import { lastStoredAt, rollbackSettingKey, seenTasksSettingKey, skipRunIds } from '../store/backup/rollback-record.ts'
+import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { jsonSetting } from '../store/tables/settings.ts'
-import type { SettingsNotes } from '../store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../store/tables/settings-notes.ts'
 
 /** The recent tasks of one cluster. */
 export type ClusterTasks = {
@@ -18,7 +18,7 @@ export type ClusterTasks = {
  * Detects that Steward's data was rolled back to an earlier time. A snapshot reverts every file, so the evidence must
  * come from outside.
  */
-export type Rollbacks = {
+export type RollbackDetector = {
   /** The most recent rollback, until it is dismissed or a week old. */
   current(): DataRollback | null
   dismiss(): Promise<void>
@@ -32,7 +32,7 @@ type Deps = {
   clock: Clock
   log: Log
   database: Database
-  note: SettingsNotes
+  note: SettingsAuditor
   /** Unpairs all board devices and returns their names. */
   unpairDevices: () => Promise<string[]>
 }
@@ -44,23 +44,29 @@ const taskTypes = new Set(['qmrollback', 'vzrollback', 'qmrestore', 'vzrestore']
  * Removes the currently paired devices from a rollback notice. A rollback unpairs all devices, so these have been
  * paired again.
  */
-export function withoutPaired(rollback: DataRollback, paired: readonly string[]): DataRollback {
+export function withoutPairedDevices(rollback: DataRollback, paired: readonly string[]): DataRollback {
   const devices = [...rollback.devices]
   for (const name of paired) if (devices.includes(name)) devices.splice(devices.indexOf(name), 1)
   return { ...rollback, devices }
 }
 
-export async function createRollbacks({ clock, log, database, note, unpairDevices }: Deps): Promise<Rollbacks> {
-  const stored = jsonSetting<DataRollback>(database, rollbackKey)
+export async function createRollbackDetector({
+  clock,
+  log,
+  database,
+  note,
+  unpairDevices,
+}: Deps): Promise<RollbackDetector> {
+  const stored = jsonSetting<DataRollback>(database, rollbackSettingKey)
   let last = await stored.read()
-  const startedAt = seconds(clock)
-  const storedAtStart = lastStoredAt(connectionOf(database))
+  const startedAt = unixSeconds(clock)
+  const storedAtStart = lastStoredAt(sqliteConnectionOf(database))
   /** A rollback that a device has revealed to this process, and no task has explained yet. */
   let unexplained: DataRollback | null = null
 
   async function record(rollback: DataRollback) {
     last = rollback
-    skipRunIds(connectionOf(database))
+    skipRunIds(sqliteConnectionOf(database))
     await stored.save(rollback)
     log.warn({ cause: rollback.cause, to: rollback.to }, 'the data was rolled back to an earlier time')
     await note('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))
@@ -71,7 +77,7 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
     const to = storedAtStart !== null && storedAtStart <= taskAt && taskAt <= startedAt ? storedAtStart : null
     const known = unexplained
     unexplained = null
-    if (!known) return record({ cause: 'guest', at: seconds(clock), to, devices: await unpairDevices() })
+    if (!known) return record({ cause: 'guest', at: unixSeconds(clock), to, devices: await unpairDevices() })
     // The devices may have been paired again already.
     if (last !== known) return
     last = { ...known, cause: 'guest', to }
@@ -79,18 +85,18 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
   }
 
   return {
-    current: () => (last && Math.abs(seconds(clock) - last.at) < shownSec ? last : null),
+    current: () => (last && Math.abs(unixSeconds(clock) - last.at) < shownSec ? last : null),
     async dismiss() {
       await stored.save(null)
       last = null
     },
     noteNewerKey(devices) {
-      unexplained = { cause: 'device', at: seconds(clock), to: null, devices }
+      unexplained = { cause: 'device', at: unixSeconds(clock), to: null, devices }
       return record(unexplained)
     },
     async checkTasks(cluster) {
       // PVE's timestamps are only compared with each other, so Steward's clock does not matter.
-      const seen = jsonSetting<number>(database, seenTasksKey(cluster.id))
+      const seen = jsonSetting<number>(database, seenTasksSettingKey(cluster.id))
       const seenAt = await seen.read()
       const tasks = cluster.tasks.filter(({ type }) => taskTypes.has(type))
       if (seenAt === null) return seen.save(Math.max(0, ...tasks.map((task) => task.startedAt)))

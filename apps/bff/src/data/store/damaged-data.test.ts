@@ -4,17 +4,17 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { restoreBackup } from './backup/restore.ts'
-import { removeLeftovers, withWorkFolder } from './backup/work-folder.ts'
+import { removeBackupLeftovers, withWorkDirectory } from './backup/work-folder.ts'
 import { writeBackup } from './backup/write-backup.ts'
-import { lockData } from './data-lock.ts'
+import { lockDataDirectory } from './data-lock.ts'
 import { openDatabase } from './database.ts'
 import { databasePath, keyPath, type DataLocation } from './files.ts'
-import { keyText, newKey } from './seal.ts'
-import { createData, firstPageOf, testFolder, tokenAfterStart } from './testing/data.ts'
+import { formatKeyFile, generateEncryptionKey } from './seal.ts'
+import { createTestData, firstTablePageRange, createTestDirectory, tokenAfterStart } from './testing/data.ts'
 
 const password = 'correct horse'
 const passwords = async () => ['another spelling', password]
-const newData = (token = 'token') => createData({ dataDir: testFolder(), keyFile: null }, token)
+const newData = (token = 'token') => createTestData({ dataDir: createTestDirectory(), keyFile: null }, token)
 
 /** Writes a backup as earlier releases did, which checked nothing. */
 function earlierBackupOf(place: DataLocation): string {
@@ -23,7 +23,7 @@ function earlierBackupOf(place: DataLocation): string {
   const content = cipher.update(
     gzipSync(Buffer.concat([readFileSync(keyPath(place)), readFileSync(databasePath(place))])),
   )
-  const file = join(testFolder(), 'earlier.backup')
+  const file = join(createTestDirectory(), 'earlier.backup')
   writeFileSync(
     file,
     Buffer.concat([Buffer.from('STEWARD1'), salt, nonce, content, cipher.final(), cipher.getAuthTag()]),
@@ -36,7 +36,7 @@ const damages: Record<string, (bytes: Buffer, place: DataLocation) => Buffer> = 
   'is empty': () => Buffer.alloc(0),
   'has lost its first page': (bytes) => bytes.fill(0, 0, 4096),
   'has lost a page of the audit log': (bytes, place) => {
-    const { start, end } = firstPageOf(place, 'audit')
+    const { start, end } = firstTablePageRange(place, 'audit')
     return bytes.fill(0, start, end)
   },
 }
@@ -49,7 +49,7 @@ test.each(Object.entries(damages))(
     const damaged = damage(readFileSync(databasePath(place)), place)
     writeFileSync(databasePath(place), damaged)
     await expect(openDatabase(place.dataDir)).rejects.toThrow(/steward\.db is damaged.*steward restore FILE/)
-    const file = join(testFolder(), 'new.backup')
+    const file = join(createTestDirectory(), 'new.backup')
     await expect(writeBackup(place, { file, password })).rejects.toThrow(/is damaged.*no backup was written/)
     expect(existsSync(file)).toBe(false)
     const bad = earlierBackupOf(place)
@@ -76,12 +76,12 @@ test('a damaged backup is told apart from a wrong password, and changes nothing'
 })
 
 test('a backup names a lost or foreign key, and a restore brings the key back', async () => {
-  const keyFile = join(testFolder(), 'key')
-  writeFileSync(keyFile, keyText(newKey()))
-  const place = await createData({ dataDir: testFolder(), keyFile }, 'token')
+  const keyFile = join(createTestDirectory(), 'key')
+  writeFileSync(keyFile, formatKeyFile(generateEncryptionKey()))
+  const place = await createTestData({ dataDir: createTestDirectory(), keyFile }, 'token')
   const file = earlierBackupOf(place)
-  const backUp = () => writeBackup(place, { file: join(testFolder(), 'backup'), password })
-  writeFileSync(keyFile, keyText(newKey()))
+  const backUp = () => writeBackup(place, { file: join(createTestDirectory(), 'backup'), password })
+  writeFileSync(keyFile, formatKeyFile(generateEncryptionKey()))
   await expect(backUp()).rejects.toThrow(`${keyFile} is not the key`)
   rmSync(keyFile)
   await expect(backUp()).rejects.toThrow(`${keyFile} is missing`)
@@ -93,7 +93,7 @@ test('the log of a killed server is kept with its database, and not applied to t
   const running = await newData('old')
   const database = await openDatabase(running.dataDir)
   await database.deleteFrom('connections').execute()
-  const place = { dataDir: testFolder(), keyFile: null }
+  const place = { dataDir: createTestDirectory(), keyFile: null }
   cpSync(running.dataDir, place.dataDir, { recursive: true })
   await database.destroy()
   await restoreBackup(place, { file: earlierBackupOf(await newData('new')), passwords })
@@ -105,7 +105,7 @@ test('the log of a killed server is kept with its database, and not applied to t
 
 test('a restore is refused while a server holds the lock', async () => {
   const place = await newData()
-  const unlock = lockData(place.dataDir)
+  const unlock = lockDataDirectory(place.dataDir)
   await expect(restoreBackup(place, { file: earlierBackupOf(place), passwords })).rejects.toThrow('Stop it first')
   unlock()
 })
@@ -115,8 +115,8 @@ test('leftovers of earlier releases are removed, but not the work directory of a
   mkdirSync(join(dataDir, 'steward-restore-aB3dE6'))
   for (const name of [`steward-backup-${'a'.repeat(24)}.db`, 'steward-backup-mine'])
     writeFileSync(join(dataDir, name), '')
-  await withWorkFolder(dataDir, async (directory) => {
-    await removeLeftovers(dataDir)
+  await withWorkDirectory(dataDir, async (directory) => {
+    await removeBackupLeftovers(dataDir)
     expect(existsSync(directory)).toBe(true)
   })
   expect(readdirSync(dataDir)).toEqual(['steward-backup-mine', 'steward.db', 'steward.key'])

@@ -3,11 +3,18 @@ import { dirname } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
 import { AppError } from '../../http/app-error.ts'
-import { DataError, inFolder } from './file-errors.ts'
-import { databasePath, keyPath, replaceContent, setAside, unusedName, type DataLocation } from './files.ts'
-import { discardUnreadable } from './lost-secrets.ts'
-import { keyText, newKey, readKey, sealWith } from './seal.ts'
-import { opensSecrets, sealedValues, unreadableValues } from './sealed-values.ts'
+import { DataError, withFileErrorsExplained } from './file-errors.ts'
+import {
+  databasePath,
+  keyPath,
+  writeFileAtomically,
+  moveFileAside,
+  unusedFileName,
+  type DataLocation,
+} from './files.ts'
+import { discardUnreadableSecrets } from './lost-secrets.ts'
+import { formatKeyFile, generateEncryptionKey, readKeyFile, createSecretCipher } from './seal.ts'
+import { canDecryptSecrets, listEncryptedValues, undecryptableValues } from './sealed-values.ts'
 
 /**
  * Checks the encryption key without changing anything. Returns null if it decrypts the stored secrets, or on a first
@@ -15,9 +22,10 @@ import { opensSecrets, sealedValues, unreadableValues } from './sealed-values.ts
  */
 export function findKeyProblem(place: DataLocation, sqlite: SQLite.Database): MissingKey | null {
   const file = keyPath(place)
-  const key = readKey(file)
-  if (typeof key !== 'string') return opensSecrets(sqlite, sealWith(key)) ? null : { file, problem: 'wrong' }
-  const isNeeded = !opensSecrets(sqlite, null)
+  const key = readKeyFile(file)
+  if (typeof key !== 'string')
+    return canDecryptSecrets(sqlite, createSecretCipher(key)) ? null : { file, problem: 'wrong' }
+  const isNeeded = !canDecryptSecrets(sqlite, null)
   // Steward creates its own key when nothing depends on an earlier one.
   if (place.keyFile === null && key === 'missing' && !isNeeded) return null
   const isSetUp = sqlite.prepare('select 1 from connections').get() !== undefined
@@ -30,24 +38,25 @@ export function findKeyProblem(place: DataLocation, sqlite: SQLite.Database): Mi
  */
 export async function startWithNewKey(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
   const file = keyPath(place)
-  const present = readKey(file)
-  const opensSome = (key: Buffer) => unreadableValues(sqlite, sealWith(key)).length < sealedValues(sqlite).length
+  const present = readKeyFile(file)
+  const opensSome = (key: Buffer) =>
+    undecryptableValues(sqlite, createSecretCipher(key)).length < listEncryptedValues(sqlite).length
   // A separate key file is often a read-only secret. Its key then serves as the new one.
   const isKept = typeof present !== 'string' && (place.keyFile !== null || opensSome(present))
-  const key = isKept ? present : newKey()
+  const key = isKept ? present : generateEncryptionKey()
   if (!isKept)
-    await inFolder(dirname(file), async () => {
-      await setAside(file, '.replaced')
-      await replaceContent(file, keyText(key))
+    await withFileErrorsExplained(dirname(file), async () => {
+      await moveFileAside(file, '.replaced')
+      await writeFileAtomically(file, formatKeyFile(key))
     }).catch((error: unknown) => {
       if (place.keyFile === null || !(error instanceof DataError) || error.problem === 'disk-full') throw error
       // The generic message would blame the data directory, but a separate key file is somewhere else.
       throw new AppError('data-unwritable', error.message, { reason: { key: 'key-unwritable', params: { file } } })
     })
-  await inFolder(place.dataDir, async () => {
-    const copy = unusedName(`${databasePath(place)}.old-key`)
+  await withFileErrorsExplained(place.dataDir, async () => {
+    const copy = unusedFileName(`${databasePath(place)}.old-key`)
     await sqlite.backup(copy)
     await chmod(copy, 0o600)
-    discardUnreadable(sqlite, sealWith(key))
+    discardUnreadableSecrets(sqlite, createSecretCipher(key))
   })
 }

@@ -4,13 +4,13 @@ import SQLite from 'better-sqlite3'
 import { Kysely, SqliteDialect } from 'kysely'
 import { Migrator, type Migration } from 'kysely/migration'
 import { ConfigError } from '../../config.ts'
-import { copyForBuild, keepBuild, lastBuild } from './backup/build-copies.ts'
-import { damagedDatabase, diskFull, errorCode, explainFileError, fileProblemOf } from './file-errors.ts'
-import { findDamage, hasTable } from './integrity.ts'
-import { cleanDrafts } from './migrations/clean-drafts.ts'
-import { cleanVersions } from './migrations/clean-versions.ts'
+import { copyDatabaseBeforeUpdate, saveBuildId, readLastBuildId } from './backup/build-copies.ts'
+import { damagedDatabaseError, diskFullError, errorCode, explainFileError, fileProblemOf } from './file-errors.ts'
+import { findDatabaseCorruption, hasTable } from './integrity.ts'
+import { removeSecretsFromDrafts } from './migrations/clean-drafts.ts'
+import { removeSecretsFromVersions } from './migrations/clean-versions.ts'
 import { migrations } from './migrations/migrations.ts'
-import { keepPrivate, makePrivate } from './private-files.ts'
+import { restrictDataPermissions, createPrivateFile } from './private-files.ts'
 import type { Tables } from './schema.ts'
 
 export type Database = Kysely<Tables>
@@ -18,7 +18,7 @@ export type Database = Kysely<Tables>
 const connections = new WeakMap<Database, SQLite.Database>()
 
 /** The connection behind a database, for code that also works on copies and on the data of other releases. */
-export function connectionOf(database: Database): SQLite.Database {
+export function sqliteConnectionOf(database: Database): SQLite.Database {
   const sqlite = connections.get(database)
   if (!sqlite) throw new Error('the database was not opened by openDatabase')
   return sqlite
@@ -34,9 +34,9 @@ export async function openDatabase(
   steps: Record<string, Migration> = migrations,
   build: string | null = null,
 ): Promise<Database> {
-  prepareFolder(dataDir)
+  prepareDataDirectory(dataDir)
   const file = join(dataDir, 'steward.db')
-  keepPrivate(dataDir)
+  restrictDataPermissions(dataDir)
   const sqlite = openFile(file, dataDir)
   const leaveLog = emptyLog(sqlite)
   const close = () => {
@@ -50,7 +50,7 @@ export async function openDatabase(
   try {
     await migrate({ database, sqlite, file, steps, build })
     // Restrict file permissions, including those of the backup just made.
-    keepPrivate(dataDir)
+    restrictDataPermissions(dataDir)
   } catch (error) {
     await database.destroy()
     // Kysely closes only a connection that it has used.
@@ -96,12 +96,12 @@ function keepPrepared(sqlite: SQLite.Database) {
   }
 }
 
-export function prepareFolder(dataDir: string) {
+export function prepareDataDirectory(dataDir: string) {
   try {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 })
     accessSync(dataDir, constants.R_OK | constants.W_OK | constants.X_OK)
   } catch (error) {
-    if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFull(dataDir)
+    if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFullError(dataDir)
     if (errorCode(error) === 'EROFS') throw explainFileError(error, dataDir)
     throw new ConfigError(
       `The data directory ${dataDir} cannot be written. Give this user write access, or set STEWARD_DATA_DIR to another directory.`,
@@ -111,9 +111,10 @@ export function prepareFolder(dataDir: string) {
 
 function openFile(file: string, dataDir: string): SQLite.Database {
   const wasUsed = readdirSync(dataDir).some((name) => /^steward(\.key|\.db\.before-.*|-.*\.pem)$/.test(name))
-  if (wasUsed && statSync(file, { throwIfNoEntry: false })?.size === 0) throw damagedDatabase(file, 'the file is empty')
+  if (wasUsed && statSync(file, { throwIfNoEntry: false })?.size === 0)
+    throw damagedDatabaseError(file, 'the file is empty')
   try {
-    makePrivate(file)
+    createPrivateFile(file)
     try {
       return connect(file, 'NORMAL')
     } catch (error) {
@@ -123,7 +124,7 @@ function openFile(file: string, dataDir: string): SQLite.Database {
     }
   } catch (error) {
     const isDamaged = !(error instanceof ConfigError) && fileProblemOf(error, dataDir) === 'damaged'
-    throw isDamaged ? damagedDatabase(file, errorCode(error)) : explainFileError(error, dataDir)
+    throw isDamaged ? damagedDatabaseError(file, errorCode(error)) : explainFileError(error, dataDir)
   }
 }
 
@@ -139,8 +140,8 @@ function connect(file: string, locking: 'NORMAL' | 'EXCLUSIVE'): SQLite.Database
     sqlite.pragma('synchronous = FULL')
     // 2 MiB instead of 16: the system caches the file anyway, and gives that memory back when it is needed.
     sqlite.pragma('cache_size = -2048')
-    const damage = findDamage(sqlite)
-    if (damage !== null) throw damagedDatabase(file, damage)
+    const damage = findDatabaseCorruption(sqlite)
+    if (damage !== null) throw damagedDatabaseError(file, damage)
     return sqlite
   } catch (error) {
     sqlite.close()
@@ -148,7 +149,7 @@ function connect(file: string, locking: 'NORMAL' | 'EXCLUSIVE'): SQLite.Database
   }
 }
 
-export const isExclusive = (sqlite: SQLite.Database): boolean =>
+export const isInExclusiveMode = (sqlite: SQLite.Database): boolean =>
   sqlite.pragma('main.locking_mode', { simple: true }) === 'exclusive'
 
 /**
@@ -156,8 +157,8 @@ export const isExclusive = (sqlite: SQLite.Database): boolean =>
  * again.
  */
 export function endExclusiveMode(database: Database): void {
-  const sqlite = connectionOf(database)
-  if (sqlite.inTransaction || !isExclusive(sqlite)) return
+  const sqlite = sqliteConnectionOf(database)
+  if (sqlite.inTransaction || !isInExclusiveMode(sqlite)) return
   // SQLite changes the locking mode only outside WAL mode.
   for (const pragma of ['journal_mode = DELETE', 'locking_mode = NORMAL', 'journal_mode = WAL']) sqlite.pragma(pragma)
 }
@@ -179,18 +180,19 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
     throw new ConfigError(
       `The database ${file} was written by a newer Steward (it knows ${newer.join(', ')}). Start that version again, or restore the data from before the update: steward restore`,
     )
-  cleanDrafts(sqlite)
+  removeSecretsFromDrafts(sqlite)
   const pending = [...known].filter((name) => !applied.includes(name))
-  if (pending.length > 0) cleanVersions(sqlite)
+  if (pending.length > 0) removeSecretsFromVersions(sqlite)
   if (applied.length > 0 && pending.length > 0) await sqlite.backup(`${file}.before-${pending[0]}`)
-  else if (applied.length > 0 && build !== null && lastBuild(sqlite) !== build) await copyForBuild(sqlite, file, build)
+  else if (applied.length > 0 && build !== null && readLastBuildId(sqlite) !== build)
+    await copyDatabaseBeforeUpdate(sqlite, file, build)
   // Write nothing if there is nothing to migrate, so that Steward also starts on a full disk.
-  if (pending.length === 0 && (build === null || lastBuild(sqlite) === build)) return
+  if (pending.length === 0 && (build === null || readLastBuildId(sqlite) === build)) return
   // Migrate in one transaction: half-migrated data would be copied at the next start, and a downgrade would restore
   // that copy.
   sqlite.exec('begin')
   const { error } = await migrator.migrateToLatest()
-  if (!error && build !== null) keepBuild(sqlite, build)
+  if (!error && build !== null) saveBuildId(sqlite, build)
   // SQLite itself ends the transaction when the disk is full.
   if (sqlite.inTransaction) sqlite.exec(error ? 'rollback' : 'commit')
   if (fileProblemOf(error, dirname(file)) === 'disk-full') throw error

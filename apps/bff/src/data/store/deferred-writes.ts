@@ -28,7 +28,7 @@ export async function writeOrDefer<T>(database: Database, key: string, write: ()
 }
 
 /** Retries the deferred writes. Throws if the disk still refuses one. */
-export async function flushDeferred(database: Database): Promise<void> {
+export async function flushDeferredWrites(database: Database): Promise<void> {
   const pending = pendingOf.get(database) ?? new Map<string, Write>()
   for (const [key, write] of pending) {
     let isRefused = false

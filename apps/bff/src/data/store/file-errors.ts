@@ -41,10 +41,10 @@ export function fileProblemOf(error: unknown, directory: string): FileProblem | 
   return /^SQLITE_(IOERR|BUSY)/.test(code) || (error instanceof Error && 'syscall' in error) ? 'other' : null
 }
 
-export const diskFull = (directory: string): DataError =>
+export const diskFullError = (directory: string): DataError =>
   new DataError('disk-full', `The disk that holds ${directory} is full. Free some space or enlarge it, then try again.`)
 
-export const damagedDatabase = (file: string, detail: string): DataError =>
+export const damagedDatabaseError = (file: string, detail: string): DataError =>
   new DataError(
     'damaged',
     `The database ${file} is damaged and cannot be opened (${detail}). Restore a backup with "steward restore FILE", or move the file away to start afresh.`,
@@ -59,9 +59,9 @@ export function explainFileError(error: unknown, directory: string): unknown {
     case null:
       return error
     case 'disk-full':
-      return diskFull(directory)
+      return diskFullError(directory)
     case 'damaged':
-      return damagedDatabase(`in ${directory}`, code)
+      return damagedDatabaseError(`in ${directory}`, code)
     case 'read-only':
       return new DataError(
         problem,
@@ -77,7 +77,7 @@ export function explainFileError(error: unknown, directory: string): unknown {
 }
 
 /** Runs `work`, and reports its file errors as a `DataError` about `directory`. */
-export async function inFolder<T>(directory: string, work: () => Promise<T>): Promise<T> {
+export async function withFileErrorsExplained<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {

@@ -2,7 +2,7 @@ import type SQLite from 'better-sqlite3'
 import { errorCode } from './file-errors.ts'
 
 /** Reads every page of a database, and describes the first damage; null if there is none. */
-export function findDamage(sqlite: SQLite.Database): string | null {
+export function findDatabaseCorruption(sqlite: SQLite.Database): string | null {
   try {
     const result = String(sqlite.pragma('quick_check(1)', { simple: true }))
     return result === 'ok' ? null : (result.split('\n').find((line) => !line.startsWith('***')) ?? result)

@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
 import { decodeBackup } from './backup/backup-file.ts'
-import { downgrade } from './backup/downgrade.ts'
+import { downgradeData } from './backup/downgrade.ts'
 import { restoreBackup } from './backup/restore.ts'
 import { writeBackup } from './backup/write-backup.ts'
 import { openDatabase } from './database.ts'
 import type { DataLocation } from './files.ts'
 import { migrations } from './migrations/migrations.ts'
-import { keyText, newKey } from './seal.ts'
-import { createData, testFolder, tokenAfterStart } from './testing/data.ts'
+import { formatKeyFile, generateEncryptionKey } from './seal.ts'
+import { createTestData, createTestDirectory, tokenAfterStart } from './testing/data.ts'
 
 /** Called before each operation that changes a file, and in the middle of each streamed write. */
 const hook = vi.hoisted(() => ({ onStep: (): void => {} }))
@@ -55,7 +55,7 @@ const password = 'correct horse'
 const passwords = async () => [password]
 
 function copyOf(root: string): string {
-  const copy = testFolder()
+  const copy = createTestDirectory()
   cpSync(root, copy, { recursive: true, preserveTimestamps: true })
   return copy
 }
@@ -95,8 +95,8 @@ const temporaryFiles = (root: string) =>
   readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => /tmp-steward|partial|restoring/.test(name))
 
 test('an interrupted backup leaves a whole file or none, nothing readable, and other files alone', async () => {
-  const template = testFolder()
-  await createData(placeIn(template), 'token')
+  const template = createTestDirectory()
+  await createTestData(placeIn(template), 'token')
   mkdirSync(join(template, 'nas'))
   writeFileSync(join(template, 'nas/steward.db'), 'a copy made by hand')
   const backUp = (root: string) => writeBackup(placeIn(root), { file: join(root, 'nas/steward'), password })
@@ -121,13 +121,13 @@ test.each([
   ['its own key', false],
   ['a separate key file', true],
 ])('an interrupted restore leaves the old or the new data, each with %s', async (_key, hasSeparateKey) => {
-  const source = await createData(placeIn(testFolder()), 'new')
-  const file = join(testFolder(), 'backup')
+  const source = await createTestData(placeIn(createTestDirectory()), 'new')
+  const file = join(createTestDirectory(), 'backup')
   await writeBackup(source, { file, password })
-  const template = testFolder()
+  const template = createTestDirectory()
   mkdirSync(join(template, 'secret'))
-  writeFileSync(join(template, 'secret/key'), keyText(newKey()))
-  await createData(placeIn(template, hasSeparateKey), 'old')
+  writeFileSync(join(template, 'secret/key'), formatKeyFile(generateEncryptionKey()))
+  await createTestData(placeIn(template, hasSeparateKey), 'old')
   const restore = (root: string) => restoreBackup(placeIn(root, hasSeparateKey), { file, passwords })
   const seen = new Set<unknown>()
   for (const { root, how } of await interrupt(template, restore)) {
@@ -145,15 +145,15 @@ test.each([
 })
 
 test('a downgrade can be interrupted and repeated', async () => {
-  const template = testFolder()
-  await createData(placeIn(template), 'old')
+  const template = createTestDirectory()
+  await createTestData(placeIn(template), 'old')
   await (await openDatabase(placeIn(template).dataDir, migrations, 'next')).destroy()
-  await createData(placeIn(template), 'new')
-  for (const { root, how } of await interrupt(template, (one) => downgrade(placeIn(one)))) {
+  await createTestData(placeIn(template), 'new')
+  for (const { root, how } of await interrupt(template, (one) => downgradeData(placeIn(one)))) {
     const expected = { finished: /^old$/, failed: /^new$/, killed: /^(old|new)$/ }[how]
     expect(await tokenAfterStart(placeIn(root))).toMatch(expected)
     expect(temporaryFiles(root)).toEqual([])
-    await downgrade(placeIn(root))
+    await downgradeData(placeIn(root))
     expect(await tokenAfterStart(placeIn(root))).toBe('old')
   }
 })

@@ -1,16 +1,21 @@
 import type { LostSecret } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
-import type { Seal } from './seal.ts'
-import { deleteSealed, replaceSealed, unreadableValues, type SealedValue } from './sealed-values.ts'
+import type { SecretCipher } from './seal.ts'
+import {
+  deleteEncryptedValue,
+  replaceEncryptedValue,
+  undecryptableValues,
+  type EncryptedValue,
+} from './sealed-values.ts'
 
 export const lostSecretsKey = 'lost-secrets'
 
 /** Removes the secrets that `seal` cannot open, keeps everything around them, and records what has to be entered again. */
-export function discardUnreadable(sqlite: SQLite.Database, seal: Seal): void {
+export function discardUnreadableSecrets(sqlite: SQLite.Database, seal: SecretCipher): void {
   sqlite.transaction(() => {
     const all = [
       ...lostSecrets(sqlite),
-      ...unreadableValues(sqlite, seal).flatMap((value) => discard(sqlite, seal, value)),
+      ...undecryptableValues(sqlite, seal).flatMap((value) => discard(sqlite, seal, value)),
     ]
     const lost = [...new Map(all.map((one) => [`${one.kind}/${one.id}`, one])).values()]
     sqlite
@@ -19,7 +24,7 @@ export function discardUnreadable(sqlite: SQLite.Database, seal: Seal): void {
   })()
 }
 
-function discard(sqlite: SQLite.Database, seal: Seal, value: SealedValue): LostSecret[] {
+function discard(sqlite: SQLite.Database, seal: SecretCipher, value: EncryptedValue): LostSecret[] {
   const { kind, purpose } = value
   const id = purpose.split('/')[1] ?? ''
   const texts = (query: string, ...values: string[]) =>
@@ -40,14 +45,14 @@ function discard(sqlite: SQLite.Database, seal: Seal, value: SealedValue): LostS
         .run(id)
       return named(kind, clusterName)
     case 'board':
-      deleteSealed(sqlite, value)
+      deleteEncryptedValue(sqlite, value)
       return named(kind, "select board ->> 'name' from boards where id = ?")
     case 'ssh':
-      deleteSealed(sqlite, value)
+      deleteEncryptedValue(sqlite, value)
       sqlite.exec("update channels set proven_at = null, proven_digest = null, probes = '[]'")
       return texts('select distinct cluster from channels').flatMap((cluster) => named(kind, clusterName, cluster))
     case 'target':
-      replaceSealed(sqlite, value, seal.seal('{}', purpose))
+      replaceEncryptedValue(sqlite, value, seal.seal('{}', purpose))
       sqlite
         .prepare("update notification_targets set choices = json_set(choices, '$.enabled', json('false')) where id = ?")
         .run(id)
@@ -59,19 +64,19 @@ function discard(sqlite: SQLite.Database, seal: Seal, value: SealedValue): LostS
         .run(id)
       return named(kind, "select choices ->> 'name' from notification_targets where id = ?")
     case 'pve':
-      deleteSealed(sqlite, value)
+      deleteEncryptedValue(sqlite, value)
       return named(kind, clusterName)
     case 'backup':
-      deleteSealed(sqlite, value)
+      deleteEncryptedValue(sqlite, value)
       return [{ kind, id: '', name: '' }]
     // Push keys are generated when needed, and a change reports its own missing password, token or sign-in.
     case 'push':
     case 'actor':
     case 'run':
-      deleteSealed(sqlite, value)
+      deleteEncryptedValue(sqlite, value)
       return []
     case 'signIn':
-      replaceSealed(sqlite, value, null)
+      replaceEncryptedValue(sqlite, value, null)
       return []
   }
 }

@@ -8,9 +8,12 @@ import { keyPath } from './files.ts'
  * Encrypts ("seals") secrets with AES-256-GCM. `purpose` is authenticated with the ciphertext, so that a sealed token
  * cannot be moved to another row. Every place that stores a sealed value is listed in `sealed-values.ts`.
  */
-export type Seal = { seal(secret: string, purpose: string): string; open(sealed: string, purpose: string): string }
+export type SecretCipher = {
+  seal(secret: string, purpose: string): string
+  open(sealed: string, purpose: string): string
+}
 
-export function sealWith(key: Buffer): Seal {
+export function createSecretCipher(key: Buffer): SecretCipher {
   return {
     seal(secret, purpose) {
       const nonce = randomBytes(12)
@@ -30,7 +33,7 @@ export function sealWith(key: Buffer): Seal {
 }
 
 /** Decrypts a sealed value; null if it was sealed with another key or tampered with. */
-export function tryOpen(seal: Seal, sealed: string, purpose: string): string | null {
+export function tryDecrypt(seal: SecretCipher, sealed: string, purpose: string): string | null {
   try {
     return seal.open(sealed, purpose)
   } catch {
@@ -41,25 +44,25 @@ export function tryOpen(seal: Seal, sealed: string, purpose: string): string | n
 /**
  * Reads the key from `keyFile`, or from the data directory, where it is created once and readable only by its owner.
  */
-export function openSeal(dataDir: string, keyFile: string | null): Seal {
+export function loadSecretCipher(dataDir: string, keyFile: string | null): SecretCipher {
   const file = keyPath({ dataDir, keyFile })
-  if (keyFile === null && readKey(file) === 'missing') {
+  if (keyFile === null && readKeyFile(file) === 'missing') {
     // A full disk must not leave an empty key file.
-    writeFileSync(`${file}.steward-new`, keyText(newKey()), { mode: 0o600, flush: true })
+    writeFileSync(`${file}.steward-new`, formatKeyFile(generateEncryptionKey()), { mode: 0o600, flush: true })
     renameSync(`${file}.steward-new`, file)
   }
-  const key = readKey(file)
-  if (typeof key !== 'string') return sealWith(key)
+  const key = readKeyFile(file)
+  if (typeof key !== 'string') return createSecretCipher(key)
   throw new DataError(
     'key',
     `${describeKeyProblem(file, key)} Check the path and its permissions, or create a key: openssl rand -hex 32`,
   )
 }
 
-export const newKey = (): Buffer => randomBytes(32)
-export const keyText = (key: Buffer): string => `${key.toString('hex')}\n`
+export const generateEncryptionKey = (): Buffer => randomBytes(32)
+export const formatKeyFile = (key: Buffer): string => `${key.toString('hex')}\n`
 
-export function readKey(file: string): Buffer | Exclude<KeyProblem, 'wrong'> {
+export function readKeyFile(file: string): Buffer | Exclude<KeyProblem, 'wrong'> {
   try {
     const text = decodeTextFile(readFileSync(file))?.trim() ?? ''
     return /^[0-9a-f]{64}$/i.test(text) ? Buffer.from(text, 'hex') : 'malformed'

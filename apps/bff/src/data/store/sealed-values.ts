@@ -1,6 +1,6 @@
 import type SQLite from 'better-sqlite3'
 import { hasTable } from './integrity.ts'
-import { tryOpen, type Seal } from './seal.ts'
+import { tryDecrypt, type SecretCipher } from './seal.ts'
 
 /**
  * Every column that stores an encrypted value, for checking and rotating the key. `purpose` is an SQL expression for
@@ -23,47 +23,49 @@ const places = {
   },
 } as const
 
-export type SealedKind = keyof typeof places
-export type SealedValue = { kind: SealedKind; purpose: string; sealed: string }
+export type EncryptedValueKind = keyof typeof places
+export type EncryptedValue = { kind: EncryptedValueKind; purpose: string; sealed: string }
 
-const isKind = (name: string): name is SealedKind => name in places
+const isKind = (name: string): name is EncryptedValueKind => name in places
 
-export function sealedValues(sqlite: SQLite.Database): SealedValue[] {
+export function listEncryptedValues(sqlite: SQLite.Database): EncryptedValue[] {
   return Object.keys(places)
     .filter(isKind)
     .flatMap((kind) => {
       const { table, column, purpose } = places[kind]
       if (!hasTable(sqlite, table)) return []
       const query = `select ${purpose} as purpose, ${column} as sealed from ${table} where ${purpose} is not null and ${column} is not null`
-      const rows = sqlite.prepare<[], Omit<SealedValue, 'kind'>>(query).all()
+      const rows = sqlite.prepare<[], Omit<EncryptedValue, 'kind'>>(query).all()
       return rows.map((row) => ({ kind, ...row }))
     })
 }
 
 /** The encrypted values that this seal cannot decrypt; all of them if `seal` is null. */
-export const unreadableValues = (sqlite: SQLite.Database, seal: Seal | null): SealedValue[] =>
-  sealedValues(sqlite).filter(({ sealed, purpose }) => seal === null || tryOpen(seal, sealed, purpose) === null)
+export const undecryptableValues = (sqlite: SQLite.Database, seal: SecretCipher | null): EncryptedValue[] =>
+  listEncryptedValues(sqlite).filter(
+    ({ sealed, purpose }) => seal === null || tryDecrypt(seal, sealed, purpose) === null,
+  )
 
 /**
  * Whether the seal decrypts the stored secrets. Stored sign-ins do not count, because users can simply sign in again.
  */
-export const opensSecrets = (sqlite: SQLite.Database, seal: Seal | null): boolean =>
-  unreadableValues(sqlite, seal).every(({ kind }) => kind === 'signIn')
+export const canDecryptSecrets = (sqlite: SQLite.Database, seal: SecretCipher | null): boolean =>
+  undecryptableValues(sqlite, seal).every(({ kind }) => kind === 'signIn')
 
-export function replaceSealed(sqlite: SQLite.Database, value: SealedValue, sealed: string | null): void {
+export function replaceEncryptedValue(sqlite: SQLite.Database, value: EncryptedValue, sealed: string | null): void {
   const { table, column, purpose } = places[value.kind]
   sqlite.prepare(`update ${table} set ${column} = ? where ${purpose} = ?`).run(sealed, value.purpose)
 }
 
-export function deleteSealed(sqlite: SQLite.Database, value: SealedValue): void {
+export function deleteEncryptedValue(sqlite: SQLite.Database, value: EncryptedValue): void {
   const { table, purpose } = places[value.kind]
   sqlite.prepare(`delete from ${table} where ${purpose} = ?`).run(value.purpose)
 }
 
 /** Re-encrypts with `to` every value that `from` can decrypt. */
-export function reseal(sqlite: SQLite.Database, from: Seal, to: Seal): void {
-  for (const value of sealedValues(sqlite)) {
-    const secret = tryOpen(from, value.sealed, value.purpose)
-    if (secret !== null) replaceSealed(sqlite, value, to.seal(secret, value.purpose))
+export function reencryptSecrets(sqlite: SQLite.Database, from: SecretCipher, to: SecretCipher): void {
+  for (const value of listEncryptedValues(sqlite)) {
+    const secret = tryDecrypt(from, value.sealed, value.purpose)
+    if (secret !== null) replaceEncryptedValue(sqlite, value, to.seal(secret, value.purpose))
   }
 }

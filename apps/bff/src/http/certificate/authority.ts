@@ -33,13 +33,17 @@ const earlyMs = dayMs
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
-export type Pair = { cert: string; key: string }
+export type CertificateWithKey = { cert: string; key: string }
 
 /**
  * Creates a certificate authority that is constrained to the names and addresses of the home network, so that a stolen
  * key cannot be used to impersonate public sites on devices that trust it.
  */
-export async function makeRoot(host: string, permitted: readonly string[], now: number): Promise<Pair> {
+export async function createRootCertificate(
+  host: string,
+  permitted: readonly string[],
+  now: number,
+): Promise<CertificateWithKey> {
   const keys = await makeKeys()
   const cert = await X509CertificateGenerator.createSelfSigned({
     // Devices list roots by name, so a replacement root needs a different one.
@@ -58,7 +62,11 @@ export async function makeRoot(host: string, permitted: readonly string[], now: 
 }
 
 /** Issues the server's certificate. The root must permit all of `names`. */
-export async function issue(root: Pair, names: readonly string[], now: number): Promise<Pair> {
+export async function issueServerCertificate(
+  root: CertificateWithKey,
+  names: readonly string[],
+  now: number,
+): Promise<CertificateWithKey> {
   const [keys, authority] = [await makeKeys(), new X509Certificate(root.cert)]
   const signingKey = await webcrypto.subtle.importKey(
     'pkcs8',
@@ -91,7 +99,7 @@ export async function issue(root: Pair, names: readonly string[], now: number): 
 
 const makeKeys = () => webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
 
-const inPem = (cert: X509Certificate, { privateKey }: webcrypto.CryptoKeyPair): Pair => ({
+const inPem = (cert: X509Certificate, { privateKey }: webcrypto.CryptoKeyPair): CertificateWithKey => ({
   cert: `${cert.toString('pem')}\n`,
   key: KeyObject.from(privateKey).export({ format: 'pem', type: 'pkcs8' }).toString(),
 })

@@ -2,17 +2,17 @@ import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startSteward } from '../../testing/steward.ts'
-import { issue, makeRoot } from './authority.ts'
-import { permittedFor } from './names.ts'
-import { openOwn, serve, visit } from './testing/helpers.ts'
+import { issueServerCertificate, createRootCertificate } from './authority.ts'
+import { nameConstraintsFor } from './names.ts'
+import { openOwnCertificate, serve, connectTrustingRoot } from './testing/helpers.ts'
 
 test('a stolen root key cannot sign for names outside the home network', async () => {
-  const stolen = await makeRoot('nas', permittedFor(['nas', 'steward.example.org']), Date.now())
+  const stolen = await createRootCertificate('nas', nameConstraintsFor(['nas', 'steward.example.org']), Date.now())
   const names = ['bank.example', 'example.org', 'steward.example.org', 'nas.local']
   const answers = await Promise.all(
     names.map(async (name) => {
-      const server = await serve(await issue(stolen, [name], Date.now()))
-      const answer = await visit(server, stolen.cert, name)
+      const server = await serve(await issueServerCertificate(stolen, [name], Date.now()))
+      const answer = await connectTrustingRoot(server, stolen.cert, name)
       server.close()
       return /^[0-9A-F:]+$/.test(answer) ? 'accepted' : answer
     }),
@@ -21,7 +21,7 @@ test('a stolen root key cannot sign for names outside the home network', async (
 })
 
 test("only the owner can read the certificate's files", async () => {
-  const { dataDir } = await openOwn()
+  const { dataDir } = await openOwnCertificate()
   const modes = readdirSync(dataDir).map((name) => (statSync(join(dataDir, name)).mode & 0o777).toString(8))
   expect(modes).toEqual(['600', '600'])
 })

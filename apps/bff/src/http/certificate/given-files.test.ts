@@ -2,20 +2,20 @@ import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { testFolder } from '../../data/store/testing/data.ts'
-import { issue, makeRoot } from './authority.ts'
-import { readGivenPair } from './given-files.ts'
-import { permittedFor } from './names.ts'
+import { createTestDirectory } from '../../data/store/testing/data.ts'
+import { issueServerCertificate, createRootCertificate } from './authority.ts'
+import { readSuppliedCertificate } from './given-files.ts'
+import { nameConstraintsFor } from './names.ts'
 
-const root = await makeRoot('test', permittedFor(['localhost']), Date.now())
-const { cert, key } = await issue(root, ['localhost'], Date.now())
+const root = await createRootCertificate('test', nameConstraintsFor(['localhost']), Date.now())
+const { cert, key } = await issueServerCertificate(root, ['localhost'], Date.now())
 const utf16 = (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')
 
 function read(certificate: string | Buffer, privateKey: string | Buffer) {
-  const [certFile, keyFile] = [join(testFolder(), 'cert'), join(testFolder(), 'key')]
+  const [certFile, keyFile] = [join(createTestDirectory(), 'cert'), join(createTestDirectory(), 'key')]
   writeFileSync(certFile, certificate)
   writeFileSync(keyFile, privateKey)
-  return readGivenPair(certFile, keyFile)
+  return readSuppliedCertificate(certFile, keyFile)
 }
 
 test('files in UTF-16 are read', () => {

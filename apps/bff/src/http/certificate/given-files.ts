@@ -2,12 +2,12 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { decodeTextFile } from '@steward/contracts'
 import { ConfigError } from '../../config.ts'
-import type { Pair } from './authority.ts'
+import type { CertificateWithKey } from './authority.ts'
 
 const refuse = (file: string, cause: string) => new ConfigError(`${file} in STEWARD_TLS ${cause}`)
 
 /** Reads the files of `STEWARD_TLS`. Throws ConfigError with the cause if they are not a certificate and its key. */
-export function readGivenPair(certFile: string, keyFile: string): Pair {
+export function readSuppliedCertificate(certFile: string, keyFile: string): CertificateWithKey {
   const pair = { cert: readPem(certFile), key: readPem(keyFile) }
   const chain = parseChain(certFile, pair.cert)
   const key = parseKey(keyFile, pair.key)

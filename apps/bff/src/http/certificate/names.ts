@@ -2,7 +2,7 @@ import { BlockList, isIP } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
 
 /** Names with these endings cannot be registered on the internet (RFC 6761, 6762, 8375; ICANN: .internal). */
-export const homeDomains = ['localhost', 'local', 'internal', 'home.arpa', 'lan', 'home']
+export const privateDomains = ['localhost', 'local', 'internal', 'home.arpa', 'lan', 'home']
 /** Private address ranges, including those of Tailscale and similar networks. */
 const homeRanges = [
   '10.0.0.0/8',
@@ -17,13 +17,13 @@ const homeRanges = [
 const isHostName = (name: string) => /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/.test(name)
 
 /** Normalizes a host name or IP address for use in a certificate. Returns null if it is neither. */
-export function certifiable(host: string): string | null {
+export function toCertificateName(host: string): string | null {
   const name = host.toLowerCase().replace(/^\[|\]$|%.*$|\.$/g, '')
   return isIP(name) !== 0 || isHostName(name) ? name : null
 }
 
 /** Lists this machine's host names and IP addresses, plus the configured names in `given`. */
-export function ownNamesNow(given: readonly string[]): string[] {
+export function listOwnHostNames(given: readonly string[]): string[] {
   const host = hostname().toLowerCase()
   const addresses = Object.values(networkInterfaces())
     .flatMap((list) => list ?? [])
@@ -31,14 +31,14 @@ export function ownNamesNow(given: readonly string[]): string[] {
     // Browsers do not open link-local addresses, and public IPv6 addresses change every day.
     .filter((address) => (isIP(address) === 4 ? !address.startsWith('169.254.') : permitsName(homeRanges, address)))
   const names = [host, ...(host.includes('.') ? [] : [`${host}.local`]), 'localhost', ...given, ...addresses]
-  return [...new Set(names.flatMap((name) => certifiable(name) ?? []))]
+  return [...new Set(names.flatMap((name) => toCertificateName(name) ?? []))]
 }
 
 /** The names that a new root may sign: those of private networks, and this server's other names. */
-export function permittedFor(names: readonly string[]): string[] {
-  const more = names.filter((name) => !permitsName([...homeDomains, ...homeRanges], name))
+export function nameConstraintsFor(names: readonly string[]): string[] {
+  const more = names.filter((name) => !permitsName([...privateDomains, ...homeRanges], name))
   const asRange = (name: string) => (isIP(name) === 4 ? `${name}/32` : isIP(name) === 6 ? `${name}/128` : name)
-  return [...homeDomains, ...homeRanges, ...more.map(asRange)]
+  return [...privateDomains, ...homeRanges, ...more.map(asRange)]
 }
 
 /** Whether the name constraints allow a name. As in browsers, a domain covers itself and all its subdomains. */

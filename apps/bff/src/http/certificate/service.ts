@@ -6,13 +6,13 @@ import { join } from 'node:path'
 import PQueue from 'p-queue'
 import { ConfigError, type Config } from '../../config.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { Pair } from './authority.ts'
-import { readGivenPair } from './given-files.ts'
-import { certifiable, ownNamesNow, permitsName, permittedFor } from './names.ts'
+import type { CertificateWithKey } from './authority.ts'
+import { readSuppliedCertificate } from './given-files.ts'
+import { toCertificateName, listOwnHostNames, permitsName, nameConstraintsFor } from './names.ts'
 
 /** The TLS certificate of this server, which may be renewed while it runs. */
 export type ServerCertificate = {
-  shown(): Pair
+  shown(): CertificateWithKey
   isFor(host: string): boolean
   /** Steward's own root certificate in PEM; null if an administrator supplied the certificate. */
   root(): string | null
@@ -25,12 +25,12 @@ export type ServerCertificate = {
   look(host?: string): Promise<void>
   /** Creates a new root certificate, which must then be installed on every device. */
   replaceRoot(host: string): Promise<void>
-  onChange(listener: (pair: Pair) => void): void
+  onChange(listener: (pair: CertificateWithKey) => void): void
 }
 
 /** Where the certificate comes from: supplied files, or Steward's own certificate authority. */
 type Source = {
-  read(host: string | null): Promise<Pair>
+  read(host: string | null): Promise<CertificateWithKey>
   root(): string | null
   replaceRoot(host: string): Promise<void>
 }
@@ -42,7 +42,7 @@ export async function openCertificate(config: Config, clock: Clock): Promise<Ser
   const source = tls.mode === 'files' ? givenFiles(tls) : ownAuthority(config, clock)
   // Concurrent calls would each issue a certificate.
   const turns = new PQueue({ concurrency: 1 })
-  const listeners: ((pair: Pair) => void)[] = []
+  const listeners: ((pair: CertificateWithKey) => void)[] = []
   let pair = await source.read(null)
   let parsed = new X509Certificate(pair.cert)
 
@@ -69,14 +69,14 @@ export async function openCertificate(config: Config, clock: Clock): Promise<Ser
 }
 
 function isFor(certificate: X509Certificate, host: string): boolean {
-  const name = certifiable(host)
+  const name = toCertificateName(host)
   if (name === null) return false
   return (isIP(name) === 0 ? certificate.checkHost(name) : certificate.checkIP(name)) !== undefined
 }
 
 function givenFiles({ certFile, keyFile }: { certFile: string; keyFile: string }): Source {
   return {
-    read: async () => readGivenPair(certFile, keyFile),
+    read: async () => readSuppliedCertificate(certFile, keyFile),
     root: () => null,
     replaceRoot: () => Promise.resolve(),
   }
@@ -92,7 +92,7 @@ const namesAtMost = 40
 /** Loaded on demand: the X.509 library takes 25 MB of memory and is needed once a year. */
 const authority = () => import('./authority.ts')
 
-type Root = Pair & { permitted: readonly string[] }
+type Root = CertificateWithKey & { permitted: readonly string[] }
 
 function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
   const rootFile = join(dataDir, 'steward-root.pem')
@@ -100,8 +100,8 @@ function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
   let root: Root | null = null
 
   async function renewRoot(host: string | null): Promise<Root> {
-    const permitted = permittedFor([...ownNamesNow(names), ...(host === null ? [] : [host])])
-    const made = await (await authority()).makeRoot(hostname(), permitted, clock.now())
+    const permitted = nameConstraintsFor([...listOwnHostNames(names), ...(host === null ? [] : [host])])
+    const made = await (await authority()).createRootCertificate(hostname(), permitted, clock.now())
     keep(rootFile, made, `${permits}${permitted.join(' ')}\n`)
     return { ...made, permitted }
   }
@@ -113,8 +113,8 @@ function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
       root = now && leftMs(now, clock) > dayMs ? now : await renewRoot(null)
       const { permitted } = root
       const isPermitted = (name: string) => permitsName(permitted, name)
-      const visited = host === null ? null : certifiable(host)
-      const wanted = [...(visited === null ? [] : [visited]), ...ownNamesNow(names)].filter(isPermitted)
+      const visited = host === null ? null : toCertificateName(host)
+      const wanted = [...(visited === null ? [] : [visited]), ...listOwnHostNames(names)].filter(isPermitted)
       const server = open(serverFile)
       const shown = server && new X509Certificate(server.cert)
       const isGood =
@@ -125,13 +125,13 @@ function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
       if (server && isGood) return server
       const before = shown ? namesOf(shown).filter(isPermitted) : []
       const all = [...new Set([...wanted, ...before])].slice(0, namesAtMost)
-      const issued = await (await authority()).issue(root, all, clock.now())
+      const issued = await (await authority()).issueServerCertificate(root, all, clock.now())
       keep(serverFile, issued)
       return issued
     },
     root: () => root?.cert ?? null,
     async replaceRoot(host) {
-      await renewRoot(certifiable(host))
+      await renewRoot(toCertificateName(host))
     },
   }
 }
@@ -145,19 +145,20 @@ function openRoot(file: string): Root | null {
   return pair && line.startsWith(permits) ? { ...pair, permitted: line.slice(permits.length).split(' ') } : null
 }
 
-const leftMs = ({ cert }: Pair, clock: Clock): number => new X509Certificate(cert).validToDate.getTime() - clock.now()
+const leftMs = ({ cert }: CertificateWithKey, clock: Clock): number =>
+  new X509Certificate(cert).validToDate.getTime() - clock.now()
 
 /** Node formats alternative names as "DNS:nas, IP Address:192.0.2.1". */
 const namesOf = ({ subjectAltName = '' }: X509Certificate): string[] =>
-  subjectAltName.split(', ').flatMap((part) => certifiable(part.replace(/^[^:]*:/, '')) ?? [])
+  subjectAltName.split(', ').flatMap((part) => toCertificateName(part.replace(/^[^:]*:/, '')) ?? [])
 
 /** Writes the certificate and its key to one file, so that neither can exist without the other. */
-function keep(file: string, { cert, key }: Pair, about = '') {
+function keep(file: string, { cert, key }: CertificateWithKey, about = '') {
   writeFileSync(`${file}.new`, about + cert + key, { mode: 0o600 })
   renameSync(`${file}.new`, file)
 }
 
-function open(file: string): Pair | null {
+function open(file: string): CertificateWithKey | null {
   if (!existsSync(file)) return null
   const text = readPem(file)
   const part = (kind: string) => new RegExp(`-----BEGIN ${kind}-----[^-]*-----END ${kind}-----\n`).exec(text)?.[0] ?? ''
@@ -169,14 +170,14 @@ function open(file: string): Pair | null {
  * Loads the certificate from a release without a certificate authority. Clients may have pinned it, so it stays in use
  * until it expires or is replaced. It is ignored once there is a root, which devices may have installed.
  */
-function openEarlier(dataDir: string): Pair | null {
+function openEarlier(dataDir: string): CertificateWithKey | null {
   const [certFile, keyFile] = [join(dataDir, 'steward-cert.pem'), join(dataDir, 'steward-key.pem')]
   if (!existsSync(certFile) || !existsSync(keyFile)) return null
   const pair = { cert: readPem(certFile), key: readPem(keyFile) }
   return belongTogether(pair) ? pair : null
 }
 
-function belongTogether({ cert, key }: Pair): boolean {
+function belongTogether({ cert, key }: CertificateWithKey): boolean {
   try {
     return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
   } catch {

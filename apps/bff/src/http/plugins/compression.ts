@@ -45,7 +45,7 @@ function varyByEncoding(reply: FastifyReply) {
 }
 
 /** Streams a text that is too large to build in memory. Each piece is generated when the client is ready for it. */
-export function sendPieces(reply: FastifyReply, pieces: Iterable<string>): FastifyReply {
+export function streamText(reply: FastifyReply, pieces: Iterable<string>): FastifyReply {
   const text = Readable.from(pieces, { objectMode: false })
   varyByEncoding(reply)
   if (!mayCompress(reply.request)) return reply.send(text)

@@ -6,15 +6,15 @@ import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
 import { reasonForIssue } from '../invalid-field.ts'
 
 /** Turns every error into a JSON response. Unexpected errors become `internal`, and their details are only logged. */
-export function installErrors(
+export function installErrorHandler(
   app: FastifyInstance,
   onRefused: (error: AppError, request: FastifyRequest) => void,
   dataDir: string,
 ) {
   app.setErrorHandler((error: FastifyError, request, reply) => {
-    const known = toDataError(error, request, dataDir) ?? toKnown(error, request)
+    const known = toDataError(error, request, dataDir) ?? toClientError(error, request)
     onRefused(known, request)
-    return answer(known, request, reply)
+    return sendError(known, request, reply)
   })
 }
 
@@ -42,7 +42,7 @@ export const notFound = (request: FastifyRequest) =>
   new AppError('not-found', `There is nothing at ${request.method} ${request.url.split('?')[0]}.`)
 
 /** Sends an error as a JSON response. */
-export function answer(error: AppError, request: FastifyRequest, reply: FastifyReply) {
+export function sendError(error: AppError, request: FastifyRequest, reply: FastifyReply) {
   const body: ErrorBody = {
     code: error.code,
     message: error.message,
@@ -58,7 +58,7 @@ export function answer(error: AppError, request: FastifyRequest, reply: FastifyR
 }
 
 /** Converts any error to one that the client may see. Unexpected errors are logged. */
-export function toKnown(error: FastifyError, request: FastifyRequest): AppError {
+export function toClientError(error: FastifyError, request: FastifyRequest): AppError {
   const known = toAppError(error)
   if (known) return known
   if (hasZodFastifySchemaValidationErrors(error)) {

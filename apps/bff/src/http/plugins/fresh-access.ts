@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { z } from 'zod'
-import type { Registry } from '../../pve/clusters/registry.ts'
-import type { AccessKeeper } from '../../users/access/access-keeper.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { PermissionRefresher } from '../../users/access/access-keeper.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 
 const OfCluster = z.object({ cluster: z.string() })
@@ -10,9 +10,9 @@ const OfCluster = z.object({ cluster: z.string() })
  * Reloads a user's permissions before a request is handled, if they are stale or if objects that the user may not see
  * have appeared since they were read.
  */
-export function installFreshAccess(
+export function installPermissionRefresh(
   app: FastifyInstance,
-  deps: { requestAuth: RequestAuth; registry: Registry; access: AccessKeeper },
+  deps: { requestAuth: RequestAuth; registry: ClusterRegistry; access: PermissionRefresher },
 ) {
   app.addHook('preHandler', async (request) => {
     const session = deps.requestAuth.session(request)

@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { isLoopback, type Config } from '../../config.ts'
 import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
 import { AppError } from '../app-error.ts'
-import { ownNames } from './own-names.ts'
+import { createOwnHostCheck } from './own-names.ts'
 
 /**
  * The web app sends this header with every request. Another site's page cannot send it without a CORS preflight, which
@@ -15,8 +15,8 @@ const ownHeader = 'x-steward'
  * Prevents cross-site request forgery: writes and event streams must come from Steward's own origin. Without TLS, only
  * the trusted proxy may connect from outside loopback.
  */
-export function installGuard(app: FastifyInstance, config: Config, isCertified: (host: string) => boolean) {
-  const isOwn = ownNames(config.names, isCertified)
+export function installOriginGuard(app: FastifyInstance, config: Config, isCertified: (host: string) => boolean) {
+  const isOwn = createOwnHostCheck(config.names, isCertified)
   const behindProxy = config.tls.mode === 'off' && !isLoopback(config.host)
   app.addHook('onRequest', async (request) => {
     if (behindProxy && !isTrusted(config, request.socket.remoteAddress))

@@ -6,7 +6,7 @@ import type { FastifyInstance } from 'fastify'
  * stops users from bypassing a certificate warning, so it must stay off if the host may run other services, or if
  * devices may not trust the certificate yet.
  */
-export async function installHeaders(app: FastifyInstance, hasHsts: boolean) {
+export async function installSecurityHeaders(app: FastifyInstance, hasHsts: boolean) {
   await app.register(helmet, {
     contentSecurityPolicy: {
       useDefaults: false,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutPath } from './own-path.ts'
+import { stripBasePath } from './own-path.ts'
 
 test.each([
   ['/steward/', '/'],
@@ -9,6 +9,6 @@ test.each([
   ['/api/session', '/api/session'],
   ['/stewards/', '/stewards/'],
 ])('%s is %s', (url, inside) => {
-  expect(withoutPath('/steward')({ url })).toBe(inside)
-  expect(withoutPath('')({ url })).toBe(url)
+  expect(stripBasePath('/steward')({ url })).toBe(inside)
+  expect(stripBasePath('')({ url })).toBe(url)
 })

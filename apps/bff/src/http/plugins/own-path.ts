@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 
 /** Strips Steward's base path from a request's URL. A proxy may forward requests with or without it. */
-export const withoutPath =
+export const stripBasePath =
   (path: string) =>
   ({ url = '/' }: { url?: string | undefined }): string => {
     if (path === '' || !url.startsWith(path)) return url
@@ -9,10 +9,10 @@ export const withoutPath =
     return rest.startsWith('/') ? rest : /^(\?|$)/.test(rest) ? `/${rest}` : url
   }
 
-export type OwnAddress = (request: FastifyRequest) => string
+export type BaseUrlOf = (request: FastifyRequest) => string
 
 /** Returns the base URL at which a request's browser has opened Steward, without a trailing slash. */
-export const addressBelow =
-  (path: string): OwnAddress =>
+export const baseUrlWithPath =
+  (path: string): BaseUrlOf =>
   ({ protocol, host }) =>
     `${protocol}://${host}${path}`

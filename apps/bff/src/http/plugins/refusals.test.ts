@@ -1,12 +1,12 @@
 import type { FastifyRequest } from 'fastify'
 import { expect, test, vi } from 'vitest'
 import { AppError, TooManyAttempts } from '../app-error.ts'
-import { createRefusalNotes } from './refusals.ts'
+import { createRefusalRecorder } from './refusals.ts'
 
 test('the log for fail2ban names clients that send too many requests, not pages that wait for a slow node', () => {
   const log = { info: vi.fn(), warn: vi.fn(), error: vi.fn(), debug: vi.fn() }
   const append = vi.fn(async () => {})
-  const note = createRefusalNotes({
+  const note = createRefusalRecorder({
     clock: { now: () => 0, monotonic: () => 0 } as never,
     log,
     audit: { append } as never,

@@ -2,7 +2,7 @@ import type { ErrorCode } from '@steward/contracts'
 import type { FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { TooManyAttempts, type AppError } from '../app-error.ts'
 
@@ -30,7 +30,7 @@ const accountIn = (body: unknown) => {
  * Records refused access in the server's log, which fail2ban reads (docs/fail2ban), and in the audit log. A
  * rate-limited address is recorded once a minute.
  */
-export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: Log; audit: AuditLog }) {
+export function createRefusalRecorder({ clock, log, audit }: { clock: Clock; log: Log; audit: AuditLog }) {
   let minute = 0
   let audited = 0
   const lockedOut = new Set<string>()
@@ -54,7 +54,7 @@ export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: L
     log.warn({ refused: error.code, address, user }, 'access refused')
     audited += 1
     if (audited > auditedPerMinute) return
-    const entry = { at: seconds(clock), cluster: null, user, address, action: error.code, calls: [] }
+    const entry = { at: unixSeconds(clock), cluster: null, user, address, action: error.code, calls: [] }
     audit
       .append({ ...entry, outcome: 'refused', detail: `${request.method} ${request.routeOptions.url ?? ''}`.trim() })
       .catch((failure: unknown) => log.error({ err: failure }, 'a refusal could not be written to the audit log'))

@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify'
 const limitMs = 60_000
 
 /** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */
-export function installSlowBodies(app: FastifyInstance) {
+export function installBodyTimeout(app: FastifyInstance) {
   app.addHook('onRequest', async ({ raw, routeOptions }) => {
     const hasBody = Number(raw.headers['content-length'] ?? 0) > 0 || raw.headers['transfer-encoding'] !== undefined
     if (!hasBody || routeOptions.url === routes.sendFile.path) return

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import Fastify from 'fastify'
 import { expect, test } from 'vitest'
-import { installHeaders } from './headers.ts'
-import { withoutPath } from './own-path.ts'
+import { installSecurityHeaders } from './headers.ts'
+import { stripBasePath } from './own-path.ts'
 import { installStaticWeb } from './static-web.ts'
 import { openWebFiles, packWebFiles } from './web-files.ts'
 
@@ -32,7 +32,7 @@ test('addresses of pages return the start page, also if a name contains a dot; m
 test('an embedded board can be framed by the sites that an administrator allowed, and other pages by none', async () => {
   const files = await webOf({ 'index.html': 'index.html', 'board.html': 'board.html' })
   const app = Fastify()
-  await installHeaders(app, false)
+  await installSecurityHeaders(app, false)
   const known = 'a'.repeat(24)
   const site = 'https://home.example:8123'
   installStaticWeb(app, { files, path: '', framedBy: async (embed) => (embed === known ? [site] : []) })
@@ -54,7 +54,7 @@ test('an embedded board can be framed by the sites that an administrator allowed
 test('pages below a path load their files from there', async () => {
   const built = '<script src="/theme.js"></script><link rel="icon" href="/favicon.svg">'
   const files = await webOf({ 'index.html': built, 'board.html': built, 'theme.js': 'dark' })
-  const app = Fastify({ rewriteUrl: withoutPath('/steward') })
+  const app = Fastify({ rewriteUrl: stripBasePath('/steward') })
   installStaticWeb(app, { files, path: '/steward', framedBy: () => Promise.resolve([]) })
   const get = async (url: string) => (await app.inject({ method: 'GET', url })).body
   const page = '<script src="/steward/theme.js"></script><link rel="icon" href="/steward/favicon.svg">'

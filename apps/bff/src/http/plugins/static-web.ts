@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { answer, notFound } from './errors.ts'
+import { sendError, notFound } from './errors.ts'
 import type { WebFiles } from './web-files.ts'
 
 type Options = {
@@ -21,7 +21,7 @@ export function installStaticWeb(app: FastifyInstance, { files, path, framedBy }
     reply.header('cache-control', name.startsWith('assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     const page = pages.get(name)
     if (page !== undefined) return reply.type('text/html; charset=utf-8').send(page)
-    if (!files) return answer(notFound(request), request, reply)
+    if (!files) return sendError(notFound(request), request, reply)
     const { type, tag, encoding, content } = files.read(name, String(request.headers['accept-encoding'] ?? ''))
     reply.header('vary', 'accept-encoding').header('etag', tag)
     if (String(request.headers['if-none-match'] ?? '').includes(tag)) return reply.code(304).send()
@@ -33,7 +33,7 @@ export function installStaticWeb(app: FastifyInstance, { files, path, framedBy }
     if (embed !== undefined) allowFrames(reply, await framedBy(embed))
     return files && isPage(request)
       ? sendFile(pageOf(request), request, reply)
-      : answer(notFound(request), request, reply)
+      : sendError(notFound(request), request, reply)
   })
   if (!files) {
     app.log.warn('the web app is not built; only the API is served')

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { backupPath, type AboutInfo } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
-import type { OwnBackups } from '../../data/store/backup/own-backup.ts'
-import { backupName } from '../../data/store/backup/write-backup.ts'
+import type { BackupDownloads } from '../../data/store/backup/own-backup.ts'
+import { backupFileName } from '../../data/store/backup/write-backup.ts'
 import type { Database } from '../../data/store/database.ts'
 import { writeOrDefer } from '../../data/store/deferred-writes.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
-import { installationOf, restoreCommand, type Started } from '../../installation.ts'
-import type { Releases } from '../../outbound/internet/releases.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
+import { installationOf, restoreCommandLine, type StartupSettings } from '../../installation.ts'
+import type { ReleaseChecker } from '../../outbound/internet/releases.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { build, version } from '../../version.ts'
 import { AppError } from '../app-error.ts'
@@ -19,11 +19,11 @@ import type { Handlers } from './implement.ts'
 
 type Deps = {
   requestAuth: RequestAuth
-  backups: OwnBackups
-  releases: Releases
-  config: Started
+  backups: BackupDownloads
+  releases: ReleaseChecker
+  config: StartupSettings
   isDemo: boolean
-  note: SettingsNotes
+  note: SettingsAuditor
   clock: Clock
   database: Database
 }
@@ -67,7 +67,7 @@ export function aboutHandlers({
         databaseBytes: sizeOf('steward.db') + sizeOf('steward.db-wal'),
         freeBytes: bavail * bsize,
         dataDir,
-        restore: restoreCommand(dataDir),
+        restore: restoreCommandLine(dataDir),
         releases: releases.read(),
       }
     },
@@ -100,7 +100,7 @@ export function installBackupRoute(
     return reply
       .type('application/octet-stream')
       .header('content-length', statSync(file).size)
-      .header('content-disposition', `attachment; filename="${backupName(clock.now())}"`)
+      .header('content-disposition', `attachment; filename="${backupFileName(clock.now())}"`)
       .send(stream)
   })
 }

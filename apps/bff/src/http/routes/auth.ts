@@ -1,23 +1,23 @@
-import { byItself, routes, type Session } from '@steward/contracts'
+import { backgroundRequestMarker, routes, type Session } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
 import type { FastifyRequest } from 'fastify'
 import type { Actor } from '../../changes/runs/actor.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { may } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import type { ScriptTokens } from '../../users/sessions/script-tokens.ts'
 import { sessionLimits, type LiveSession, type Sessions } from '../../users/sessions/sessions.ts'
-import type { SetupDoor } from '../../users/sessions/setup-door.ts'
+import type { SetupGate } from '../../users/sessions/setup-door.ts'
 import { AppError } from '../app-error.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 
 export type RequestAuthDeps = {
-  registry: Registry
+  registry: ClusterRegistry
   sessions: Sessions
   cookies: Cookies
-  door: SetupDoor
+  door: SetupGate
   scripts: ScriptTokens
   privateHosts: readonly string[]
 }
@@ -76,7 +76,7 @@ export function signedInActor(requestAuth: RequestAuth, request: FastifyRequest,
  * The live stream cannot be marked, and reconnects for as long as the page is open.
  */
 const isUse = ({ method, headers, routeOptions }: FastifyRequest) =>
-  method !== 'GET' || (headers['x-steward'] !== byItself && routeOptions.url !== routes.live.path)
+  method !== 'GET' || (headers['x-steward'] !== backgroundRequestMarker && routeOptions.url !== routes.live.path)
 
 export function createRequestAuth({
   registry,
@@ -88,8 +88,8 @@ export function createRequestAuth({
 }: RequestAuthDeps): RequestAuth {
   const holds = (session: LiveSession, cluster: Cluster | null, privilege: string) => {
     const holder = cluster ? session.holders.get(cluster.record.id) : undefined
-    const rights = holder?.auth && cluster ? cluster.userAccess.get(holder.user)?.rights : undefined
-    return rights !== undefined && may(rights, '/', privilege)
+    const rights = holder?.auth && cluster ? cluster.userAccess.get(holder.user)?.permissions : undefined
+    return rights !== undefined && hasPrivilegeAt(rights, '/', privilege)
   }
   const userOf = (session: LiveSession) => [...session.holders.values()][0]?.user ?? 'terminal'
   /**
@@ -107,13 +107,13 @@ export function createRequestAuth({
           `This needs the permission Sys.Modify on / of ${cluster?.record.name ?? 'the first cluster'}.`,
         )
   const hasOwnGuests = (session: LiveSession, { record, userAccess }: Cluster) => {
-    const rights = userAccess.get(session.holders.get(record.id)?.user ?? '')?.rights
+    const rights = userAccess.get(session.holders.get(record.id)?.user ?? '')?.permissions
     return rights !== undefined && !Object.values(rights).some((held) => 'Sys.Audit' in held)
   }
   /** Whether the user has a privilege anywhere in the cluster. PVE checks the exact path when the console is opened. */
   const holdsAnywhere = (session: LiveSession, { record, userAccess }: Cluster, privilege: string) => {
     const holder = session.holders.get(record.id)
-    const rights = holder?.auth ? userAccess.get(holder.user)?.rights : undefined
+    const rights = holder?.auth ? userAccess.get(holder.user)?.permissions : undefined
     return rights !== undefined && Object.values(rights).some((held) => privilege in held)
   }
   const clustersWith = (session: LiveSession, privilege: string) =>

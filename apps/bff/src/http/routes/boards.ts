@@ -1,8 +1,8 @@
 import { boardKeyHeader, boardSummaryPath } from '@steward/contracts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
-import type { Embeds } from '../../users/boards/embeds.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { BoardEmbedService } from '../../users/boards/embeds.ts'
 import type { BoardService } from '../../users/boards/service.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { RequestAuth } from './auth.ts'
@@ -27,7 +27,13 @@ type Names =
   | 'listBoardDevices'
   | 'approveBoardDevice'
   | 'removeBoardDevice'
-type Deps = { requestAuth: RequestAuth; registry: Registry; cookies: Cookies; boards: BoardService; embeds: Embeds }
+type Deps = {
+  requestAuth: RequestAuth
+  registry: ClusterRegistry
+  cookies: Cookies
+  boards: BoardService
+  embeds: BoardEmbedService
+}
 
 const keyOf = (request: FastifyRequest) => String(request.headers[boardKeyHeader] ?? '')
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { rootFilePath, rootFiles, rootFileTypes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../app-error.ts'
 import { mobileConfig } from '../certificate/mobile-config.ts'
 import type { ServerCertificate } from '../certificate/service.ts'
@@ -9,7 +9,7 @@ import { trustCommand } from '../certificate/trust-command.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; note: SettingsNotes }
+type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; note: SettingsAuditor }
 
 const endOf = ({ validToDate }: X509Certificate) => Math.floor(validToDate.getTime() / 1000)
 const rootOf = (certificate: ServerCertificate | null) => {

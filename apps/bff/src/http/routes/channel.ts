@@ -1,9 +1,9 @@
 import type { ChannelReply } from '@steward/contracts'
-import { installLine, installScript, installScriptPath } from '../../changes/channel/install.ts'
-import type { Channel, ChannelService } from '../../changes/channel/service.ts'
+import { buildInstallCommand, installScript, installScriptPath } from '../../changes/channel/install.ts'
+import type { SshAccessStatus, SshAccessService } from '../../changes/channel/service.ts'
 import { AppError } from '../app-error.ts'
 import type { OwnAddresses } from '../own-address.ts'
-import type { OwnAddress } from '../plugins/own-path.ts'
+import type { BaseUrlOf } from '../plugins/own-path.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
@@ -17,8 +17,8 @@ export function channelHandlers({
   ownAddresses,
 }: {
   requestAuth: RequestAuth
-  channel: ChannelService
-  ownAddress: OwnAddress
+  channel: SshAccessService
+  ownAddress: BaseUrlOf
   ownAddresses: OwnAddresses
 }): Pick<Handlers, Names> {
   /** Requires a signed-in user who may change the cluster's settings. The setup code is not enough here. */
@@ -26,10 +26,10 @@ export function channelHandlers({
     const { cluster } = requestAuth.ticket(request, id)
     return { cluster, actor: requestAuth.requireSettings(request, id) }
   }
-  async function reply(request: FastifyRequest, result: Promise<Channel>): Promise<ChannelReply> {
+  async function reply(request: FastifyRequest, result: Promise<SshAccessStatus>): Promise<ChannelReply> {
     const read = await result
     const address = ownAddresses.forOthers(ownAddress(request))
-    return { ...read, installLine: address === null ? null : installLine(read.publicKey, address) }
+    return { ...read, installLine: address === null ? null : buildInstallCommand(read.publicKey, address) }
   }
   return {
     readChannel: ({ params }, { request }) => reply(request, channel.read(admin(request, params.cluster).cluster)),
@@ -55,7 +55,7 @@ export function channelHandlers({
 /**
  * Serves the installation script. Nodes download it without a sign-in: it holds only the dispatcher and the public key.
  */
-export function installChannelScript(app: FastifyInstance, channel: ChannelService) {
+export function installSshScriptRoute(app: FastifyInstance, channel: SshAccessService) {
   app.get(installScriptPath, async (_request, reply) => {
     const publicKey = await channel.publicKey()
     if (publicKey === null) throw new AppError('not-found', 'Open the page for SSH access in Steward first.')

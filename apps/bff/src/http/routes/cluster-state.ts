@@ -1,17 +1,17 @@
 import { routes, type CollectionName } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import type { Runs } from '../../changes/runs/area.ts'
-import { readRenumbered } from '../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { ConnectionService } from '../../pve/connections/service.ts'
-import type { Hub } from '../../pve/live/hub.ts'
+import type { EventStreamHub } from '../../pve/live/hub.ts'
 import { readBackups } from '../../pve/lookups/backups.ts'
 import { guestsByBridge } from '../../pve/lookups/bridge-guests.ts'
-import { readNodeLoss } from '../../pve/lookups/node-loss.ts'
-import { readThrough } from '../../pve/pass-through/pass-through.ts'
-import { noteAddresses } from '../../pve/readers/rounds/address-round.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { grantFor } from '../../users/access/grants.ts'
-import { may } from '../../users/access/visibility.ts'
+import { readNodeRecoveryOptions } from '../../pve/lookups/node-loss.ts'
+import { forwardReadToPve } from '../../pve/pass-through/pass-through.ts'
+import { recordGuestAddresses } from '../../pve/readers/rounds/address-round.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { readGrantCommands } from '../../users/access/grants.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import { AppError } from '../app-error.ts'
 import { mayCompress } from '../plugins/compression.ts'
@@ -22,7 +22,7 @@ import type { FastifyRequest } from 'fastify'
 type Deps = {
   clock: Clock
   requestAuth: RequestAuth
-  hub: Hub
+  hub: EventStreamHub
   sessions: Sessions
   service: ConnectionService
   runs: Pick<Runs, 'store'>
@@ -42,13 +42,13 @@ type Names =
   | 'readBridgeGuests'
   | 'listBackups'
 
-export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
+export function clusterStateHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
   const list =
     (name: CollectionName) =>
     async ({ params }: { params: { cluster: string } }, { request }: { request: FastifyRequest }) =>
       (await requestAuth.readingView(request, params.cluster)).view.bytes(name)
   return {
-    readCluster: async ({ params }, { request }) => (await requestAuth.readingView(request, params.cluster)).facts(),
+    readCluster: async ({ params }, { request }) => (await requestAuth.readingView(request, params.cluster)).status(),
     listGuests: list('guests'),
     listNodes: list('nodes'),
     listStorages: list('storages'),
@@ -57,19 +57,19 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
       const clusterView = await requestAuth.readingView(request, params.cluster)
       // The filter returns the same row object if the user may see its metrics, and a reduced copy otherwise.
       return clusterView.poller.history().filter((history) => {
-        const node = clusterView.poller.picture().nodes.get(history.node)
+        const node = clusterView.poller.clusterState().nodes.get(history.node)
         return node !== undefined && clusterView.view.access.row.nodes(node) === node
       })
     },
     async readGrant({ params, query }, { request }) {
       const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
-      return { commands: await grantFor(cluster.api(auth), { identity: user, ...query }) }
+      return { commands: await readGrantCommands(cluster.api(auth), { identity: user, ...query }) }
     },
     askNodeAgain({ params }, { request }) {
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
       // Requires the permission to restart the node's services, because a wrong confirmation blocks one of its API
       // workers.
-      if (!may(cluster.userAccess.get(user)?.rights ?? {}, `/nodes/${params.node}`, 'Sys.Modify'))
+      if (!hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, `/nodes/${params.node}`, 'Sys.Modify'))
         throw new AppError('forbidden', `This needs the permission Sys.Modify on /nodes/${params.node}.`, {
           reason: { key: 'permission-missing', params: { privilege: 'Sys.Modify', path: `/nodes/${params.node}` } },
         })
@@ -83,26 +83,26 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
     async readNodeLoss({ params }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
-      return readNodeLoss({
+      return readNodeRecoveryOptions({
         clusterView,
         api: cluster.api(auth),
         node: params.node,
         endpoints: cluster.record.endpoints,
-        renumbered: await readRenumbered(runs.store, cluster.record.id),
+        renumbered: await readRenumberedGuests(runs.store, cluster.record.id),
       })
     },
     async listBackups({ params }, { request }) {
       const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
-      const { nodes, storages } = clusterView.poller.picture()
+      const { nodes, storages } = clusterView.poller.clusterState()
       const alive = [...nodes.values()].filter(({ state }) => state === 'online').map(({ name }) => name)
       const { access } = clusterView.view
-      const rights = cluster.userAccess.get(user)?.rights ?? {}
+      const rights = cluster.userAccess.get(user)?.permissions ?? {}
       const isHidden = (storage: string) =>
-        !may(rights, `/storage/${storage}`, 'Datastore.Allocate') &&
+        !hasPrivilegeAt(rights, `/storage/${storage}`, 'Datastore.Allocate') &&
         !(
-          may(rights, `/storage/${storage}`, 'Datastore.AllocateSpace') &&
-          may(rights, `/vms/${params.vmid}`, 'VM.Backup')
+          hasPrivilegeAt(rights, `/storage/${storage}`, 'Datastore.AllocateSpace') &&
+          hasPrivilegeAt(rights, `/vms/${params.vmid}`, 'VM.Backup')
         )
       return readBackups({
         isHidden,
@@ -110,7 +110,7 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
         storages: storages.values(),
         access,
         alive,
-        renumbered: await readRenumbered(runs.store, cluster.record.id),
+        renumbered: await readRenumberedGuests(runs.store, cluster.record.id),
         vmid: Number(params.vmid),
       })
     },
@@ -152,7 +152,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
       gzip,
       hello: {
         type: 'hello',
-        now: seconds(deps.clock),
+        now: unixSeconds(deps.clock),
         versions: clusterView.view.versions(),
         build: deps.build,
         readAt: clusterView.poller.readAt(),
@@ -169,13 +169,13 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
       // Cut by position, because a cluster, node or storage may itself be named "pve". The wildcard is already decoded.
       const path = (request.url.split('?')[0] ?? '').split('/').slice(5).join('/')
       try {
-        return await readThrough(cluster.api(auth), {
+        return await forwardReadToPve(cluster.api(auth), {
           path,
           query: plainQuery(request.query),
           clock: deps.clock,
           onAddress(vmid, devices) {
             const gathered = cluster.clusterView(user)?.poller.gathered()
-            if (gathered) noteAddresses(gathered, String(vmid), { devices, at: seconds(deps.clock) })
+            if (gathered) recordGuestAddresses(gathered, String(vmid), { devices, at: unixSeconds(deps.clock) })
           },
         })
       } catch (error) {

@@ -1,8 +1,8 @@
 import type { AuditLine } from '@steward/contracts'
-import { type AuditLog, runOf } from '../../data/store/tables/audit.ts'
+import { type AuditLog, runIdOfAuditRow } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { ConnectionService } from '../../pve/connections/service.ts'
-import type { OpenSession } from '../../users/sessions/open-session.ts'
+import type { SessionOpener } from '../../users/sessions/open-session.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -35,7 +35,7 @@ export function connectionHandlers({
   audit: AuditLog
   runs: Pick<RunStore, 'titles'>
   isDemo: boolean
-  openSession: OpenSession
+  openSession: SessionOpener
 }): Pick<Handlers, Names> {
   return {
     probeAddress({ body }, { request }) {
@@ -78,9 +78,9 @@ export function connectionHandlers({
       const rows = await audit.list(query.before, query.text)
       const own = new Set(requestAuth.settled(request).map(({ record }) => record.id))
       const shown = rows.filter(({ cluster }) => cluster !== null && own.has(cluster))
-      const titles = await runs.titles(shown.flatMap((row) => runOf(row) ?? []))
+      const titles = await runs.titles(shown.flatMap((row) => runIdOfAuditRow(row) ?? []))
       return rows.map((row) => {
-        const id = runOf(row)
+        const id = runIdOfAuditRow(row)
         const title = id === null ? undefined : titles.get(id)
         return id === null || !title ? row : { ...row, run: { id, title } }
       })

@@ -1,12 +1,12 @@
 import websocket from '@fastify/websocket'
 import type { FastifyInstance } from 'fastify'
-import type { Consoles } from '../../pve/pass-through/consoles.ts'
+import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
 import { AppError } from '../app-error.ts'
 import { notFound } from '../plugins/errors.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; consoles: Consoles }
+type Deps = { requestAuth: RequestAuth; consoles: ConsoleProxy }
 
 export function consoleHandlers({ requestAuth, consoles }: Deps): Pick<Handlers, 'openConsole'> {
   return {

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import { findRunbook, formOf, withoutSecrets } from '@steward/runbooks'
 import type { DraftOwner, DraftStore } from '../../data/store/tables/drafts.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -40,7 +40,7 @@ export function draftHandlers({ requestAuth, clock, drafts }: Deps): Pick<Handle
         })
       const guest = typeof typed['vmid'] === 'string' && typed['vmid'] !== '' ? typed['vmid'].slice(0, 20) : null
       const { version, runbook } = body
-      const draft = { id: params.draft, runbook, guest, version, savedAt: seconds(clock), typed }
+      const draft = { id: params.draft, runbook, guest, version, savedAt: unixSeconds(clock), typed }
       const saved = await drafts.save(ownerOf(request, params.cluster), draft)
       if (saved === null) throw new AppError('draft-changed', 'This draft was changed elsewhere in the meantime.')
       return { version: saved }

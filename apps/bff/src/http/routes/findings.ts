@@ -1,11 +1,11 @@
 import type { FindingRow, RulesReply } from '@steward/contracts'
-import { askLockHolders } from '../../changes/channel/lock-holders.ts'
-import type { ChannelService } from '../../changes/channel/service.ts'
-import { mayUseChannel } from '../../changes/runs/actor.ts'
+import { queryLockHolders } from '../../changes/channel/lock-holders.ts'
+import type { SshAccessService } from '../../changes/channel/service.ts'
+import { mayUseSsh } from '../../changes/runs/actor.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { readStuck } from '../../pve/diagnosis/stuck.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { readStuckDiagnosis } from '../../pve/diagnosis/stuck.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -19,7 +19,7 @@ type Names =
   | 'snoozeFinding'
   | 'markFinding'
   | 'reopenFinding'
-type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<ChannelService, 'ask'> }
+type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<SshAccessService, 'ask'> }
 
 export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): Pick<Handlers, Names> {
   /**
@@ -42,7 +42,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     await clusterView.diagnosis.change(id, values)
     clusterView.refresh()
     await audit.append({
-      at: seconds(clock),
+      at: unixSeconds(clock),
       cluster,
       user: actor.user,
       address: actor.address,
@@ -73,13 +73,13 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     readStuck: async ({ params }, { request }) => {
       const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
-      return readStuck({
+      return readStuckDiagnosis({
         clusterView,
         api: cluster.api(auth),
-        rights: cluster.userAccess.get(user)?.rights ?? {},
+        permissions: cluster.userAccess.get(user)?.permissions ?? {},
         vmid: params.vmid,
         clock,
-        ...(mayUseChannel(user) && { lockHolders: (guest) => askLockHolders(channel, params.cluster, guest) }),
+        ...(mayUseSsh(user) && { lockHolders: (guest) => queryLockHolders(channel, params.cluster, guest) }),
       })
     },
     async listRules({ params }, { request }) {
@@ -96,7 +96,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
       await clusterView.diagnosis.changeSettings(body)
       clusterView.refresh()
       await audit.append({
-        at: seconds(clock),
+        at: unixSeconds(clock),
         cluster: params.cluster,
         user: actor.user,
         address: actor.address,
@@ -108,7 +108,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
       return forAccess(clusterView)
     },
     snoozeFinding: ({ params, body }, { request }) => {
-      if (body.until <= seconds(clock))
+      if (body.until <= unixSeconds(clock))
         throw new AppError('bad-input', 'The end of a snooze must be in the future.', {
           reason: { key: 'end-in-past' },
           fields: { until: 'in the past' },
@@ -123,7 +123,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     markFinding: ({ params, body }, { request }) =>
       note(request, params.cluster, body.id, (held, by) => ({
         snooze: held.snooze,
-        onPurpose: { at: seconds(clock), reason: body.reason, by },
+        onPurpose: { at: unixSeconds(clock), reason: body.reason, by },
         action: 'finding-on-purpose',
         detail: body.reason,
       })),

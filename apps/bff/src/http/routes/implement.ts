@@ -2,11 +2,11 @@ import { isRouteName, routes, type RouteName } from '@steward/contracts'
 import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
-export type Context = { request: FastifyRequest; reply: FastifyReply }
+export type HandlerContext = { request: FastifyRequest; reply: FastifyReply }
 /** Handles one route. It receives parsed arguments, and returns the contract's response or already serialized JSON. */
 export type Handler<N extends RouteName> = (
   args: HandlerArgs<N>,
-  context: Context,
+  context: HandlerContext,
 ) => Promise<Reply<N> | Buffer> | Reply<N> | Buffer
 /** These routes stream their response or body, and are registered separately. */
 type Streamed = 'live' | 'sendFile'
@@ -43,7 +43,7 @@ const rateLimitOf = (name: RouteName) =>
   keptBytes.has(name) ? false : { max: strict.has(name) ? 12 : signIns.has(name) ? 120 : 900, timeWindow: '1 minute' }
 
 /** Registers all routes of the contract; a missing handler does not compile. */
-export function implement(app: FastifyInstance, handlers: Handlers) {
+export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
   for (const name of Object.keys(handlers)) {
     if (!isRouteName(name) || name === 'live' || name === 'sendFile') continue
     const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
@@ -65,13 +65,13 @@ export function implement(app: FastifyInstance, handlers: Handlers) {
   }
 }
 
-function call(handlers: Handlers, name: keyof Handlers, context: Context): unknown {
+function call(handlers: Handlers, name: keyof Handlers, context: HandlerContext): unknown {
   const { params, query, body } = context.request
   // Fastify has parsed the arguments with the same schemas that define the handler's type.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const handler = handlers[name] as (
     args: { params: unknown; query: unknown; body: unknown },
-    context: Context,
+    context: HandlerContext,
   ) => unknown
   return handler({ params, query, body }, context)
 }

@@ -1,49 +1,49 @@
 import type { FastifyInstance } from 'fastify'
-import type { ChannelService } from '../../changes/channel/service.ts'
+import type { SshAccessService } from '../../changes/channel/service.ts'
 import type { Runs } from '../../changes/runs/area.ts'
 import type { Config } from '../../config.ts'
-import type { OwnDataArea } from '../../data/own-data/area.ts'
-import type { OwnBackups } from '../../data/store/backup/own-backup.ts'
+import type { OwnDataServices } from '../../data/own-data/area.ts'
+import type { BackupDownloads } from '../../data/store/backup/own-backup.ts'
 import type { Database } from '../../data/store/database.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { DraftStore } from '../../data/store/tables/drafts.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import type { Demo } from '../../demo/demo.ts'
-import { createImageNews } from '../../outbound/internet/image-news.ts'
-import type { Web } from '../../outbound/internet/outside.ts'
-import type { Releases } from '../../outbound/internet/releases.ts'
-import type { Notifications } from '../../outbound/notifications/area.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import { createImageUpdateChecker } from '../../outbound/internet/image-news.ts'
+import type { WebClient } from '../../outbound/internet/outside.ts'
+import type { ReleaseChecker } from '../../outbound/internet/releases.ts'
+import type { NotificationServices } from '../../outbound/notifications/area.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ConnectionService } from '../../pve/connections/service.ts'
-import type { Hub } from '../../pve/live/hub.ts'
-import type { Consoles } from '../../pve/pass-through/consoles.ts'
-import type { Uploads } from '../../pve/pass-through/uploads.ts'
-import type { VersionReads } from '../../pve/versions/read.ts'
+import type { EventStreamHub } from '../../pve/live/hub.ts'
+import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
+import type { UploadService } from '../../pve/pass-through/uploads.ts'
+import type { VersionQueries } from '../../pve/versions/read.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { Embeds } from '../../users/boards/embeds.ts'
+import type { BoardEmbedService } from '../../users/boards/embeds.ts'
 import type { BoardService } from '../../users/boards/service.ts'
-import { sessionOpener } from '../../users/sessions/open-session.ts'
-import { createOpenId } from '../../users/sessions/openid.ts'
+import { createSessionOpener } from '../../users/sessions/open-session.ts'
+import { createOpenIdService } from '../../users/sessions/openid.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
-import type { SetupDoor, TerminalCode } from '../../users/sessions/setup-door.ts'
+import type { SetupGate, ReadOnlyAccessCode } from '../../users/sessions/setup-door.ts'
 import type { SignInService } from '../../users/sessions/sign-in.ts'
 import { AppError } from '../app-error.ts'
 import type { ServerCertificate } from '../certificate/service.ts'
 import type { Cookies } from '../plugins/cookies.ts'
-import { addressBelow } from '../plugins/own-path.ts'
+import { baseUrlWithPath } from '../plugins/own-path.ts'
 import { aboutHandlers, installBackupRoute } from './about.ts'
 import type { RequestAuth } from './auth.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
 import { certificateHandlers, installRootFiles } from './certificate.ts'
-import { channelHandlers, installChannelScript } from './channel.ts'
-import { installClusterStateRoutes, pictureHandlers } from './cluster-state.ts'
+import { channelHandlers, installSshScriptRoute } from './channel.ts'
+import { installClusterStateRoutes, clusterStateHandlers } from './cluster-state.ts'
 import { connectionHandlers } from './connections.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
 import { findingHandlers } from './findings.ts'
 import { historyHandlers } from './history.ts'
-import { implement } from './implement.ts'
+import { registerHandlers } from './implement.ts'
 import { installMetricsRoute } from './metrics.ts'
 import { nodeLogHandlers } from './node-log.ts'
 import { notificationHandlers } from './notifications.ts'
@@ -55,7 +55,7 @@ import { runHandlers } from './runs.ts'
 import { sessionHandlers } from './session.ts'
 import { summaryHandlers } from './summary.ts'
 import { templateHandlers } from './templates.ts'
-import { installFileRoute, uploadHandlers } from './uploads.ts'
+import { installUploadRoute, uploadHandlers } from './uploads.ts'
 import { versionHandlers } from './versions.ts'
 import { worldFileHandlers } from './world-file.ts'
 
@@ -64,44 +64,44 @@ type Parts = {
   clock: Clock
   build: string
   audit: AuditLog
-  note: SettingsNotes
+  note: SettingsAuditor
   requestAuth: RequestAuth
   cookies: Cookies
-  registry: Registry
+  registry: ClusterRegistry
   sessions: Sessions
   signIn: SignInService
-  door: SetupDoor
-  terminal: TerminalCode
-  hub: Hub
+  door: SetupGate
+  terminal: ReadOnlyAccessCode
+  hub: EventStreamHub
   /** null outside the demo. */
   demo: Demo | null
   service: ConnectionService
-  channel: ChannelService
+  channel: SshAccessService
   runs: Runs
   history: HistoryStore
-  versionReads: VersionReads
+  versionReads: VersionQueries
   drafts: DraftStore
-  uploads: Uploads
-  consoles: Consoles
-  outside: Web
-  releases: Releases
-  backups: OwnBackups
+  uploads: UploadService
+  consoles: ConsoleProxy
+  outside: WebClient
+  releases: ReleaseChecker
+  backups: BackupDownloads
   database: Database
-  ownData: OwnDataArea
+  ownData: OwnDataServices
   certificate: ServerCertificate | null
-  notifications: Notifications
+  notifications: NotificationServices
   boards: BoardService
-  embeds: Embeds
+  embeds: BoardEmbedService
 }
 
 export async function installRoutes(app: FastifyInstance, parts: Parts): Promise<void> {
   const { config, clock, requestAuth, demo, runs, history, outside, certificate, boards, notifications } = parts
-  const ownAddress = addressBelow(config.path)
-  const openSession = sessionOpener(parts)
-  implement(app, {
-    ...sessionHandlers({ ...parts, openSession, openId: createOpenId(parts), addressOf: ownAddress }),
+  const ownAddress = baseUrlWithPath(config.path)
+  const openSession = createSessionOpener(parts)
+  registerHandlers(app, {
+    ...sessionHandlers({ ...parts, openSession, openId: createOpenIdService(parts), addressOf: ownAddress }),
     ...connectionHandlers({ ...parts, openSession, runs: runs.store, isDemo: demo !== null }),
-    ...pictureHandlers(parts),
+    ...clusterStateHandlers(parts),
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...ownDataHandlers(parts),
     ...historyHandlers({ ...parts, store: history }),
@@ -111,7 +111,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...worldFileHandlers(parts),
     ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),
     ...runHandlers({ ...parts, ...runs, runs: runs.service }),
-    ...templateHandlers({ requestAuth, outside, imageNews: createImageNews({ outside, clock }) }),
+    ...templateHandlers({ requestAuth, outside, imageNews: createImageUpdateChecker({ outside, clock }) }),
     ...boardHandlers(parts),
     ...certificateHandlers(parts),
     ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),
@@ -135,13 +135,13 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   await installConsoleRoute(app, parts)
   await installPveNotificationsRoute(app, notifications.pveMessages)
   installRootFiles(app, certificate)
-  installChannelScript(app, parts.channel)
+  installSshScriptRoute(app, parts.channel)
   installOpenIdReturn(app, config.path)
   installBoardSummary(app, boards)
   installBackupRoute(app, parts)
   installMetricsRoute(app, parts)
   installOpenApiRoute(app, parts)
-  await installFileRoute(app, parts)
+  await installUploadRoute(app, parts)
   installHealth(app, parts)
 }
 

@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify'
-import { metricsOf } from '../../outbound/metrics/metrics.ts'
-import { createTotals } from '../../outbound/metrics/totals.ts'
+import { renderClusterMetrics } from '../../outbound/metrics/metrics.ts'
+import { createMonotonicCounters } from '../../outbound/metrics/totals.ts'
 import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { sendPieces } from '../plugins/compression.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { streamText } from '../plugins/compression.ts'
 import type { RequestAuth } from './auth.ts'
 
 /** Serves metrics to Prometheus, which authenticates with a PVE API token and gets what that token may see. */
@@ -11,27 +11,30 @@ export function installMetricsRoute(
   app: FastifyInstance,
   { requestAuth, clock }: { requestAuth: RequestAuth; clock: Clock },
 ) {
-  const totals = new WeakMap<ClusterPoller, ReturnType<typeof createTotals>>()
+  const totals = new WeakMap<ClusterPoller, ReturnType<typeof createMonotonicCounters>>()
 
   app.get<{ Params: { cluster: string } }>('/api/clusters/:cluster/metrics', async (request, reply) => {
     const clusterView = await requestAuth.readingView(request, request.params.cluster)
     const { view, poller } = clusterView
     await poller.membersNow()
-    const totalsOf = totals.get(poller) ?? createTotals()
+    const totalsOf = totals.get(poller) ?? createMonotonicCounters()
     totals.set(poller, totalsOf)
     const measured = {
-      clusterStatus: clusterView.facts(),
+      clusterStatus: clusterView.status(),
       guests: view.rows('guests'),
       nodes: view.rows('nodes'),
       storages: view.rows('storages'),
       findings: view.rows('findings'),
       readAt: poller.readAt(),
       known: {
-        inputs: poller.gathered().facts,
+        inputs: poller.gathered().inputs,
         readings: poller.readings(),
-        totals: totalsOf(poller.picture().memory.guests),
+        totals: totalsOf(poller.clusterState().memory.guests),
       },
     }
-    return sendPieces(reply.type('text/plain; version=0.0.4; charset=utf-8'), metricsOf(measured, seconds(clock)))
+    return streamText(
+      reply.type('text/plain; version=0.0.4; charset=utf-8'),
+      renderClusterMetrics(measured, unixSeconds(clock)),
+    )
   })
 }

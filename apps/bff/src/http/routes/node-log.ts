@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { readLog } from '../../pve/node-log/read-log.ts'
+import { readNodeJournal } from '../../pve/node-log/read-log.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -11,7 +11,7 @@ export function nodeLogHandlers({ requestAuth, sessions }: Deps): Pick<Handlers,
     async readNodeLog({ params, query }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       try {
-        return await readLog({ api: cluster.api(auth), node: params.node, unit: query.unit }, query)
+        return await readNodeJournal({ api: cluster.api(auth), node: params.node, unit: query.unit }, query)
       } catch (error) {
         // Otherwise an open log page would keep sending the expired ticket.
         if (error instanceof PveError && error.kind === 'unauthorized') sessions.dropTicket(cluster.record.id, auth)

@@ -3,7 +3,7 @@ import type { PushKeys } from '../../outbound/notifications/push.ts'
 import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
 import type { TargetService } from '../../outbound/notifications/targets.ts'
 import type { OwnAddresses } from '../own-address.ts'
-import type { OwnAddress } from '../plugins/own-path.ts'
+import type { BaseUrlOf } from '../plugins/own-path.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
@@ -23,7 +23,7 @@ type Deps = {
   targets: TargetService
   pushKeys: PushKeys
   pveMessages: PveMessages
-  ownAddress: OwnAddress
+  ownAddress: BaseUrlOf
   ownAddresses: OwnAddresses
 }
 

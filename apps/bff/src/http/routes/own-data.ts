@@ -1,10 +1,10 @@
-import type { OwnDataArea } from '../../data/own-data/area.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { OwnDataServices } from '../../data/own-data/area.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; ownData: OwnDataArea; note: SettingsNotes }
+type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; note: SettingsAuditor }
 type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'
 
 export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Handlers, Names> => ({

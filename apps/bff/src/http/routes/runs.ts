@@ -1,7 +1,15 @@
 import type { FastifyRequest } from 'fastify'
-import { copiedBy, isRunbookOffered, nextLines, offersFor, offerTitle, runbooks, writtenBy } from '@steward/runbooks'
+import {
+  vmsClonedBy,
+  isRunbookOffered,
+  linesAtNextStart,
+  offersFor,
+  offerTitle,
+  runbooks,
+  guestsWrittenBy,
+} from '@steward/runbooks'
 import type { Actor, Viewer } from '../../changes/runs/actor.ts'
-import { treeOf } from '../../changes/runs/batch/tree.ts'
+import { rootRunId } from '../../changes/runs/batch/tree.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
 import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
@@ -11,7 +19,7 @@ import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -62,7 +70,7 @@ export function runHandlers({
   async function signInAsRoot({ cluster, user, address }: Actor, given: RootSignIn, detail: string) {
     const note = (outcome: 'done' | 'refused') =>
       audit.append({
-        at: seconds(clock),
+        at: unixSeconds(clock),
         cluster: cluster.record.id,
         user,
         address,
@@ -84,7 +92,7 @@ export function runHandlers({
   return {
     listRunbooks: async ({ params }, { request }) => {
       const { cluster, user } = await viewerOf(request, params.cluster)
-      const own = cluster.userAccess.get(user)?.rights
+      const own = cluster.userAccess.get(user)?.permissions
       const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
       const has = (privilege: string) =>
         !held || held.has(privilege) || [...held].some((one) => one.startsWith(`${privilege}.`))
@@ -97,7 +105,7 @@ export function runHandlers({
           ...offer,
           title: offerTitle(offer, node),
         }))
-      const row = clusterView.poller.picture().guests.get(vmid)
+      const row = clusterView.poller.clusterState().guests.get(vmid)
       const guest = row ? clusterView.view.access.row.guests(row) : null
       if (!guest) return []
       const offers = offersFor({
@@ -114,11 +122,14 @@ export function runHandlers({
       const actor = await actorOf(request, params.cluster)
       const { title, runbook, steps, input } = await runs.plan(actor, wanted)
       const api = actor.cluster.api(actor.auth)
-      const concerned = [...copiedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })), ...writtenBy(steps)]
+      const concerned = [
+        ...vmsClonedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })),
+        ...guestsWrittenBy(steps),
+      ]
       const read = await Promise.all(
         concerned.map(async ({ kind, node, vmid }) => {
           const config = await readConfig(api, { kind, node, vmid: Number(vmid) })
-          return [vmid, { ...nextLines(config), digest: config.digest }] as const
+          return [vmid, { ...linesAtNextStart(config), digest: config.digest }] as const
         }),
       )
       const configs = Object.fromEntries(read)
@@ -140,7 +151,7 @@ export function runHandlers({
       const actor = await actorOf(request, params.cluster)
       await runs.decide(actor, Number(params.run), body.what)
       await audit.append({
-        at: seconds(clock),
+        at: unixSeconds(clock),
         cluster: params.cluster,
         user: actor.user,
         address: actor.address,
@@ -158,7 +169,7 @@ export function runHandlers({
       const { record, plan } = await runs.find(actor, id)
       if (!decisionsFor(record, actor).signInAsRoot)
         throw new AppError('run-decision-late', 'This run is not waiting for a sign-in as root@pam.')
-      roots.put(treeOf(record), user, await signInAsRoot(actor, body, `R-${id}`))
+      roots.put(rootRunId(record), user, await signInAsRoot(actor, body, `R-${id}`))
       executor.go(record, plan)
       // Other steps of the same run may wait for the same sign-in.
       executor.wake()
@@ -170,7 +181,7 @@ export function runHandlers({
       const { address } = requestAuth.requireSettings(request, params.cluster)
       // A user may have a different name in each cluster.
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       if (body.frozen && body.until !== undefined && body.until !== null && body.until <= now)
         throw new AppError('bad-input', 'The end of the pause must be in the future.', {
           reason: { key: 'end-in-past' },

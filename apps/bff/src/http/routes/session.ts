@@ -1,40 +1,40 @@
 import { openIdReturnPath, type SessionState, type SignInReply } from '@steward/contracts'
 import type { Config } from '../../config.ts'
-import type { OwnDataArea } from '../../data/own-data/area.ts'
+import type { OwnDataServices } from '../../data/own-data/area.ts'
 import type { Demo } from '../../demo/demo.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
-import type { Hub } from '../../pve/live/hub.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { createAddressLimit } from '../../users/sessions/address-limit.ts'
-import type { OpenSession } from '../../users/sessions/open-session.ts'
-import { openIdLifeMs, type OpenIdService } from '../../users/sessions/openid.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { EventStreamHub } from '../../pve/live/hub.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { createSignInRateLimiter } from '../../users/sessions/address-limit.ts'
+import type { SessionOpener } from '../../users/sessions/open-session.ts'
+import { openIdSignInTtlMs, type OpenIdService } from '../../users/sessions/openid.ts'
 import type { LiveSession, Sessions } from '../../users/sessions/sessions.ts'
-import type { SetupDoor, TerminalCode } from '../../users/sessions/setup-door.ts'
+import type { SetupGate, ReadOnlyAccessCode } from '../../users/sessions/setup-door.ts'
 import type { SignInOutcome, SignInService } from '../../users/sessions/sign-in.ts'
 import { version } from '../../version.ts'
 import { AppError } from '../app-error.ts'
 import type { Cookies } from '../plugins/cookies.ts'
-import type { OwnAddress } from '../plugins/own-path.ts'
+import type { BaseUrlOf } from '../plugins/own-path.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Context, Handlers } from './implement.ts'
+import type { HandlerContext, Handlers } from './implement.ts'
 import { readOpenIdAnswer } from './openid.ts'
 
 type Deps = {
   config: Pick<Config, 'setupNode'>
   clock: Clock
-  openSession: OpenSession
-  registry: Registry
+  openSession: SessionOpener
+  registry: ClusterRegistry
   sessions: Sessions
   signIn: SignInService
   openId: OpenIdService
-  addressOf: OwnAddress
-  door: SetupDoor
-  terminal: TerminalCode
+  addressOf: BaseUrlOf
+  door: SetupGate
+  terminal: ReadOnlyAccessCode
   cookies: Cookies
   requestAuth: RequestAuth
   demo: Demo | null
-  hub: Hub
-  ownData: Pick<OwnDataArea, 'notices'>
+  hub: EventStreamHub
+  ownData: Pick<OwnDataServices, 'notices'>
 }
 type Names =
   | 'readSession'
@@ -55,9 +55,9 @@ const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
 
 export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
   const { registry, sessions, cookies, requestAuth, door, openSession: open } = deps
-  const limited = createAddressLimit(deps.clock)
+  const limited = createSignInRateLimiter(deps.clock)
 
-  const conclude = async (outcome: SignInOutcome, context: Context): Promise<SignInReply> =>
+  const conclude = async (outcome: SignInOutcome, context: HandlerContext): Promise<SignInReply> =>
     outcome.kind === 'ticket' ? { kind: 'signed-in', session: await open(outcome.holder, context) } : outcome
 
   return {
@@ -65,7 +65,7 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
       const session = requestAuth.session(request)
       const isOpen = door.isOpenFor(cookies.setup(request))
       return {
-        now: seconds(deps.clock),
+        now: unixSeconds(deps.clock),
         version,
         setup: door.needed() ? (isOpen ? 'open' : 'needed') : 'done',
         ...(isOpen && deps.config.setupNode && { setupNode: deps.config.setupNode }),
@@ -100,7 +100,7 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
     async startOpenId({ body: { cluster, realm, from = null } }, { request, reply }) {
       const redirectUrl = `${deps.addressOf(request)}${openIdReturnPath}`
       const { id, url } = await deps.openId.begin(registry.get(cluster), { realm, redirectUrl, from })
-      cookies.setOpenId(reply, id, openIdLifeMs / 1000)
+      cookies.setOpenId(reply, id, openIdSignInTtlMs / 1000)
       return { url }
     },
     async finishOpenId({ body }, context) {

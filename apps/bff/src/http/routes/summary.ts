@@ -1,16 +1,16 @@
 import type { FastifyRequest } from 'fastify'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { fillsFirst, jobsOf, stateOf } from '../../pve/summary/lookups.ts'
+import { firstStorageToFill, backupJobSummariesOf, summaryStateOf } from '../../pve/summary/lookups.ts'
 import { createUpdatesWatch } from '../../pve/summary/updates.ts'
-import { type Clock, seconds } from '../../runtime/clock.ts'
-import { may } from '../../users/access/visibility.ts'
+import { type Clock, unixSeconds } from '../../runtime/clock.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; registry: Registry; clock: Clock; store: HistoryStore }
+type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; clock: Clock; store: HistoryStore }
 
 /** Packages are installed in a node's shell, which PVE records as one of these tasks. */
 const changesPackages = new Set(['aptupdate', 'vncshell', 'spiceshell'])
@@ -22,15 +22,15 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
   function updatesOf(request: FastifyRequest, id: string, { view, poller }: ClusterView, updatedAt = 0) {
     const cluster = registry.get(id)
     const { user = '', auth } = requestAuth.require(request).holders.get(id) ?? {}
-    const rights = cluster.userAccess.get(user)?.rights ?? {}
-    const tasks = [...poller.picture().tasks.values()]
+    const rights = cluster.userAccess.get(user)?.permissions ?? {}
+    const tasks = [...poller.clusterState().tasks.values()]
       .filter(({ type, endedAt }) => endedAt !== null && changesPackages.has(type))
       .toSorted((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))
     return watchUpdates({
       cluster: id,
       nodes: view.rows('nodes'),
       api: auth ? cluster.api(auth) : null,
-      mayList: (node) => may(rights, `/nodes/${node}`, 'Sys.Modify'),
+      mayList: (node) => hasPrivilegeAt(rights, `/nodes/${node}`, 'Sys.Modify'),
       lastTask: (node) => tasks.find((task) => task.node === node)?.id,
       updatedAt,
     })
@@ -50,15 +50,15 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
       const { clusterView } = requestAuth.clusterView(request, cluster)
       return {
         updates: updatesOf(request, cluster, clusterView, query.updatedAt),
-        jobs: jobsOf(clusterView),
-        fillsFirst: await fillsFirst({ clock, store, cluster, clusterView }),
+        jobs: backupJobSummariesOf(clusterView),
+        fillsFirst: await firstStorageToFill({ clock, store, cluster, clusterView }),
       }
     },
     listClusterLines(_, { request }) {
       requestAuth.require(request)
       return registry.all().map(({ record: { id, name } }) => {
         const view = viewIfSignedIn(request, id)
-        return { id, name, state: view && stateOf(view, updatesOf(request, id, view), seconds(clock)) }
+        return { id, name, state: view && summaryStateOf(view, updatesOf(request, id, view), unixSeconds(clock)) }
       })
     },
   }

@@ -1,11 +1,11 @@
-import type { ImageNewsKeeper } from '../../outbound/internet/image-news.ts'
+import type { ImageUpdateChecker } from '../../outbound/internet/image-news.ts'
 import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
-import type { Web } from '../../outbound/internet/outside.ts'
+import type { WebClient } from '../../outbound/internet/outside.ts'
 import { listTemplates } from '../../pve/lookups/templates.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; imageNews: ImageNewsKeeper; outside: Pick<Web, 'speed'> }
+type Deps = { requestAuth: RequestAuth; imageNews: ImageUpdateChecker; outside: Pick<WebClient, 'speed'> }
 
 export const templateHandlers = ({
   requestAuth,
@@ -17,7 +17,7 @@ export const templateHandlers = ({
     const api = cluster.api(auth)
     return measureMirror(mirror, {
       outside,
-      lookFromNode: (url, answerMs) => api.call('nodeQueryUrl', { node, url }, { answerMs }),
+      requestFromNode: (url, answerMs) => api.call('nodeQueryUrl', { node, url }, { answerMs }),
     })
   },
   listTemplates({ params }, { request }) {

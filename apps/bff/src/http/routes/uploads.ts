@@ -1,12 +1,12 @@
 import { routes } from '@steward/contracts'
 import { contract } from '@steward/contracts/schemas'
 import type { FastifyInstance } from 'fastify'
-import type { Uploads } from '../../pve/pass-through/uploads.ts'
+import type { UploadService } from '../../pve/pass-through/uploads.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
 type Names = 'announceUpload' | 'readUpload' | 'cancelUpload'
-type Deps = { requestAuth: RequestAuth; uploads: Uploads }
+type Deps = { requestAuth: RequestAuth; uploads: UploadService }
 
 export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
   announceUpload: ({ params, body }, { request }) =>
@@ -18,7 +18,7 @@ export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
 })
 
 /** Registers the upload route, which streams its body. All other routes read the whole body first. */
-export async function installFileRoute(app: FastifyInstance, deps: Deps) {
+export async function installUploadRoute(app: FastifyInstance, deps: Deps) {
   await app.register(async (scope) => {
     scope.removeAllContentTypeParsers()
     scope.addContentTypeParser('application/octet-stream', (_request, payload, done) => done(null, payload))

@@ -1,20 +1,20 @@
 import type { FastifyRequest } from 'fastify'
-import type { Registry } from '../../pve/clusters/registry.ts'
-import type { Asker, VersionReads } from '../../pve/versions/read.ts'
-import { may } from '../../users/access/visibility.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { VersionViewer, VersionQueries } from '../../pve/versions/read.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; registry: Registry; versionReads: VersionReads }
+type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; versionReads: VersionQueries }
 
 export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'listVersions'> {
   const { requestAuth, registry, versionReads } = deps
-  async function askerOf(request: FastifyRequest, id: string): Promise<Asker> {
+  async function askerOf(request: FastifyRequest, id: string): Promise<VersionViewer> {
     const clusterView = await requestAuth.readingView(request, id)
     const cluster = registry.get(id)
     const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
-    const rights = cluster.userAccess.get(user)?.rights
-    const mayReadLog = may(rights ?? {}, '/', 'Sys.Syslog')
+    const rights = cluster.userAccess.get(user)?.permissions
+    const mayReadLog = hasPrivilegeAt(rights ?? {}, '/', 'Sys.Syslog')
     // PVE lists these paths whenever the user has any permission on them, so inheritance from "/" need not be
     // considered.
     const seesAccess = !rights || ['/access', '/access/groups'].every((path) => 'Sys.Audit' in (rights[path] ?? {}))

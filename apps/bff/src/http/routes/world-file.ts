@@ -1,5 +1,5 @@
-import { writeWorld } from '../../pve/world-file/write-world.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { exportAnonymizedWorld } from '../../pve/world-file/write-world.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
@@ -17,6 +17,6 @@ export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 
       })
     if (poller.readAt() === null)
       throw new AppError('pve-away', 'This cluster has not been read yet.', { reason: { key: 'not-read-yet' } })
-    return writeWorld(poller, seconds(clock)).file
+    return exportAnonymizedWorld(poller, unixSeconds(clock)).file
   },
 })

@@ -1,8 +1,8 @@
-import type { ImageNews, Said } from '@steward/contracts'
-import { findImage, findNewest, isOutdated, readChecksum, type Build } from '@steward/images'
-import { OutsideError, say, sayOutside, type Outside } from '@steward/runbooks'
+import type { ImageUpdateStatus, TranslatableMessage } from '@steward/contracts'
+import { findImage, findNewestBuild, isBuildOutdated, parseChecksum, type ImageBuild } from '@steward/images'
+import { ExternalError, say, externalErrorMessage, type ExternalClient } from '@steward/runbooks'
 import { AppError } from '../../http/app-error.ts'
-import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
+import { ageMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /**
  * How long a vendor's response is cached. Distributions publish every few weeks; a failed request is retried sooner.
@@ -10,26 +10,33 @@ import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
 const rememberedSec = 6 * 3600
 const troubleSec = 5 * 60
 
-type Answer = { askedAt: number; newest: Build } | { askedAt: number; trouble: Said }
+type Answer = { askedAt: number; newest: ImageBuild } | { askedAt: number; trouble: TranslatableMessage }
 type Made = { build?: string | undefined; sum?: string | undefined }
 
-export type ImageNewsKeeper = { read(image: string, made: Made): Promise<ImageNews> }
+export type ImageUpdateChecker = { read(image: string, made: Made): Promise<ImageUpdateStatus> }
 
 /**
  * Checks whether vendors have published newer images. They are queried when a user opens a page, and responses are
  * cached for hours.
  */
-export function createImageNews({ outside, clock }: { outside: Outside; clock: Clock }): ImageNewsKeeper {
+export function createImageUpdateChecker({
+  outside,
+  clock,
+}: {
+  outside: ExternalClient
+  clock: Clock
+}): ImageUpdateChecker {
   const asked = new Map<string, { since: number; answer: Promise<Answer> }>()
 
   async function ask(id: string): Promise<Answer> {
     const image = findImage(id)
     if (!image) throw new AppError('not-found', 'The catalogue has no such image.')
     try {
-      return { newest: await findNewest(image, (url) => outside.text(url)), askedAt: seconds(clock) }
+      return { newest: await findNewestBuild(image, (url) => outside.text(url)), askedAt: unixSeconds(clock) }
     } catch (error) {
-      const trouble = error instanceof OutsideError ? sayOutside(error) : say('template.no-build', { name: image.name })
-      return { trouble, askedAt: seconds(clock) }
+      const trouble =
+        error instanceof ExternalError ? externalErrorMessage(error) : say('template.no-build', { name: image.name })
+      return { trouble, askedAt: unixSeconds(clock) }
     }
   }
 
@@ -40,7 +47,7 @@ export function createImageNews({ outside, clock }: { outside: Outside; clock: C
       if (ageMs(clock, known.since * 1000) < ('trouble' in answer ? troubleSec : rememberedSec) * 1000) return answer
     }
     const answer = ask(id)
-    if (findImage(id)) asked.set(id, { since: seconds(clock), answer })
+    if (findImage(id)) asked.set(id, { since: unixSeconds(clock), answer })
     return answer
   }
 
@@ -50,7 +57,7 @@ export function createImageNews({ outside, clock }: { outside: Outside; clock: C
       const { askedAt } = answer
       if ('trouble' in answer) return { state: 'unknown', build: null, askedAt, trouble: answer.trouble }
       const { newest } = answer
-      const outdated = isOutdated({ build, sum: readChecksum(sum) }, newest)
+      const outdated = isBuildOutdated({ build, sum: parseChecksum(sum) }, newest)
       const state = outdated === null ? 'unknown' : outdated ? 'outdated' : 'newest'
       return { state, build: newest.build, askedAt, trouble: null }
     },

@@ -1,9 +1,9 @@
 import { createServer, type Server } from 'node:http'
 import { PveError } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { measureMirror } from './mirror-speed.ts'
-import { createOutside } from './outside.ts'
+import { createWebClient } from './outside.ts'
 
 /** A proxy in place of the internet. */
 let server: Server
@@ -19,18 +19,18 @@ beforeEach(async () => {
     else if (url.hostname.startsWith('mirrors.aliyun')) response.writeHead(302, { location: 'http://127.0.0.2/' }).end()
     else response.end('x'.repeat(100_000))
   })
-  port = await listen(server)
+  port = await listenOnFreePort(server)
 })
 afterEach(() => {
   server.closeAllConnections()
   server.close()
 })
 
-const outside = () => createOutside({ proxy: `http://127.0.0.1:${port}`, timeoutMs: 500 })
+const outside = () => createWebClient({ proxy: `http://127.0.0.1:${port}`, timeoutMs: 500 })
 const refusal = (kind: 'forbidden' | 'timeout' | 'failed', reason: string) =>
   new PveError({ kind, reason, call: 'nodeQueryUrl', path: '/', retryable: false })
 const measure = (id: string, error: PveError | null) =>
-  measureMirror(id, { outside: outside(), lookFromNode: () => (error ? Promise.reject(error) : Promise.resolve()) })
+  measureMirror(id, { outside: outside(), requestFromNode: () => (error ? Promise.reject(error) : Promise.resolve()) })
 
 test('the node measures the mirror, and reports why one does not respond', async () => {
   expect(await measure('tuna', null)).toMatchObject({ from: 'node', ms: expect.any(Number), trouble: null })

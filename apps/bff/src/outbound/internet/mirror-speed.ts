@@ -1,27 +1,30 @@
 import type { MirrorSpeed } from '@steward/contracts'
-import { indexOf, packageMirrors } from '@steward/images'
+import { mirrorIndexUrl, packageMirrors } from '@steward/images'
 import { PveError } from '@steward/pve-client'
-import { OutsideError, say, sayOutside } from '@steward/runbooks'
+import { ExternalError, say, externalErrorMessage } from '@steward/runbooks'
 import { AppError } from '../../http/app-error.ts'
-import type { Web } from './outside.ts'
+import type { WebClient } from './outside.ts'
 
 /** PVE itself would wait longer for a host that does not respond. */
 const answerMs = 10_000
 
 type Asked = {
   /** Makes the PVE node request a URL. */
-  lookFromNode: (url: string, answerMs: number) => Promise<unknown>
-  outside: Pick<Web, 'speed'>
+  requestFromNode: (url: string, answerMs: number) => Promise<unknown>
+  outside: Pick<WebClient, 'speed'>
 }
 
 /**
  * Measures the speed of a package mirror. The node makes the request, which only yields the latency; if it cannot,
  * Steward downloads the start of a file itself.
  */
-export async function measureMirror(id: string, { lookFromNode, outside }: Asked): Promise<MirrorSpeed> {
+export async function measureMirror(
+  id: string,
+  { requestFromNode: lookFromNode, outside }: Asked,
+): Promise<MirrorSpeed> {
   const mirror = packageMirrors.find((one) => one.id === id)
   if (!mirror) throw new AppError('not-found', 'There is no such mirror.')
-  const url = indexOf(mirror)
+  const url = mirrorIndexUrl(mirror)
   const { hostname } = new URL(url)
   const begin = performance.now()
   try {
@@ -39,7 +42,7 @@ export async function measureMirror(id: string, { lookFromNode, outside }: Asked
     const { firstByteMs, bytesPerSec } = await outside.speed(url.replace(/^http:/, 'https:'))
     return { from: 'steward', ms: Math.round(firstByteMs), bytesPerSec: Math.round(bytesPerSec), trouble: null }
   } catch (error) {
-    if (error instanceof OutsideError) return failed('steward', sayOutside(error))
+    if (error instanceof ExternalError) return failed('steward', externalErrorMessage(error))
     throw error
   }
 }

@@ -1,9 +1,9 @@
 import { createServer, type Server } from 'node:http'
 import { createServer as createSilent } from 'node:net'
-import { OutsideError } from '@steward/runbooks'
+import { ExternalError } from '@steward/runbooks'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
-import { createOutside, isPublic } from './outside.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import { createWebClient, isPublicAddress } from './outside.ts'
 
 let server: Server
 let host: string
@@ -19,7 +19,7 @@ beforeAll(async () => {
     else if (request.url === '/list') response.end('a list')
     else response.writeHead(404).end()
   })
-  host = `http://127.0.0.1:${await listen(server)}`
+  host = `http://127.0.0.1:${await listenOnFreePort(server)}`
 })
 afterAll(() => {
   server.closeAllConnections()
@@ -31,9 +31,9 @@ const troubleOf = async (asked: Promise<unknown>) => {
     () => null,
     (reason: unknown) => reason,
   )
-  return error instanceof OutsideError ? error.trouble : error
+  return error instanceof ExternalError ? error.trouble : error
 }
-const allowed = () => createOutside({ hosts: ['127.0.0.1'], timeoutMs: 500 })
+const allowed = () => createWebClient({ hosts: ['127.0.0.1'], timeoutMs: 500 })
 
 test('reads a list, and reports the hosts of all redirects', async () => {
   await expect(allowed().text(`${host}/list`)).resolves.toBe('a list')
@@ -46,7 +46,7 @@ test('reads a list, and reports the hosts of all redirects', async () => {
 })
 
 test('an address without TLS is refused with a sentence that fits downloads and messages', async () => {
-  await expect(createOutside().text(`${host}/list`)).rejects.toThrow('only https:// addresses are allowed')
+  await expect(createWebClient().text(`${host}/list`)).rejects.toThrow('only https:// addresses are allowed')
 })
 
 test('reads the beginning of a file, also from a server that only sends whole files', async () => {
@@ -69,12 +69,12 @@ test('names the problem of a reply that is too large, too slow, cut off, missing
 test.each(['10.0.0.1', '169.254.169.254', '::ffff:10.0.0.1', 'fd00::1', '64:ff9b::a00:1'])(
   '%s is not a public address',
   (address) => {
-    expect(isPublic(address)).toBe(false)
+    expect(isPublicAddress(address)).toBe(false)
   },
 )
 
 test('nothing in the private network is read unless its host is allowed', async () => {
-  const outside = createOutside({ timeoutMs: 500 })
+  const outside = createWebClient({ timeoutMs: 500 })
   for (const url of [
     'https://127.0.0.1/',
     'https://2130706433/',
@@ -96,14 +96,14 @@ test('nothing in the private network is read unless its host is allowed', async 
 })
 
 test('without an SSH server there is no greeting, and names are not looked up', async () => {
-  await expect(createOutside({ timeoutMs: 500 }).greeting('localhost')).resolves.toBeNull()
-  await expect(createOutside({ timeoutMs: 500 }).greeting('0.0.0.0')).resolves.toBeNull()
+  await expect(createWebClient({ timeoutMs: 500 }).greeting('localhost')).resolves.toBeNull()
+  await expect(createWebClient({ timeoutMs: 500 }).greeting('0.0.0.0')).resolves.toBeNull()
 })
 
 test('a closed port is distinguished from a silent server', async () => {
   const silent = createSilent(() => undefined)
-  const port = await listen(silent)
-  const outside = createOutside({ timeoutMs: 500 })
+  const port = await listenOnFreePort(silent)
+  const outside = createWebClient({ timeoutMs: 500 })
   expect(await outside.refuses('127.0.0.1', port)).toBe(false)
   await new Promise((done) => silent.close(done))
   expect(await outside.refuses('127.0.0.1', port)).toBe(true)

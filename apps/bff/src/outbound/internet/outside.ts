@@ -4,7 +4,7 @@ import { request as requestHttp, type IncomingMessage, type RequestOptions } fro
 import { request as requestHttps } from 'node:https'
 import { BlockList, connect, isIP, type LookupFunction } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { OutsideError, type FoundOutside, type Outside } from '@steward/runbooks'
+import { ExternalError, type FoundOutside, type ExternalClient } from '@steward/runbooks'
 import { isAllowedAddress } from '../../pve/connections/allowed-addresses.ts'
 
 /** Private networks, which users must not reach through this server by typing an address. */
@@ -24,7 +24,7 @@ own.addSubnet('64:ff9b::', 96, 'ipv6')
 own.addSubnet('2002::', 16, 'ipv6')
 own.addSubnet('::', 96, 'ipv6')
 
-export const isPublic = (address: string) =>
+export const isPublicAddress = (address: string) =>
   isAllowedAddress(address) && !own.check(address, address.includes(':') ? 'ipv6' : 'ipv4')
 
 const textBytes = 512 * 1024
@@ -32,7 +32,7 @@ const textBytes = 512 * 1024
 const sampleBytes = 64 * 1024
 const maxRedirects = 5
 
-export type OutsideOptions = {
+export type WebClientOptions = {
   /** Allowed hosts with private addresses, also over plain HTTP. */
   hosts?: readonly string[]
   /** An HTTP proxy, for example one that simulates the internet. */
@@ -41,13 +41,13 @@ export type OutsideOptions = {
 }
 
 /** An outgoing HTTP request. It is sent as GET if `body` is null. */
-export type WebMessage = { url: string; headers: Record<string, string>; body: string | Buffer | null }
-export type Web = Outside & {
+export type WebRequest = { url: string; headers: Record<string, string>; body: string | Buffer | null }
+export type WebClient = ExternalClient & {
   /**
    * Sends one request without following redirects; any status counts as a response. `retryAfter`: the header as it was
    * sent.
    */
-  send(message: WebMessage): Promise<{ status: number; text: string; retryAfter: string | null }>
+  send(message: WebRequest): Promise<{ status: number; text: string; retryAfter: string | null }>
   /**
    * The HTTP status of exactly this URL, without following redirects. Allowed private hosts may present any certificate.
    */
@@ -67,22 +67,23 @@ type Asked = {
 }
 
 /** Whether the request would work if private addresses were allowed. */
-export const isForbiddenHome = (error: unknown): boolean =>
-  error instanceof OutsideError && (error.trouble === 'private' || error.trouble === 'address')
+export const isPrivateAddressRefusal = (error: unknown): boolean =>
+  error instanceof ExternalError && (error.trouble === 'private' || error.trouble === 'address')
 
 /**
  * Sends requests to servers other than PVE: over TLS, with limits on size and time, and never to private addresses that
  * were not allowed.
  */
-export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: OutsideOptions = {}): Web {
+export function createWebClient({ hosts = [], proxy = null, timeoutMs = 10_000 }: WebClientOptions = {}): WebClient {
   const isAllowed = (host: string) => hosts.includes(host)
-  const isOpen = (host: string, address: string) => (isAllowed(host) ? isAllowedAddress(address) : isPublic(address))
+  const isOpen = (host: string, address: string) =>
+    isAllowed(host) ? isAllowedAddress(address) : isPublicAddress(address)
 
   function parse(text: string): URL {
     const url = URL.parse(text)
     const isWeb = url && (url.protocol === 'https:' || (url.protocol === 'http:' && isAllowed(url.hostname)))
     if (!isWeb || url.username !== '' || url.password !== '')
-      throw new OutsideError('address', url?.hostname ?? text.slice(0, 100), 'only https:// addresses are allowed')
+      throw new ExternalError('address', url?.hostname ?? text.slice(0, 100), 'only https:// addresses are allowed')
     return url
   }
 
@@ -97,7 +98,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
         const allowed = error ? [] : found.filter(({ address }) => isOpen(host, address))
         const [first] = allowed
         if (error) done(error, [])
-        else if (!first) done(new OutsideError('private', host, `${name} is a private address`), [])
+        else if (!first) done(new ExternalError('private', host, `${name} is a private address`), [])
         else if (options.all) done(null, allowed)
         else done(null, first.address, first.family)
       })
@@ -112,7 +113,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
     const host = url.hostname.replace(/^\[(.*)\]$/, '$1')
     // IP addresses are not looked up, so they are checked here.
     if (isIP(host) !== 0 && !isOpen(url.hostname, host))
-      throw new OutsideError('private', host, `${host} is a private address`)
+      throw new ExternalError('private', host, `${host} is a private address`)
     const options: RequestOptions = {
       method,
       signal,
@@ -127,7 +128,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       asked.on('response', done)
       asked.on('error', (error) => fail(toOutside(error, host)))
       // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
-      asked.on('close', () => fail(new OutsideError('unreachable', host, 'closed without a response')))
+      asked.on('close', () => fail(new ExternalError('unreachable', host, 'closed without a response')))
       asked.end(body)
     })
   }
@@ -139,7 +140,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       for await (const chunk of reply) {
         if (!Buffer.isBuffer(chunk)) continue
         bytes += chunk.length
-        if (bytes > textBytes) throw new OutsideError('too-large', host, `more than ${textBytes} bytes`)
+        if (bytes > textBytes) throw new ExternalError('too-large', host, `more than ${textBytes} bytes`)
         chunks.push(chunk)
       }
     } catch (error) {
@@ -158,7 +159,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       if (status >= 200 && status < 300) return { reply, url, via }
       reply.destroy()
       if (status < 300 || status >= 400 || headers.location === undefined || via.length >= maxRedirects)
-        throw new OutsideError('refused', url.hostname, `${status} ${reply.statusMessage ?? ''}`.trim())
+        throw new ExternalError('refused', url.hostname, `${status} ${reply.statusMessage ?? ''}`.trim())
       via.push(url.hostname)
       url = parse(URL.parse(headers.location, url.href)?.href ?? headers.location)
     }
@@ -231,7 +232,7 @@ export function createOutside({ hosts = [], proxy = null, timeoutMs = 10_000 }: 
       if (isIP(host) !== 0 && isOpen(host, host)) return host
       const found = isIP(host) === 0 ? await lookUp(host) : []
       const open = found.find(({ address }) => isOpen(host, address))
-      if (!open) throw new OutsideError('private', host, `${host} is a private address`)
+      if (!open) throw new ExternalError('private', host, `${host} is a private address`)
       return open.address
     },
     async greeting(address, withinMs = timeoutMs) {
@@ -306,11 +307,11 @@ async function firstLine(socket: Duplex, signal: AbortSignal): Promise<string | 
 
 const certificate = /CERT|SELF_SIGNED|UNABLE_TO|ALTNAME|SSL/
 
-function toOutside(error: unknown, host: string): OutsideError {
-  if (error instanceof OutsideError) return error
+function toOutside(error: unknown, host: string): ExternalError {
+  if (error instanceof ExternalError) return error
   const reason = error instanceof Error ? error.message : String(error)
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   if (error instanceof Error && (error.name === 'AbortError' || error.name === 'TimeoutError'))
-    return new OutsideError('slow', host, 'no answer in time')
-  return new OutsideError(certificate.test(code) ? 'certificate' : 'unreachable', host, reason)
+    return new ExternalError('slow', host, 'no answer in time')
+  return new ExternalError(certificate.test(code) ? 'certificate' : 'unreachable', host, reason)
 }

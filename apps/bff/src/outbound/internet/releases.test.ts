@@ -2,9 +2,9 @@ import { createServer, type Server } from 'node:http'
 import type { ReleaseFeed } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
-import { feedOf } from './releases.ts'
+import { releaseFeedUrlOf } from './releases.ts'
 
 let world: RunWorld
 let server: Server
@@ -26,7 +26,7 @@ beforeAll(async () => {
     asked += 1
     response.writeHead(answer.status).end(answer.text)
   })
-  port = await listen(server)
+  port = await listenOnFreePort(server)
   world = await openWorld('healthy', 20, ['--quiet'])
 })
 afterAll(async () => {
@@ -107,5 +107,5 @@ test.each([
   ['https://git.example.org/owner/name', 'https://git.example.org/api/v1/repos/owner/name/releases/latest'],
   ['owner/name', ''],
 ])('for the repository %s, the proposed address of releases is "%s"', (repository, feed) => {
-  expect(feedOf(repository)).toBe(feed)
+  expect(releaseFeedUrlOf(repository)).toBe(feed)
 })

@@ -1,27 +1,27 @@
-import type { Release, ReleaseFeed, ReleaseNews } from '@steward/contracts'
-import { OutsideError } from '@steward/runbooks'
+import type { Release, ReleaseFeed, ReleaseCheck } from '@steward/contracts'
+import { ExternalError } from '@steward/runbooks'
 import { z } from 'zod'
-import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import { ageMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ReleaseStore } from '../../data/store/tables/releases.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { safeText } from '../../pve/diagnosis/safe-text.ts'
-import { createOutside, isForbiddenHome } from './outside.ts'
+import { toPrintableText } from '../../pve/diagnosis/safe-text.ts'
+import { createWebClient, isPrivateAddressRefusal } from './outside.ts'
 
-export type Releases = {
-  read(): ReleaseNews
+export type ReleaseChecker = {
+  read(): ReleaseCheck
   /** Saves the feed settings and queries the feed at once, so that a wrong URL shows immediately. */
-  save(feed: ReleaseFeed, actor: Requester): Promise<ReleaseNews>
+  save(feed: ReleaseFeed, actor: Requester): Promise<ReleaseCheck>
   checkIfDue(): Promise<void>
   /** Rule input about newer Steward versions. Returns the same object until something changes. */
-  newer(): OwnInput['newerVersions']
+  newer(): InternalRuleInput['newerVersions']
 }
 
 type Deps = {
   clock: Clock
   store: ReleaseStore
-  note: SettingsNotes
+  note: SettingsAuditor
   proxy: string | null
   version: string
   /** Web address of Steward's repository, whose releases are proposed; null: none is known. */
@@ -41,18 +41,25 @@ const Latest = z.object({
   published_at: z.iso.datetime({ offset: true }).nullable().catch(null),
 })
 
-export async function createReleases({ clock, store, note, proxy, version, repository }: Deps): Promise<Releases> {
+export async function createReleaseChecker({
+  clock,
+  store,
+  note,
+  proxy,
+  version,
+  repository,
+}: Deps): Promise<ReleaseChecker> {
   let kept = (await store.read()) ?? {
     isOn: false,
-    url: repository === null ? '' : feedOf(repository),
+    url: repository === null ? '' : releaseFeedUrlOf(repository),
     isPrivate: false,
     askedAt: null,
     newest: null,
     trouble: null,
   }
   const isNewer = () => kept.isOn && kept.newest !== null && compare(kept.newest.version, version) > 0
-  const read = (): ReleaseNews => ({ ...kept, isNewer: isNewer() })
-  const ruleInput = (): OwnInput['newerVersions'] => ({
+  const read = (): ReleaseCheck => ({ ...kept, isNewer: isNewer() })
+  const ruleInput = (): InternalRuleInput['newerVersions'] => ({
     value: isNewer() && kept.newest ? [kept.newest.version] : [],
     readAt: kept.askedAt ?? 0,
     call: 'asked by Steward',
@@ -60,15 +67,20 @@ export async function createReleases({ clock, store, note, proxy, version, repos
   let shown = ruleInput()
 
   async function ask() {
-    kept = { ...kept, askedAt: seconds(clock) }
+    kept = { ...kept, askedAt: unixSeconds(clock) }
     const { url, isPrivate } = kept
-    const web = createOutside({
+    const web = createWebClient({
       hosts: isPrivate ? [URL.parse(url)?.hostname ?? ''] : [],
       proxy: isPrivate ? null : proxy,
     })
     const answer = await web.text(url).then(releaseIn, (error: unknown) => {
-      if (error instanceof OutsideError)
-        return { trouble: { answer: safeText(error.message, 200), isPrivate: !isPrivate && isForbiddenHome(error) } }
+      if (error instanceof ExternalError)
+        return {
+          trouble: {
+            answer: toPrintableText(error.message, 200),
+            isPrivate: !isPrivate && isPrivateAddressRefusal(error),
+          },
+        }
       throw error
     })
     // The address may have been changed meanwhile.
@@ -84,7 +96,7 @@ export async function createReleases({ clock, store, note, proxy, version, repos
       const isSame = feed.url === kept.url
       const known = isSame ? kept : { newest: null, trouble: null }
       // The feed is queried below, so the daily check need not repeat that.
-      kept = { ...known, ...feed, askedAt: feed.isOn ? seconds(clock) : null }
+      kept = { ...known, ...feed, askedAt: feed.isOn ? unixSeconds(clock) : null }
       await store.save(kept)
       await note('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
       if (feed.isOn) await ask()
@@ -101,7 +113,7 @@ export async function createReleases({ clock, store, note, proxy, version, repos
 /**
  * The URL of a repository's latest release. GitHub serves its API from a separate host; Gitea and Forgejo use a path.
  */
-export function feedOf(repository: string): string {
+export function releaseFeedUrlOf(repository: string): string {
   const url = URL.parse(repository)
   if (url?.protocol !== 'https:') return ''
   const api = url.host === 'github.com' ? 'https://api.github.com' : `${url.origin}/api/v1`

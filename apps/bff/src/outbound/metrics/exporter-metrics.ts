@@ -1,7 +1,7 @@
-import { isEnabled } from '@steward/pve-format'
-import { whole } from '../../pve/readers/reading-store.ts'
-import { clusterId, guestId, type Measured } from './measured.ts'
-import { oneOf, samplesOf, type Metric, type Sample } from './text.ts'
+import { isSettingEnabled } from '@steward/pve-format'
+import { clusterWideKey } from '../../pve/readers/reading-store.ts'
+import { clusterIdLabel, guestIdLabel, type MetricsSource } from './measured.ts'
+import { stateSetSamples, lazySamples, type Metric, type MetricSample } from './text.ts'
 
 const guestStates =
   'stopped request_stop request_start request_start_balance started fence recovery migrate relocate freeze error'
@@ -9,7 +9,7 @@ const nodeStates = 'online maintenance unknown fence gone'
 const subscriptionStates = 'new notfound active invalid expired suspended'
 
 /** The metrics that prometheus-pve-exporter reads beyond PVE's list of resources, with its names and labels. */
-export const furtherMetrics = (measured: Measured): Metric[] => [
+export const exporterServiceMetrics = (measured: MetricsSource): Metric[] => [
   ...ofCluster(measured),
   ...ofGuests(measured),
   ...ofReplication(measured),
@@ -17,10 +17,10 @@ export const furtherMetrics = (measured: Measured): Metric[] => [
 ]
 
 /** Users without permissions on the cluster see only guests. */
-const seesCluster = ({ clusterStatus }: Measured) => clusterStatus.quorum.unknown !== 'no-right'
+const seesCluster = ({ clusterStatus }: MetricsSource) => clusterStatus.quorum.unknown !== 'no-right'
 
-function ofCluster(measured: Measured): Metric[] {
-  const id = clusterId(measured)
+function ofCluster(measured: MetricsSource): Metric[] {
+  const id = clusterIdLabel(measured)
   const { status, qdevice } = measured.known.readings
   const seen = seesCluster(measured)
   const row = seen ? status?.find(({ type }) => type === 'cluster') : undefined
@@ -74,17 +74,23 @@ function ofCluster(measured: Measured): Metric[] {
   ]
 }
 
-function* haStates({ guests, nodes }: Measured): Generator<Sample> {
+function* haStates({ guests, nodes }: MetricsSource): Generator<MetricSample> {
   for (const guest of guests)
-    if (guest.ha !== null) yield* oneOf({ id: guestId(guest) }, 'state', guestStates.split(' '), guest.ha)
+    if (guest.ha !== null)
+      yield* stateSetSamples({ id: guestIdLabel(guest) }, 'state', guestStates.split(' '), guest.ha)
   for (const { name, state, maintenance } of nodes)
     if (state === 'online')
-      yield* oneOf({ id: `node/${name}` }, 'state', nodeStates.split(' '), maintenance ? 'maintenance' : 'online')
+      yield* stateSetSamples(
+        { id: `node/${name}` },
+        'state',
+        nodeStates.split(' '),
+        maintenance ? 'maintenance' : 'online',
+      )
 }
 
-function ofGuests(measured: Measured): Metric[] {
+function ofGuests(measured: MetricsSource): Metric[] {
   const { guests, known } = measured
-  const left = known.inputs.notBackedUp.read.get(whole)?.value
+  const left = known.inputs.notBackedUp.read.get(clusterWideKey)?.value
   const unsaved = new Set(left?.map(({ vmid }) => String(vmid)))
   const seen = guests.filter(({ id }) => unsaved.has(id))
   return [
@@ -96,28 +102,28 @@ function ofGuests(measured: Measured): Metric[] {
     {
       name: 'pve_onboot_status',
       help: 'Whether the guest starts with its node',
-      samples: samplesOf(guests, (guest) => {
+      samples: lazySamples(guests, (guest) => {
         const config = known.inputs.guestConfigs.read.get(guest.id)?.value.values
         return [
-          { id: guestId(guest), node: guest.node, type: guest.kind },
-          config ? Number(isEnabled(config, 'onboot')) : null,
+          { id: guestIdLabel(guest), node: guest.node, type: guest.kind },
+          config ? Number(isSettingEnabled(config, 'onboot')) : null,
         ]
       }),
     },
     {
       name: 'pve_not_backed_up_total',
       help: 'Number of guests without a backup job',
-      samples: [[{ id: clusterId(measured) }, left ? seen.length : null]],
+      samples: [[{ id: clusterIdLabel(measured) }, left ? seen.length : null]],
     },
     {
       name: 'pve_not_backed_up_info',
       help: 'Present for a guest without a backup job',
-      samples: samplesOf(seen, (guest) => [{ id: guestId(guest) }, 1]),
+      samples: lazySamples(seen, (guest) => [{ id: guestIdLabel(guest) }, 1]),
     },
   ]
 }
 
-function ofReplication({ guests, known }: Measured): Metric[] {
+function ofReplication({ guests, known }: MetricsSource): Metric[] {
   const rows = new Map(guests.map((guest) => [guest.id, guest]))
   const all = [...known.inputs.nodeReplication.read].flatMap(([node, { value }]) =>
     value.flatMap((job) => {
@@ -126,14 +132,14 @@ function ofReplication({ guests, known }: Measured): Metric[] {
       return guest?.node === node ? [{ ...job, guest, node }] : []
     }),
   )
-  const each = (value: (job: (typeof all)[number]) => number | undefined): Sample[] =>
+  const each = (value: (job: (typeof all)[number]) => number | undefined): MetricSample[] =>
     all.map((job) => [{ id: job.id }, value(job) ?? null])
   return [
     {
       name: 'pve_replication_info',
       help: 'Guest and target of a replication job',
       samples: all.map(({ id, guest, node, target }) => [
-        { id, type: 'local', source: `node/${node}`, target: `node/${target}`, guest: guestId(guest) },
+        { id, type: 'local', source: `node/${node}`, target: `node/${target}`, guest: guestIdLabel(guest) },
         1,
       ]),
     },
@@ -165,7 +171,7 @@ function ofReplication({ guests, known }: Measured): Metric[] {
   ]
 }
 
-function ofSubscriptions(measured: Measured): Metric[] {
+function ofSubscriptions(measured: MetricsSource): Metric[] {
   const found = seesCluster(measured)
     ? measured.nodes.flatMap(({ name }) => {
         const read = measured.known.inputs.nodeSubscription.read.get(name)
@@ -181,7 +187,9 @@ function ofSubscriptions(measured: Measured): Metric[] {
     {
       name: 'pve_subscription_status',
       help: 'Status of the subscription of a node',
-      samples: found.flatMap(({ id, status }) => oneOf({ id }, 'status', subscriptionStates.split(' '), status)),
+      samples: found.flatMap(({ id, status }) =>
+        stateSetSamples({ id }, 'status', subscriptionStates.split(' '), status),
+      ),
     },
     {
       name: 'pve_subscription_next_due_timestamp_seconds',

@@ -1,11 +1,11 @@
 import type { ClusterStatus, FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import type { ClusterState, Readings } from '@steward/cluster-state'
+import type { ClusterState, ClusterReadings } from '@steward/cluster-state'
 import type { ReadingStore } from '../../pve/readers/reading-store.ts'
 
 /**
  * The cluster data that a user may see in the metrics. `known` is unfiltered: only use it to look up the visible rows.
  */
-export type Measured = {
+export type MetricsSource = {
   clusterStatus: ClusterStatus
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
@@ -15,19 +15,20 @@ export type Measured = {
   readAt: number | null
   known: {
     inputs: ReadingStore
-    readings: Readings
+    readings: ClusterReadings
     /** The traffic of each guest since its start, by VMID. */
     totals: ClusterState['memory']['guests']
   }
 }
 
-export const guestId = ({ kind, id }: GuestRow) => `${kind}/${id}`
+export const guestIdLabel = ({ kind, id }: GuestRow) => `${kind}/${id}`
 
 /** The `id` label of a cluster. A standalone node uses its own name. */
-export const clusterId = ({ clusterStatus, nodes }: Measured) => `cluster/${clusterStatus.name ?? nodes[0]?.name ?? ''}`
+export const clusterIdLabel = ({ clusterStatus, nodes }: MetricsSource) =>
+  `cluster/${clusterStatus.name ?? nodes[0]?.name ?? ''}`
 
 /** 1 if the cluster has quorum, 0 if not, null if unknown. Visible to all users. */
-export function quorate({ clusterStatus: { quorum } }: Measured): number | null {
+export function quorateValue({ clusterStatus: { quorum } }: MetricsSource): number | null {
   if (quorum.state === 'unknown') return null
   return quorum.state === 'quorate' || quorum.state === 'single-node' ? 1 : 0
 }

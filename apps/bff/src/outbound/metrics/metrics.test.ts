@@ -7,7 +7,7 @@ import { parse } from 'yaml'
 import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { eventually } from '../../testing/steward.ts'
-import { createTotals } from './totals.ts'
+import { createMonotonicCounters } from './totals.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -75,7 +75,7 @@ test('bytes are counted from the start of a guest, as in PVE', async () => {
 })
 
 test('a counter resets when the guest restarts, not when another node reports an older value', () => {
-  const totals = createTotals()
+  const totals = createMonotonicCounters()
   const motion = (startedAt: number, bytes: number) => {
     const counters = { netIn: bytes, netOut: bytes, diskRead: bytes, diskWrite: bytes }
     const rates = { netIn: null, netOut: null, diskRead: null, diskWrite: null }

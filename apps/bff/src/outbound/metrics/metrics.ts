@@ -1,16 +1,20 @@
-import { furtherMetrics } from './exporter-metrics.ts'
-import { quorate, type Measured } from './measured.ts'
+import { exporterServiceMetrics } from './exporter-metrics.ts'
+import { quorateValue, type MetricsSource } from './measured.ts'
 import { metricsOfResources } from './resources.ts'
-import { piecesOf, type Metric } from './text.ts'
+import { serializeMetrics, type Metric } from './text.ts'
 
 /**
  * Uses the names and labels of prometheus-pve-exporter, so that users' dashboards and alerts keep working. Metrics with
  * `steward_` exist only here.
  */
-export const metricsOf = (measured: Measured, now: number): Iterable<string> =>
-  piecesOf([...metricsOfResources(measured, now), ...furtherMetrics(measured), ...ownMetrics(measured, now)])
+export const renderClusterMetrics = (measured: MetricsSource, now: number): Iterable<string> =>
+  serializeMetrics([
+    ...metricsOfResources(measured, now),
+    ...exporterServiceMetrics(measured),
+    ...ownMetrics(measured, now),
+  ])
 
-function ownMetrics(measured: Measured, now: number): Metric[] {
+function ownMetrics(measured: MetricsSource, now: number): Metric[] {
   const { clusterStatus, findings, readAt } = measured
   const { version, quorum, connection, requestsPerMinute } = clusterStatus
   const one = (name: string, help: string, value: number | null): Metric => ({ name, help, samples: [[{}, value]] })
@@ -21,7 +25,7 @@ function ownMetrics(measured: Measured, now: number): Metric[] {
       help: 'Release of PVE',
       samples: version === null ? [] : [[{ release: version.split('.').slice(0, 2).join('.'), version }, 1]],
     },
-    one('steward_quorate', 'Whether the cluster has quorum', quorate(measured)),
+    one('steward_quorate', 'Whether the cluster has quorum', quorateValue(measured)),
     one('steward_votes_present', 'Votes present', quorum.present),
     one('steward_votes_needed', 'Votes needed for quorum', quorum.needed),
     one('steward_connected', 'Whether Steward can read the cluster', connection.state === 'connected' ? 1 : 0),

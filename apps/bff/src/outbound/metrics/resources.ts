@@ -1,22 +1,22 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { clusterId, guestId, quorate, type Measured } from './measured.ts'
-import { samplesOf, type Metric, type Sample } from './text.ts'
+import { clusterIdLabel, guestIdLabel, quorateValue, type MetricsSource } from './measured.ts'
+import { lazySamples, type Metric, type MetricSample } from './text.ts'
 
 /** The metrics that prometheus-pve-exporter makes from `/cluster/resources`, with its names and labels. */
-export function metricsOfResources(measured: Measured, now: number): Metric[] {
+export function metricsOfResources(measured: MetricsSource, now: number): Metric[] {
   const { clusterStatus, guests, nodes, storages, known } = measured
   const read = new Map(known.readings.resources?.map((row) => [row.id, row]))
   const things = [...guests.map(ofGuest), ...nodes.map(ofNode), ...storages.map(ofStorage)].map((thing) =>
     exactly(thing, read.get(thing.id)),
   )
-  const cluster = clusterStatus.singleNode ? [] : [{ id: clusterId(measured), up: quorate(measured) }]
-  const each = (value: (thing: Thing) => number | null): Iterable<Sample> =>
-    samplesOf(things, (thing) => [{ id: thing.id }, value(thing)])
+  const cluster = clusterStatus.singleNode ? [] : [{ id: clusterIdLabel(measured), up: quorateValue(measured) }]
+  const each = (value: (thing: Thing) => number | null): Iterable<MetricSample> =>
+    lazySamples(things, (thing) => [{ id: thing.id }, value(thing)])
   return [
     {
       name: 'pve_up',
       help: 'Node online, guest running, storage available, cluster quorate',
-      samples: samplesOf([...things, ...cluster], ({ id, up }) => [{ id }, up]),
+      samples: lazySamples([...things, ...cluster], ({ id, up }) => [{ id }, up]),
     },
     {
       name: 'pve_disk_size_bytes',
@@ -41,16 +41,16 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
     {
       name: 'pve_lock_state',
       help: 'Present while a guest is locked',
-      samples: guests.flatMap((guest): Sample[] =>
-        guest.lock === null ? [] : [[{ id: guestId(guest), state: guest.lock }, 1]],
+      samples: guests.flatMap((guest): MetricSample[] =>
+        guest.lock === null ? [] : [[{ id: guestIdLabel(guest), state: guest.lock }, 1]],
       ),
     },
     {
       name: 'pve_guest_info',
       help: 'Name and node of a guest',
-      samples: samplesOf(guests, (guest) => [
+      samples: lazySamples(guests, (guest) => [
         {
-          id: guestId(guest),
+          id: guestIdLabel(guest),
           node: guest.node,
           name: guest.name ?? '',
           type: guest.kind,
@@ -85,7 +85,7 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
 }
 
 /** The guests' traffic counters, each under its current name and the one that older dashboards use. */
-function totals({ guests, known }: Measured): Metric[] {
+function totals({ guests, known }: MetricsSource): Metric[] {
   const counted = [
     ['netIn', 'pve_network_receive_bytes', 'pve_network_receive_bytes_total', 'Received'],
     ['netOut', 'pve_network_transmit_bytes', 'pve_network_transmit_bytes_total', 'Sent'],
@@ -93,9 +93,9 @@ function totals({ guests, known }: Measured): Metric[] {
     ['diskWrite', 'pve_disk_write_bytes', 'pve_disk_written_bytes_total', 'Written'],
   ] as const
   return counted.flatMap(([what, older, name, did]): Metric[] => {
-    const samples = samplesOf(guests, (guest) => {
+    const samples = lazySamples(guests, (guest) => {
       const counters = guest.unknown === null ? known.totals.get(guest.id)?.counters : undefined
-      return [{ id: guestId(guest) }, counters?.[what] ?? (guest.state === 'stopped' ? 0 : null)]
+      return [{ id: guestIdLabel(guest) }, counters?.[what] ?? (guest.state === 'stopped' ? 0 : null)]
     })
     return [
       { name, kind: 'counter', help: `${did} since the guest was started`, samples },
@@ -116,7 +116,7 @@ type Thing = {
   startedAt: number | null
 }
 
-type Read = NonNullable<Measured['known']['readings']['resources']>[number]
+type Read = NonNullable<MetricsSource['known']['readings']['resources']>[number]
 
 /**
  * Replaces a row's values, which are rounded to keep pages steady, with the exact ones. Unknown values stay unknown.
@@ -129,7 +129,7 @@ const exactly = (thing: Thing, read: Read | undefined): Thing => ({
 })
 
 const ofGuest = (guest: GuestRow): Thing => ({
-  id: guestId(guest),
+  id: guestIdLabel(guest),
   up: guest.unknown !== null || guest.state === 'unknown' ? null : guest.state === 'running' ? 1 : 0,
   disk: guest.diskMax,
   diskUsed: guest.diskUsed,

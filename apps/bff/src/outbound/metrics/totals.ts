@@ -10,7 +10,7 @@ const restartSec = 30
  * Keeps the guests' network and disk counters from decreasing. Nodes report each other's guests some seconds late, so a
  * counter may seem to fall when another node responds, which Prometheus would treat as a restart.
  */
-export function createTotals(): (guests: Guests) => Guests {
+export function createMonotonicCounters(): (guests: Guests) => Guests {
   let known: Guests = new Map()
   return (guests) => {
     known = new Map([...guests].map(([id, now]) => [id, onward(known.get(id), now)]))

@@ -1,6 +1,6 @@
 import type { TargetKind } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { refusalIn } from './answers.ts'
+import { parseDeliveryRefusal } from './answers.ts'
 
 const now = Date.UTC(2026, 0, 10, 12)
 
@@ -9,7 +9,7 @@ function trouble(service: string, text: string, more: { status?: number; retryAf
   const { status = 200, retryAfter = null } = more
   const [kind = '', format = ''] = service.split(' ')
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- written below
-  return refusalIn(kind as TargetKind, { format }, { status, text, retryAfter }, now)
+  return parseDeliveryRefusal(kind as TargetKind, { format }, { status, text, retryAfter }, now)
 }
 
 test.each([

@@ -1,5 +1,5 @@
 import type { TargetKind } from '@steward/contracts'
-import type { Typed } from './requests.ts'
+import type { TargetFieldValues } from './requests.ts'
 
 type Answer = { status: number; text: string; retryAfter: string | null }
 /**
@@ -8,7 +8,7 @@ type Answer = { status: number; text: string; retryAfter: string | null }
  * the service is out of order.
  */
 type Trouble = 'form' | 'refused' | 'limited' | 'gone' | 'away'
-export type Refusal = { trouble: Trouble; /** How long the service asks to wait. */ waitSec: number }
+export type DeliveryRefusal = { trouble: Trouble; /** How long the service asks to wait. */ waitSec: number }
 
 type Said = Readonly<Record<string, unknown>>
 type Service = { refuses: (said: Said) => boolean; limits?: (said: Said) => number }
@@ -42,7 +42,12 @@ const services: Readonly<Record<string, Service>> = {
 const isNoCheck = (text: string) => text.trim() === 'OK (not found)'
 
 /** Why the message was refused; null if it was accepted. */
-export function refusalIn(kind: TargetKind, { format = '' }: Typed, answer: Answer, nowMs: number): Refusal | null {
+export function parseDeliveryRefusal(
+  kind: TargetKind,
+  { format = '' }: TargetFieldValues,
+  answer: Answer,
+  nowMs: number,
+): DeliveryRefusal | null {
   const { status, text } = answer
   const said = objectIn(text)
   const service = services[kind === 'webhook' ? format : kind]

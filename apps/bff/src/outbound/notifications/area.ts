@@ -1,49 +1,58 @@
-import type { TargetChoices } from '@steward/contracts'
+import type { TargetSettings } from '@steward/contracts'
 import type { Config } from '../../config.ts'
 import type { Database } from '../../data/store/database.ts'
-import type { Seal } from '../../data/store/seal.ts'
+import type { SecretCipher } from '../../data/store/seal.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import { notificationStore } from '../../data/store/tables/notifications.ts'
-import { ownAddressStore } from '../../data/store/tables/own-address.ts'
+import { baseUrlStore } from '../../data/store/tables/own-address.ts'
 import { pushKeyStore } from '../../data/store/tables/push-keys.ts'
 import { pveMessageStore } from '../../data/store/tables/pve-messages.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { createOwnAddresses } from '../../http/own-address.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import { listEvents } from '../../pve/history/events.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { createDeliver } from './deliver.ts'
+import { createMessageSender } from './deliver.ts'
 import { createNotifier } from './notifier.ts'
 import { createPushKeys } from './push.ts'
 import { createPveMessages } from './pve-messages.ts'
-import { linkFor } from './recipient.ts'
-import { createTargets } from './targets.ts'
-import { sensorsIn, sightOf, watchedOf } from './watched.ts'
+import { createLinkBaseResolver } from './recipient.ts'
+import { createTargetService } from './targets.ts'
+import { sensorMessagesOf, monitoringCoverageOf, notifiableProblemsOf } from './watched.ts'
 
 type Deps = {
   clock: Clock
   log: Log
   config: Config
   database: Database
-  seal: Seal
-  note: SettingsNotes
+  seal: SecretCipher
+  note: SettingsAuditor
   history: HistoryStore
   /** A function, because the cluster registry is created after this service. */
-  registry: () => Registry
+  registry: () => ClusterRegistry
 }
 
 /** Everything that sends notifications, and the messages that PVE sends to Steward. */
-export async function createNotifications({ clock, log, config, database, seal, note, history, registry }: Deps) {
+export async function createNotificationServices({
+  clock,
+  log,
+  config,
+  database,
+  seal,
+  note,
+  history,
+  registry,
+}: Deps) {
   const store = notificationStore(database, seal)
   const pushKeys = createPushKeys(pushKeyStore(database, seal))
-  const deliver = createDeliver({ proxy: config.playedOutside, pushKeys })
-  const ownAddresses = await createOwnAddresses({ clock, store: ownAddressStore(database), url: config.url })
-  const linkOf = linkFor(ownAddresses)
-  const publications = async (choices: TargetChoices) => {
+  const deliver = createMessageSender({ proxy: config.playedOutside, pushKeys })
+  const ownAddresses = await createOwnAddresses({ clock, store: baseUrlStore(database), url: config.url })
+  const linkOf = createLinkBaseResolver(ownAddresses)
+  const publications = async (choices: TargetSettings) => {
     const sensors = registry()
       .all()
-      .map((cluster) => sensorsIn(cluster, choices, { store: history, now: seconds(clock) }))
+      .map((cluster) => sensorMessagesOf(cluster, choices, { store: history, now: unixSeconds(clock) }))
     return (await Promise.all(sensors)).flat()
   }
   const notifier = await createNotifier({
@@ -55,7 +64,7 @@ export async function createNotifications({ clock, log, config, database, seal, 
     clusters: () =>
       registry()
         .all()
-        .flatMap((cluster) => watchedOf(cluster, seconds(clock)) ?? []),
+        .flatMap((cluster) => notifiableProblemsOf(cluster, unixSeconds(clock)) ?? []),
     isWell: () =>
       registry()
         .all()
@@ -77,7 +86,7 @@ export async function createNotifications({ clock, log, config, database, seal, 
   const pveMessages = await createPveMessages({
     clock,
     store: pveMessageStore(database, seal),
-    sightOf: (cluster) => sightOf(registry().find(cluster)),
+    sightOf: (cluster) => monitoringCoverageOf(registry().find(cluster)),
   })
   const clusterOf = (id: string) => registry().get(id)
   return {
@@ -85,7 +94,7 @@ export async function createNotifications({ clock, log, config, database, seal, 
     ownAddresses,
     pushKeys,
     pveMessages,
-    targets: createTargets({ note, deliver, notifier, publications, linkOf, store, clusterOf }),
+    targets: createTargetService({ note, deliver, notifier, publications, linkOf, store, clusterOf }),
     async forget(cluster: string) {
       await store.forget(cluster)
       await pveMessages.forget(cluster)
@@ -93,4 +102,4 @@ export async function createNotifications({ clock, log, config, database, seal, 
   }
 }
 
-export type Notifications = Awaited<ReturnType<typeof createNotifications>>
+export type NotificationServices = Awaited<ReturnType<typeof createNotificationServices>>

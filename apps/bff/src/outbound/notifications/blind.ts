@@ -7,7 +7,12 @@ const patienceSec = 60
  * A synthetic finding for a cluster that Steward cannot read. No rule can find anything then, so this is notified
  * instead.
  */
-export function blindRow(id: string, name: string, state: ConnectionState, now: number): FindingRow | null {
+export function unreadableClusterFinding(
+  id: string,
+  name: string,
+  state: ConnectionState,
+  now: number,
+): FindingRow | null {
   const isBlind = state.state === 'away' || state.state === 'certificate-changed' || state.state === 'token-refused'
   if (!isBlind || now - state.since < patienceSec) return null
   const rule = `blind-${state.state}`

@@ -1,40 +1,45 @@
-import type { FindingRow, FindingSeverity, TargetChoices } from '@steward/contracts'
+import type { FindingRow, FindingSeverity, TargetSettings } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { sayIn, type Say } from '../../pve/diagnosis/say.ts'
-import type { Due } from './due.ts'
-import type { Publication } from './sensors.ts'
-import { notificationWords } from './words.ts'
+import { createRuleTranslator, type RuleTranslator } from '../../pve/diagnosis/say.ts'
+import type { DueNotifications } from './due.ts'
+import type { MqttMessage } from './sensors.ts'
+import { notificationStrings } from './words.ts'
 
 /** A notification as text, before it is converted to its service's format. */
-export type Message = {
+export type NotificationMessage = {
   title: string
   lines: string[]
   severity: FindingSeverity | 'resolved'
   /** The URL of the problem's page; null if Steward does not know its own URL. */
   link: string | null
   /** MQTT messages for machine-read targets, sent instead of text. */
-  publications?: readonly Publication[]
+  publications?: readonly MqttMessage[]
 }
 
 /** How much a message says: everything, the names of problems, or only their number. */
-export type Shape = 'full' | 'headline' | 'count'
+export type MessageDetail = 'full' | 'headline' | 'count'
 export type ClusterLink = { id: string; name: string; origin: string | null }
 
 /** The line limit of a message: nobody reads more on a phone. */
 const most = 12
 
-const speech = new Map<Locale, Promise<Say>>()
+const speech = new Map<Locale, Promise<RuleTranslator>>()
 
-export function speak(locale: Locale): Promise<Say> {
-  const known = speech.get(locale) ?? sayIn(locale, notificationWords[locale])
+export function notificationTranslator(locale: Locale): Promise<RuleTranslator> {
+  const known = speech.get(locale) ?? createRuleTranslator(locale, notificationStrings[locale])
   speech.set(locale, known)
   return known
 }
 
-export async function compose(due: Due, locale: Locale, place: ClusterLink, shape: Shape = 'full'): Promise<Message> {
+export async function composeNotification(
+  due: DueNotifications,
+  locale: Locale,
+  place: ClusterLink,
+  shape: MessageDetail = 'full',
+): Promise<NotificationMessage> {
   const { problems, resolved } = due
-  const say = await speak(locale)
-  if (shape === 'headline') return { ...(await compose(due, locale, place)), lines: [] }
+  const say = await notificationTranslator(locale)
+  if (shape === 'headline') return { ...(await composeNotification(due, locale, place)), lines: [] }
   const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
   // A locked device cannot be unlocked: its problem only ends when it is removed.
   const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
@@ -97,18 +102,21 @@ const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix ==
  * Composes the message that a target works again. It is sent even with nothing to report, because silence would look
  * like a continued outage.
  */
-export async function composeRecovery(tries: number, { name, locale }: TargetChoices, origin: string | null) {
-  const say = await speak(locale)
+export async function composeRecoveryMessage(tries: number, { name, locale }: TargetSettings, origin: string | null) {
+  const say = await notificationTranslator(locale)
   return {
     title: say('notification:back', { name }),
     lines: [say('notification:backText', { count: tries })],
     severity: 'resolved',
     link: origin,
-  } satisfies Message
+  } satisfies NotificationMessage
 }
 
-export const composeSensors = async (locale: Locale, publications: readonly Publication[]): Promise<Message> => ({
-  title: (await speak(locale))('notification:sensors'),
+export const composeSensorMessage = async (
+  locale: Locale,
+  publications: readonly MqttMessage[],
+): Promise<NotificationMessage> => ({
+  title: (await notificationTranslator(locale))('notification:sensors'),
   lines: [],
   severity: 'notice',
   link: null,
@@ -116,15 +124,20 @@ export const composeSensors = async (locale: Locale, publications: readonly Publ
 })
 
 /** Composes a heartbeat. Only its title is shown, in the list of targets. */
-export async function composeHeartbeat(locale: Locale): Promise<Message> {
-  return { title: (await speak(locale))('notification:heartbeat'), lines: [], severity: 'notice', link: null }
+export async function composeHeartbeat(locale: Locale): Promise<NotificationMessage> {
+  return {
+    title: (await notificationTranslator(locale))('notification:heartbeat'),
+    lines: [],
+    severity: 'notice',
+    link: null,
+  }
 }
 
-export async function composeTest(
-  { name, locale, quiet }: Pick<TargetChoices, 'name' | 'locale' | 'quiet'>,
+export async function composeTestMessage(
+  { name, locale, quiet }: Pick<TargetSettings, 'name' | 'locale' | 'quiet'>,
   origin: string | null,
-): Promise<Message> {
-  const say = await speak(locale)
+): Promise<NotificationMessage> {
+  const say = await notificationTranslator(locale)
   return {
     title: say('notification:test'),
     lines: [say('notification:testText', { name }), ...(quiet ? [say('notification:testQuiet', quiet)] : [])],

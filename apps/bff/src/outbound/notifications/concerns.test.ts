@@ -1,16 +1,20 @@
-import type { FindingRow, GuestRow, Route } from '@steward/contracts'
+import type { FindingRow, GuestRow, NotificationFilter } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { concerns } from './concerns.ts'
-import { problem } from './testing/helpers.ts'
+import { createProblemFilter } from './concerns.ts'
+import { testProblem } from './testing/helpers.ts'
 
 // Only a guest's tags are needed.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const guests = new Map([['105', { id: '105', tags: ['media'] } as unknown as GuestRow]])
-const isSent = (row: FindingRow, route: Partial<Route>, target = 'phone') =>
-  concerns({ target, route: { clusters: [], areas: [], tags: [], ...route }, cluster: { id: 'home', guests } })(row)
+const isSent = (row: FindingRow, route: Partial<NotificationFilter>, target = 'phone') =>
+  createProblemFilter({
+    target,
+    route: { clusters: [], areas: [], tags: [], ...route },
+    cluster: { id: 'home', guests },
+  })(row)
 
-const node = problem('node-offline:node/ash')
-const guest = problem('guest-io-error:guest/105', { area: 'guest', subject: { kind: 'guest', id: '105/scsi0' } })
+const node = testProblem('node-offline:node/ash')
+const guest = testProblem('guest-io-error:guest/105', { area: 'guest', subject: { kind: 'guest', id: '105/scsi0' } })
 
 test('without a route, every problem is reported', () => {
   expect([node, guest].map((row) => isSent(row, {}))).toEqual([true, true])
@@ -24,13 +28,13 @@ test('clusters, areas and tags each narrow the selection', () => {
 })
 
 test('an unreadable cluster is reported to every target of that cluster', () => {
-  const blind = problem('blind-away:cluster/home', { rule: 'blind-away', area: 'steward' })
+  const blind = testProblem('blind-away:cluster/home', { rule: 'blind-away', area: 'steward' })
   expect(isSent(blind, { tags: ['media'] })).toBe(true)
   expect(isSent(blind, { clusters: ['office'] })).toBe(false)
 })
 
 test('a target gets no message about its own failure', () => {
-  const failing = problem('notification-target-failing:steward/notifications/phone', {
+  const failing = testProblem('notification-target-failing:steward/notifications/phone', {
     subject: { kind: 'steward', id: 'notifications/phone' },
   })
   expect(isSent(failing, {})).toBe(false)

@@ -1,11 +1,11 @@
-import type { FindingRow, GuestRow, Route } from '@steward/contracts'
+import type { FindingRow, GuestRow, NotificationFilter } from '@steward/contracts'
 
 /** Whether a problem matches a target's filter. Severity and timing are decided in `due.ts`. */
-export type Concerns = (row: FindingRow) => boolean
+export type ProblemFilter = (row: FindingRow) => boolean
 
-type FilterOptions = { target: string; route: Route; cluster: Pick<Watched, 'id' | 'guests'> }
+type FilterOptions = { target: string; route: NotificationFilter; cluster: Pick<ClusterProblems, 'id' | 'guests'> }
 
-export function concerns({ target, route, cluster }: FilterOptions): Concerns {
+export function createProblemFilter({ target, route, cluster }: FilterOptions): ProblemFilter {
   const { clusters, areas, tags } = route
   if (clusters.length > 0 && !clusters.includes(cluster.id)) return () => false
   return ({ rule, area, subject }) => {
@@ -22,7 +22,7 @@ function tagsOf({ kind, id }: FindingRow['subject'], guests: ReadonlyMap<string,
   return kind === 'guest' ? (guests.get(id.split('/')[0] ?? '')?.tags ?? []) : []
 }
 /** A cluster with its problems. */
-export type Watched = {
+export type ClusterProblems = {
   id: string
   name: string
   findings: ReadonlyMap<string, FindingRow>

@@ -1,9 +1,9 @@
 import { createServer } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { listen } from '../../testing/listen.ts'
-import { callAsRoot, eventually, idle } from '../../testing/steward.ts'
-import { forwardIn, passIn, saveTarget } from './testing/helpers.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import { callAsRoot, eventually, waitUntilIdle } from '../../testing/steward.ts'
+import { advanceClocks, advanceAndAwaitCheck, saveTarget } from './testing/helpers.ts'
 
 /** Simulates a day on which everything fails once, and checks that an administrator gets the right messages. */
 
@@ -20,7 +20,7 @@ const server = createServer((request, response) => {
 })
 
 beforeAll(async () => {
-  const port = await listen(server)
+  const port = await listenOnFreePort(server)
   world = await openWorld('healthy', 1, ['--quiet'])
   const settings = { server: `http://127.0.0.1:${port}` }
   for (const [name, severity] of [
@@ -37,8 +37,8 @@ afterAll(async () => {
   server.close()
 })
 
-const forward = (seconds: number) => forwardIn(world, seconds)
-const pass = (seconds: number) => passIn(world, seconds)
+const forward = (seconds: number) => advanceClocks(world, seconds)
+const pass = (seconds: number) => advanceAndAwaitCheck(world, seconds)
 
 /** Expects these messages next, in any order, and then none for some minutes. */
 async function told(...messages: string[]) {
@@ -46,7 +46,7 @@ async function told(...messages: string[]) {
   for (let step = 0; step < 150 && received.length < before + messages.length; step += 1) {
     await pass(15)
     // A call hangs in real time and blocks others meanwhile.
-    if (step > 20) await idle()
+    if (step > 20) await waitUntilIdle()
   }
   for (let step = 0; step < 3; step += 1) await pass(100)
   expect(received.slice(before).toSorted()).toEqual(messages.toSorted())

@@ -2,13 +2,13 @@ import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { SMTPServer } from 'smtp-server'
 import { expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
-import type { Message } from './compose.ts'
-import { createDeliver } from './deliver.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import type { NotificationMessage } from './compose.ts'
+import { createMessageSender } from './deliver.ts'
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- no push is sent here
-const deliver = createDeliver({ proxy: null, pushKeys: {} as never })
-const message: Message = { title: 'ash is offline', lines: [], severity: 'critical', link: null }
+const deliver = createMessageSender({ proxy: null, pushKeys: {} as never })
+const message: NotificationMessage = { title: 'ash is offline', lines: [], severity: 'critical', link: null }
 
 test('a service in the private network gets no request until it is allowed, and the error names the setting', async () => {
   const asked: string[] = []
@@ -16,7 +16,7 @@ test('a service in the private network gets no request until it is allowed, and 
     asked.push(request.url ?? '')
     response.end('ok')
   })
-  const url = `http://127.0.0.1:${await listen(server)}/hook`
+  const url = `http://127.0.0.1:${await listenOnFreePort(server)}/hook`
   const send = (isPrivate: boolean) => deliver({ kind: 'webhook', typed: { url }, isPrivate }, message)
   await expect(send(false)).rejects.toMatchObject({ isPrivate: true })
   expect(asked).toEqual([])
@@ -32,7 +32,7 @@ test('each message contains the keyword that bots may need, and scripts get the 
       response.end('{"errcode":0}')
     })
   })
-  const url = `http://127.0.0.1:${await listen(server)}/hook`
+  const url = `http://127.0.0.1:${await listenOnFreePort(server)}/hook`
   for (const format of ['dingtalk', 'json'])
     await deliver({ kind: 'webhook', typed: { url, format }, isPrivate: true }, message)
   expect(bodies).toMatchObject([
@@ -49,7 +49,7 @@ test('if one of several mail recipients is refused, the error names them, and th
     onRcptTo: ({ address }, _session, done) => done(address.startsWith('bad') ? new Error('no such user') : null),
     onData: (stream, _session, done) => stream.on('end', done).resume(),
   })
-  const port = String(await listen(smtp.server))
+  const port = String(await listenOnFreePort(smtp.server))
   const typed = { host: '127.0.0.1', port, security: 'none', from: 'a@home.arpa', to: 'lena@home.arpa, bad@home.arpa' }
   await expect(deliver({ kind: 'email', typed, isPrivate: true }, message)).rejects.toMatchObject({
     isPartly: true,

@@ -1,20 +1,20 @@
 import type { TargetKind } from '@steward/contracts'
-import { OutsideError } from '@steward/runbooks'
-import { safeText } from '../../pve/diagnosis/safe-text.ts'
-import { createOutside, isForbiddenHome, type Web, type WebMessage } from '../internet/outside.ts'
-import { refusalIn, type Refusal } from './answers.ts'
-import type { Message } from './compose.ts'
-import { publish, serverName } from './mqtt.ts'
+import { ExternalError } from '@steward/runbooks'
+import { toPrintableText } from '../../pve/diagnosis/safe-text.ts'
+import { createWebClient, isPrivateAddressRefusal, type WebClient, type WebRequest } from '../internet/outside.ts'
+import { parseDeliveryRefusal, type DeliveryRefusal } from './answers.ts'
+import type { NotificationMessage } from './compose.ts'
+import { publishToMqtt, tlsServerNameOption } from './mqtt.ts'
 import type { PushKeys } from './push.ts'
-import { requestFor, type Typed } from './requests.ts'
+import { buildNotificationRequest, type TargetFieldValues } from './requests.ts'
 
-type Why = Partial<Refusal> & { isPrivate?: boolean; isPartly?: boolean }
+type Why = Partial<DeliveryRefusal> & { isPrivate?: boolean; isPartly?: boolean }
 
 /** The message was not delivered; the error message is the service's own response, or the reason why there was none. */
-export class NotDelivered extends Error {
-  override readonly name = 'NotDelivered'
+export class DeliveryError extends Error {
+  override readonly name = 'DeliveryError'
   readonly isPrivate: boolean
-  readonly trouble: Refusal['trouble']
+  readonly trouble: DeliveryRefusal['trouble']
   readonly waitSec: number
   /** Whether some recipients already got the message, so that a retry would duplicate it. */
   readonly isPartly: boolean
@@ -27,9 +27,9 @@ export class NotDelivered extends Error {
   }
 }
 
-export type Address = { kind: TargetKind; typed: Typed; isPrivate: boolean }
+export type DeliveryAddress = { kind: TargetKind; typed: TargetFieldValues; isPrivate: boolean }
 /** Sends a message to a target and returns the service's response. */
-export type Deliver = (address: Address, message: Message) => Promise<string>
+export type MessageSender = (address: DeliveryAddress, message: NotificationMessage) => Promise<string>
 
 const timeoutMs = 15_000
 
@@ -41,38 +41,40 @@ type Deps = {
   now?: () => number
 }
 
-export function createDeliver({ proxy, pushKeys, now = Date.now }: Deps): Deliver {
-  async function post(web: Web, { kind, typed }: Address, request: WebMessage): Promise<string> {
+export function createMessageSender({ proxy, pushKeys, now = Date.now }: Deps): MessageSender {
+  async function post(web: WebClient, { kind, typed }: DeliveryAddress, request: WebRequest): Promise<string> {
     const answer = await web.send(request)
     const responseText = `${answer.status} ${answer.text}`.trim()
-    const refusal = refusalIn(kind, typed, answer, now())
-    if (refusal) throw new NotDelivered(responseText, refusal)
+    const refusal = parseDeliveryRefusal(kind, typed, answer, now())
+    if (refusal) throw new DeliveryError(responseText, refusal)
     return responseText
   }
 
   return async (address, message) => {
     const { kind, typed, isPrivate } = address
     const host = hostOf(kind, typed)
-    const web = createOutside({ hosts: isPrivate ? [host] : [], proxy: isPrivate ? null : proxy, timeoutMs })
+    const web = createWebClient({ hosts: isPrivate ? [host] : [], proxy: isPrivate ? null : proxy, timeoutMs })
     const said = named(address, message)
     try {
       const answer =
         kind === 'email'
           ? await mail(web, { typed, proxy: isPrivate ? null : proxy }, said)
           : kind === 'homeassistant'
-            ? await publish(web, typed, said.publications ?? [])
+            ? await publishToMqtt(web, typed, said.publications ?? [])
             : await post(
                 web,
                 address,
-                kind === 'push' ? await pushKeys.request(typed, said) : requestFor(kind, typed, said, now()),
+                kind === 'push'
+                  ? await pushKeys.request(typed, said)
+                  : buildNotificationRequest(kind, typed, said, now()),
               )
       return shown(answer, typed)
     } catch (error) {
       const responseText = error instanceof Error ? error.message : String(error)
-      const name = error instanceof OutsideError && !responseText.includes(error.host) ? `${error.host}: ` : ''
-      const { trouble, waitSec, isPartly } = error instanceof NotDelivered ? error : new NotDelivered(responseText)
-      const why = { trouble, waitSec, isPartly, isPrivate: !isPrivate && isForbiddenHome(error) }
-      throw new NotDelivered(shown(`${name}${responseText}`, typed), why)
+      const name = error instanceof ExternalError && !responseText.includes(error.host) ? `${error.host}: ` : ''
+      const { trouble, waitSec, isPartly } = error instanceof DeliveryError ? error : new DeliveryError(responseText)
+      const why = { trouble, waitSec, isPartly, isPrivate: !isPrivate && isPrivateAddressRefusal(error) }
+      throw new DeliveryError(shown(`${name}${responseText}`, typed), why)
     }
   }
 }
@@ -81,28 +83,35 @@ export function createDeliver({ proxy, pushKeys, now = Date.now }: Deps): Delive
  * Prefixes the message with a fixed keyword, because some chat bots only accept messages that contain one. Scripts get
  * it in a separate field.
  */
-function named({ kind, typed: { format = 'json' } }: Address, message: Message): Message {
+function named(
+  { kind, typed: { format = 'json' } }: DeliveryAddress,
+  message: NotificationMessage,
+): NotificationMessage {
   const isForScripts = kind === 'webhook' && format === 'json'
   return isForScripts ? message : { ...message, title: `[Steward] ${message.title}` }
 }
 
 /** Removes secrets from a service's response, which may echo a URL that contains a key. */
-function shown(responseText: string, typed: Typed): string {
+function shown(responseText: string, typed: TargetFieldValues): string {
   const fragments = Object.values(typed).flatMap((text) => [text, ...text.split(/[/?&=]/)])
   const secrets = fragments.filter((text) => text.length >= 8).toSorted((a, b) => b.length - a.length)
-  return safeText(
+  return toPrintableText(
     secrets.reduce((text, one) => text.replaceAll(one, '…'), responseText),
     300,
   )
 }
 
 /** The host of a webhook or of a user's own server; '' for services with a fixed public address. */
-const hostOf = (kind: TargetKind, { host = '', server = '', url = server, endpoint = url }: Typed) =>
+const hostOf = (kind: TargetKind, { host = '', server = '', url = server, endpoint = url }: TargetFieldValues) =>
   kind === 'email' || kind === 'homeassistant' ? host : (URL.parse(endpoint)?.hostname ?? '')
 
-type Mailbox = { typed: Typed; proxy: string | null }
+type Mailbox = { typed: TargetFieldValues; proxy: string | null }
 
-async function mail(web: Web, { typed, proxy }: Mailbox, { title, lines, link }: Message): Promise<string> {
+async function mail(
+  web: WebClient,
+  { typed, proxy }: Mailbox,
+  { title, lines, link }: NotificationMessage,
+): Promise<string> {
   const { host = '', port = '', security, user = '', password = '', from, to } = typed
   const { createTransport } = await import('nodemailer')
   const transport = createTransport({
@@ -112,7 +121,7 @@ async function mail(web: Web, { typed, proxy }: Mailbox, { title, lines, link }:
     secure: security === 'tls',
     requireTLS: security === 'starttls',
     ignoreTLS: security === 'none',
-    tls: serverName(host),
+    tls: tlsServerNameOption(host),
     connectionTimeout: timeoutMs,
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
@@ -124,7 +133,7 @@ async function mail(web: Web, { typed, proxy }: Mailbox, { title, lines, link }:
     const { response, rejected, rejectedErrors = [] } = await transport.sendMail({ from, to, subject: title, text })
     const why = rejectedErrors.map((error) => error.message).join(' · ')
     if (rejected.length > 0)
-      throw new NotDelivered(`${response} · not for ${rejected.join(', ')}: ${why}`, { isPartly: true })
+      throw new DeliveryError(`${response} · not for ${rejected.join(', ')}: ${why}`, { isPartly: true })
     return response
   } finally {
     transport.close()

@@ -1,26 +1,26 @@
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import type { Concerns } from './concerns.ts'
-import { dueFor, type KnownProblem } from './due.ts'
-import { problem } from './testing/helpers.ts'
+import type { ProblemFilter } from './concerns.ts'
+import { findDueNotifications, type NotifiedProblem } from './due.ts'
+import { testProblem } from './testing/helpers.ts'
 
 const day = 24 * 3600
 const noon = Date.UTC(2026, 0, 10, 12) / 1000
 const quietNight = { from: '22:00', to: '07:00', timeZone: 'UTC' }
 
 const row = (id: string, more: Partial<FindingRow> = {}): FindingRow =>
-  problem(id, { firstSeenAt: noon - 60, since: noon - 60, confirmedAt: noon, ...more })
-const toldOf = (one: FindingRow, at = noon): KnownProblem => ({ ...one, at })
+  testProblem(id, { firstSeenAt: noon - 60, since: noon - 60, confirmedAt: noon, ...more })
+const toldOf = (one: FindingRow, at = noon): NotifiedProblem => ({ ...one, at })
 
 type More = {
-  told?: KnownProblem[]
+  told?: NotifiedProblem[]
   now?: number
-  choices?: Partial<Parameters<typeof dueFor>[0]['choices']>
-  concerns?: Concerns
+  choices?: Partial<Parameters<typeof findDueNotifications>[0]['choices']>
+  concerns?: ProblemFilter
 }
 function due(rows: FindingRow[], more: More = {}) {
   const { told = [], now = noon, choices = {}, concerns = () => true } = more
-  const found = dueFor({
+  const found = findDueNotifications({
     concerns,
     choices: { severity: 'warning', quiet: null, repeatHours: null, ...choices },
     told: new Map(told.map((one) => [one.id, one])),

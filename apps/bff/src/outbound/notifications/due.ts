@@ -1,14 +1,14 @@
-import type { FindingRow, ProblemFate, QuietHours, TargetChoices } from '@steward/contracts'
+import type { FindingRow, ProblemDeliveryState, QuietHours, TargetSettings } from '@steward/contracts'
 import { flapWindowSec, isProvisional } from '../../pve/diagnosis/life.ts'
-import type { Concerns } from './concerns.ts'
+import type { ProblemFilter } from './concerns.ts'
 
 /** A problem as it was when a target was notified; it is named again when it is resolved. */
-export type KnownProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
-export type Due = {
+export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
+export type DueNotifications = {
   problems: FindingRow[]
-  resolved: KnownProblem[]
+  resolved: NotifiedProblem[]
   /** Problems that were resolved without needing a message. */
-  dropped: KnownProblem[]
+  dropped: NotifiedProblem[]
 }
 
 const weight = { critical: 0, warning: 1, notice: 2 } as const
@@ -17,11 +17,11 @@ const happened = new Set(['pve-message-received', 'planned-change-stopped'])
 /** How long a problem must stay away to be notified as resolved. One that has flapped before must stay away longer. */
 const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
 
-export type Question = {
+export type DueQuery = {
   /** Whether the target gets this problem at all. */
-  concerns: Concerns
-  choices: Pick<TargetChoices, 'severity' | 'quiet' | 'repeatHours'>
-  told: ReadonlyMap<string, KnownProblem>
+  concerns: ProblemFilter
+  choices: Pick<TargetSettings, 'severity' | 'quiet' | 'repeatHours'>
+  told: ReadonlyMap<string, NotifiedProblem>
   rows: ReadonlyMap<string, FindingRow>
   now: number
 }
@@ -30,10 +30,10 @@ export type Question = {
  * What a target must be told: the difference between the problems it was notified of and the current ones. There is no
  * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
-export function dueFor(question: Question): Due {
+export function findDueNotifications(question: DueQuery): DueNotifications {
   const { choices, told, rows, now } = question
-  const fateOf = fatesFor(question)
-  const isQuiet = isQuietAt(choices.quiet, now)
+  const fateOf = deliveryStatusResolver(question)
+  const isQuiet = isInQuietHours(choices.quiet, now)
   const over = [...told.values()].filter(({ id }) => {
     const row = rows.get(id)
     return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
@@ -54,19 +54,25 @@ const isSilenced = ({ onPurpose, snooze }: FindingRow, now: number) =>
   onPurpose !== null || (snooze !== null && snooze.until > now)
 
 /** Whether a target was notified of an open problem, is notified now, or why not. */
-export type Fate = {
-  fate: ProblemFate
+export type DeliveryStatus = {
+  fate: ProblemDeliveryState
   /** When it was sent, or until when it waits (Unix seconds). */ at: number | null
 }
 
-export function fatesFor({ concerns, choices, told, rows, now }: Question): (row: FindingRow) => Fate {
-  const isQuiet = isQuietAt(choices.quiet, now)
+export function deliveryStatusResolver({
+  concerns,
+  choices,
+  told,
+  rows,
+  now,
+}: DueQuery): (row: FindingRow) => DeliveryStatus {
+  const isQuiet = isInQuietHours(choices.quiet, now)
   /** A problem is folded under its cause only if the target is also notified of the cause. */
   const isFolded = ({ under }: FindingRow) => {
     const cause = under === null ? undefined : rows.get(under)
     return under !== null && (!cause || concerns(cause))
   }
-  const isNews = (row: FindingRow, before: KnownProblem) =>
+  const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
   return (row) => {
@@ -86,7 +92,7 @@ export function fatesFor({ concerns, choices, told, rows, now }: Question): (row
   }
 }
 
-export const isQuietAt = (quiet: QuietHours | null, now: number) => quiet !== null && isWithin(quiet, now)
+export const isInQuietHours = (quiet: QuietHours | null, now: number) => quiet !== null && isWithin(quiet, now)
 
 function isWithin({ from, to, timeZone }: QuietHours, now: number): boolean {
   const time = clockIn(timeZone, now)

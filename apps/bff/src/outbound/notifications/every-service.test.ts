@@ -11,9 +11,9 @@ import { connectAsync, type MqttClient } from 'mqtt'
 import { SMTPServer } from 'smtp-server'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
-import { forwardIn, passIn, saveTarget, startMosquitto } from './testing/helpers.ts'
+import { advanceClocks, advanceAndAwaitCheck, saveTarget, startMosquitto } from './testing/helpers.ts'
 
 /** Several services report a day of faults. Each answers like the real one and sometimes fails. */
 
@@ -98,14 +98,14 @@ const save = (kind: TargetKind, settings: Record<string, string>, secrets: Recor
 beforeAll(async () => {
   world = await openWorld('healthy', 1, ['--quiet'])
   const host = '127.0.0.1'
-  const address = `http://${host}:${await listen(web)}`
+  const address = `http://${host}:${await listenOnFreePort(web)}`
   await save('ntfy', { server: address, topic: 'home' })
   await save('webhook', { format: 'dingtalk' }, { url: `${address}/robot/send?access_token=1`, signing: secret })
   const mail = { from: 'steward@home.arpa', to: 'lena@home.arpa' }
-  await save('email', { host, port: String(await listen(smtp.server)), security: 'none', ...mail })
+  await save('email', { host, port: String(await listenOnFreePort(smtp.server)), security: 'none', ...mail })
   if (mosquitto !== null) await save('homeassistant', { host, port: String(await openBroker()), security: 'none' })
   // Later events must not count as existing problems of a new cluster.
-  await forwardIn(world, 2 * 3600)
+  await advanceClocks(world, 2 * 3600)
   await world.root.signIn(cluster)
 })
 afterAll(async () => {
@@ -146,12 +146,12 @@ function* randomNumbers(from: number): Generator<number, never> {
 
 async function allTold(title: string) {
   for (let step = 0; step < 80 && !services.every((service) => told[service].includes(title)); step += 1)
-    await passIn(world, 15)
+    await advanceAndAwaitCheck(world, 15)
   for (const service of services) expect(told[service].at(-1), `${service}, seed ${seed}`).toBe(title)
   if (mosquitto === null) return
   const expected = title.startsWith('Resolved') ? 'OFF' : 'ON'
   await eventually(async () => {
-    await passIn(world, 5)
+    await advanceAndAwaitCheck(world, 5)
     return hasProblem === expected
   }, `Home Assistant to show ${expected}`)
 }

@@ -2,7 +2,7 @@ import { createServer } from 'node:http'
 import type { ProblemGroup } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
 import { saveTarget } from './testing/helpers.ts'
 
@@ -21,7 +21,7 @@ const server = createServer((request, response) => {
 })
 
 beforeAll(async () => {
-  port = await listen(server)
+  port = await listenOnFreePort(server)
   world = await openWorld('neglected', 1, ['--quiet'])
   await eventually(async () => {
     await forward(5)

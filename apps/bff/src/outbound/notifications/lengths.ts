@@ -1,9 +1,9 @@
-import type { Message } from './compose.ts'
+import type { NotificationMessage } from './compose.ts'
 
 /** When a message is too long, lines are first truncated down to this length. */
 const leastChars = 60
 
-export const bytesOf = (text: string) => Buffer.byteLength(text)
+export const utf8Length = (text: string) => Buffer.byteLength(text)
 
 /** Cuts between characters: half a character would make the text invalid. */
 function cut(text: string, most: number): string {
@@ -15,7 +15,10 @@ function cut(text: string, most: number): string {
  * Shortens a message to the limit of its service. The title, the link and the last line, which names the cluster, are
  * kept; omitted lines leave a mark.
  */
-export function fitted(message: Message, fits: (message: Message) => boolean): Message {
+export function truncateMessageToFit(
+  message: NotificationMessage,
+  fits: (message: NotificationMessage) => boolean,
+): NotificationMessage {
   let short = message
   while (!fits(short)) {
     const next = shorter(short)
@@ -25,7 +28,7 @@ export function fitted(message: Message, fits: (message: Message) => boolean): M
   return short
 }
 
-function shorter(message: Message): Message | null {
+function shorter(message: NotificationMessage): NotificationMessage | null {
   const { title, lines } = message
   const longest = Math.max(0, ...lines.map((line) => Array.from(line).length))
   if (longest > leastChars) {

@@ -1,8 +1,8 @@
 import { createServer, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
-import { createOutside } from '../internet/outside.ts'
-import { publish } from './mqtt.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import { createWebClient } from '../internet/outside.ts'
+import { publishToMqtt } from './mqtt.ts'
 
 const connectionAccepted = Buffer.from([0x20, 2, 0, 0])
 const publishes = (packet: Buffer) => (packet[0] ?? 0) >> 4 === 3
@@ -19,11 +19,11 @@ async function brokerThat(answers: (socket: Socket) => void): Promise<string> {
     socket.on('data', (packet) => (publishes(packet) ? answers(socket) : socket.write(connectionAccepted)))
   })
   server.unref()
-  return String(await listen(server))
+  return String(await listenOnFreePort(server))
 }
 const send = (port: string) =>
-  publish(
-    createOutside({ hosts: ['127.0.0.1'] }),
+  publishToMqtt(
+    createWebClient({ hosts: ['127.0.0.1'] }),
     { host: '127.0.0.1', port, security: 'none' },
     [{ topic: 'steward/home/state', payload: '{}' }],
     500,

@@ -1,20 +1,20 @@
 import { isIP } from 'node:net'
 import type { MqttClient } from 'mqtt'
-import type { Web } from '../internet/outside.ts'
-import type { Typed } from './requests.ts'
-import type { Publication } from './sensors.ts'
+import type { WebClient } from '../internet/outside.ts'
+import type { TargetFieldValues } from './requests.ts'
+import type { MqttMessage } from './sensors.ts'
 
 /** The timeout for the whole exchange: a broker may stop responding at any point. */
 const timeoutMs = 10_000
 
 /** The TLS `servername` option for a host. An IP address cannot be used as one. */
-export const serverName = (host: string) => (isIP(host) === 0 ? { servername: host } : {})
+export const tlsServerNameOption = (host: string) => (isIP(host) === 0 ? { servername: host } : {})
 
 /** Publishes retained messages to an MQTT broker and disconnects. */
-export async function publish(
-  web: Web,
-  typed: Typed,
-  publications: readonly Publication[],
+export async function publishToMqtt(
+  web: WebClient,
+  typed: TargetFieldValues,
+  publications: readonly MqttMessage[],
   limitMs = timeoutMs,
 ): Promise<string> {
   const { host = '', port = '', security, user = '', password = '' } = typed
@@ -25,7 +25,7 @@ export async function publish(
   const client = await connectAsync(
     `${security === 'tls' ? 'mqtts' : 'mqtt'}://${address.includes(':') ? `[${address}]` : address}:${port}`,
     {
-      ...serverName(host),
+      ...tlsServerNameOption(host),
       connectTimeout: limitMs,
       reconnectPeriod: 0,
       ...(user !== '' && { username: user, password }),

@@ -3,10 +3,10 @@ import type { NotificationTarget } from '@steward/contracts'
 import { SMTPServer } from 'smtp-server'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { passTime } from '../../testing/steward.ts'
-import type { TypedTarget } from './targets.ts'
-import { choices, saveTarget } from './testing/helpers.ts'
+import type { TargetInput } from './targets.ts'
+import { defaultTargetSettings, saveTarget } from './testing/helpers.ts'
 
 let world: RunWorld
 let server: Server
@@ -32,7 +32,7 @@ beforeAll(async () => {
       setTimeout(() => response.writeHead(status).end(text), delayMs)
     })
   })
-  address = `http://127.0.0.1:${await listen(server)}`
+  address = `http://127.0.0.1:${await listenOnFreePort(server)}`
   world = await openWorld('healthy', 20, ['--quiet'])
   // Later events must not count as existing problems of a new cluster.
   world.steward.clock.jump(2 * 3600)
@@ -50,8 +50,8 @@ afterAll(async () => {
 })
 
 const ids = { phone: 'phone00000000000', mail: 'mail000000000000' }
-const plain: TypedTarget = { ...choices, secrets: {} }
-const save = (more: Partial<TypedTarget>, target = ids.phone): Promise<NotificationTarget> =>
+const plain: TargetInput = { ...defaultTargetSettings, secrets: {} }
+const save = (more: Partial<TargetInput>, target = ids.phone): Promise<NotificationTarget> =>
   saveTarget(world, target, more)
 const remove = (target: string) => world.root.call('removeTarget', { params: { target } })
 const ntfy = (topic = 'home') => ({ settings: { server: address, topic }, secrets: { token: 'tk_secret_token' } })
@@ -156,7 +156,7 @@ test('a heartbeat calls its address unchanged and keeps it secret', async () => 
 })
 
 test('a test uses the typed values and shows the response, but never a secret', async () => {
-  const test = (more: Partial<TypedTarget>) =>
+  const test = (more: Partial<TargetInput>) =>
     world.root.call('testTarget', { params: { target: ids.phone }, body: { ...plain, ...more } })
   expect(await test(ntfy())).toEqual({ sent: true, answer: '200 ok' })
   answers.push({ status: 403, text: 'wrong key tk_secret_token' })
@@ -198,7 +198,7 @@ test('a mail arrives unchanged, whatever a name contains', async () => {
       })
     },
   })
-  const port = String(await listen(smtp.server))
+  const port = String(await listenOnFreePort(smtp.server))
   const settings = { host: '127.0.0.1', port, security: 'none', from: 'steward@home.arpa', to: 'lena@home.arpa' }
   const name = 'Lena\r\nBcc: everybody@example.org'
   const body = { ...plain, kind: 'email', name, settings } as const

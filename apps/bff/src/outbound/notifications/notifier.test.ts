@@ -1,16 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { FindingRow, TargetChoices } from '@steward/contracts'
+import type { FindingRow, TargetSettings } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../../data/store/database.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { notificationStore, type NotificationStore } from '../../data/store/tables/notifications.ts'
 import { createLog } from '../../runtime/log.ts'
 import { testClock } from '../../testing/steward.ts'
-import { NotDelivered } from './deliver.ts'
+import { DeliveryError } from './deliver.ts'
 import { createNotifier, type Notifier } from './notifier.ts'
-import { choices, problem } from './testing/helpers.ts'
+import { defaultTargetSettings, testProblem } from './testing/helpers.ts'
 
 let directory: string
 let database: Database
@@ -18,14 +18,14 @@ let store: NotificationStore
 let clock: ReturnType<typeof testClock>
 let findings: Map<string, FindingRow>
 /** Targets that refuse messages, and their errors. */
-let refusing: Map<string, (title: string) => NotDelivered | null>
+let refusing: Map<string, (title: string) => DeliveryError | null>
 let isWell: boolean
 let sent: string[]
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'steward-notifier-'))
   database = await openDatabase(directory)
-  store = notificationStore(database, openSeal(directory, null))
+  store = notificationStore(database, loadSecretCipher(directory, null))
   clock = testClock()
   findings = new Map()
   refusing = new Map()
@@ -37,10 +37,10 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-const closed = () => new NotDelivered('503 closed')
+const closed = () => new DeliveryError('503 closed')
 const now = () => Math.floor(clock.now() / 1000)
-const save = (id: string, more: Partial<TargetChoices> = {}) =>
-  store.save({ id, choices: { ...choices, name: id, ...more }, secrets: {}, origin: null })
+const save = (id: string, more: Partial<TargetSettings> = {}) =>
+  store.save({ id, choices: { ...defaultTargetSettings, name: id, ...more }, secrets: {}, origin: null })
 
 /** `waiting`: promises that services wait for before they answer. */
 const start = (waiting: Record<string, Promise<void>> = {}) =>
@@ -73,7 +73,7 @@ async function runRound(notifier: Notifier, seconds = 120) {
 }
 
 const ash = (more: Partial<FindingRow> = {}): FindingRow =>
-  problem('node-offline:node/ash', { severity: 'critical', since: now(), firstSeenAt: now(), ...more })
+  testProblem('node-offline:node/ash', { severity: 'critical', since: now(), firstSeenAt: now(), ...more })
 const tell = (...rows: FindingRow[]) => (findings = new Map(rows.map((row) => [row.id, row])))
 
 test('a problem that was snoozed and then resolved is not reported, not even after a restart', async () => {
@@ -97,7 +97,7 @@ test('a new problem is not delayed by the message that another is resolved', asy
   tell()
   await runRound(notifier, 5)
   tell(
-    problem('storage-filling:storage/nas', {
+    testProblem('storage-filling:storage/nas', {
       since: now(),
       rule: 'storage-filling',
       params: { storage: 'nas', percent: 90 },
@@ -114,7 +114,7 @@ test('a second problem is reported at once too; from the third on, problems with
   for (let count = 1; count <= names.length; count += 1) {
     tell(
       ...names.slice(0, count).map((storage) =>
-        problem(`storage-filling:storage/${storage}`, {
+        testProblem(`storage-filling:storage/${storage}`, {
           since: now(),
           rule: 'storage-filling',
           params: { storage, percent: 90 },
@@ -231,7 +231,7 @@ test('a refused report is dropped, and neither clears a failure nor delays other
   const asked: string[] = []
   refusing.set('ntfy', (title) => {
     asked.push(title)
-    return title.startsWith('Monthly') ? new NotDelivered('200 keywords not in content', { trouble: 'form' }) : null
+    return title.startsWith('Monthly') ? new DeliveryError('200 keywords not in content', { trouble: 'form' }) : null
   })
   const notifier = await start()
   await runRound(notifier, 1)
@@ -247,8 +247,8 @@ test('a refused report is dropped, and neither clears a failure nor delays other
 
 test('a message that a service refuses for its form is shortened, and the next one is complete again', async () => {
   await save('phone')
-  const long = problem('guest-down:guest/1', { rule: 'guest-down-unexpectedly', params: { name: 'x'.repeat(90) } })
-  refusing.set('ntfy', (title) => (title.includes('xxx') ? new NotDelivered('400 bad', { trouble: 'form' }) : null))
+  const long = testProblem('guest-down:guest/1', { rule: 'guest-down-unexpectedly', params: { name: 'x'.repeat(90) } })
+  refusing.set('ntfy', (title) => (title.includes('xxx') ? new DeliveryError('400 bad', { trouble: 'form' }) : null))
   tell(long)
   const notifier = await start()
   for (let round = 0; round < 3; round += 1) await runRound(notifier, 60)
@@ -262,7 +262,7 @@ test('Steward waits for as long as a service asks, even if the target was saved 
   await save('phone')
   let tries = 0
   refusing.set('ntfy', () =>
-    (tries += 1) === 1 ? new NotDelivered('429', { trouble: 'limited', waitSec: 300 }) : null,
+    (tries += 1) === 1 ? new DeliveryError('429', { trouble: 'limited', waitSec: 300 }) : null,
   )
   tell(ash())
   const notifier = await start()
@@ -279,7 +279,7 @@ test('a browser with an expired permission is tried once, and named until it is 
   let tries = 0
   refusing.set('push', () => {
     tries += 1
-    return new NotDelivered('410 gone', { trouble: 'gone' })
+    return new DeliveryError('410 gone', { trouble: 'gone' })
   })
   tell(ash())
   await runRound(await start())

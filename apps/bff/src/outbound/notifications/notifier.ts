@@ -1,17 +1,30 @@
-import { isForPrograms, type ProblemGroup } from '@steward/contracts'
-import type { FailingTarget, OwnInput } from '@steward/diagnostics'
-import type { Learned, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { isMachineReadTarget, type ProblemGroup } from '@steward/contracts'
+import type { FailingTarget, InternalRuleInput } from '@steward/diagnostics'
+import type { NotifiedProblems, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { compose, composeRecovery, composeHeartbeat, composeSensors, type Message, type Shape } from './compose.ts'
-import { concerns, type Watched } from './concerns.ts'
-import { NotDelivered, type Deliver } from './deliver.ts'
-import { dueFor, isQuietAt, type Due, type KnownProblem } from './due.ts'
-import { groupsFor } from './problem-status.ts'
-import { addressOf, againIn, newReporting, type LinkOf, type Recipient } from './recipient.ts'
-import type { Report } from './report.ts'
-import { createReporter } from './reporter.ts'
-import type { Publication } from './sensors.ts'
+import {
+  composeNotification,
+  composeRecoveryMessage,
+  composeHeartbeat,
+  composeSensorMessage,
+  type NotificationMessage,
+  type MessageDetail,
+} from './compose.ts'
+import { createProblemFilter, type ClusterProblems } from './concerns.ts'
+import { DeliveryError, type MessageSender } from './deliver.ts'
+import { findDueNotifications, isInQuietHours, type DueNotifications, type NotifiedProblem } from './due.ts'
+import { groupProblemsByDeliveryStatus } from './problem-status.ts'
+import {
+  deliveryAddressOf,
+  retryDelayMs,
+  newReportProgress,
+  type LinkBaseResolver,
+  type Recipient,
+} from './recipient.ts'
+import type { MonthlyReport } from './report.ts'
+import { createMonthlyReporter } from './reporter.ts'
+import type { MqttMessage } from './sensors.ts'
 
 export type Notifier = {
   /** Starts all due messages without waiting for them. */
@@ -19,7 +32,7 @@ export type Notifier = {
   /** Reloads the targets after they were changed. */
   reload(): Promise<void>
   /** Rule input about failing targets. Returns the same object until something changes. */
-  failing(): OwnInput['failingTargets']
+  failing(): InternalRuleInput['failingTargets']
   /** The status of the open problems at each target. */
   fates(): Promise<ProblemGroup[]>
   /** Resolves when all messages under way have ended. */
@@ -31,17 +44,17 @@ export type Notifier = {
 type Deps = {
   clock: Clock
   /** Reports on the last month of the target's clusters. */
-  reports: (choices: StoredTarget['choices']) => Promise<Report[]>
+  reports: (choices: StoredTarget['choices']) => Promise<MonthlyReport[]>
   /** Sensor values of the target's clusters. */
-  publications: (choices: StoredTarget['choices']) => Promise<Publication[]>
+  publications: (choices: StoredTarget['choices']) => Promise<MqttMessage[]>
   log: Log
   store: NotificationStore
-  deliver: Deliver
-  clusters: () => readonly Watched[]
+  deliver: MessageSender
+  clusters: () => readonly ClusterProblems[]
   /** Whether Steward itself is healthy. */
   isWell: () => boolean
   /** Steward's URL for links in a target's messages; null if a link would not work on the recipient's device. */
-  linkOf: LinkOf
+  linkOf: LinkBaseResolver
 }
 
 /**
@@ -55,7 +68,7 @@ const troubleMs = 10 * 60_000
  * A message that is refused for its form or length is shortened. If even the shortest is refused, the form was not the
  * reason.
  */
-const shapes: readonly Shape[] = ['full', 'headline', 'count']
+const shapes: readonly MessageDetail[] = ['full', 'headline', 'count']
 /** After this many refusals in a row, a target counts as failing. */
 const failingAfter = 3
 
@@ -68,7 +81,7 @@ const patienceMs = 3_000
 const notedMs = 600_000
 /** Whether two targets use the same service. A requested retry delay applies only to the service that asked for it. */
 const isSameService = (a: StoredTarget, b: StoredTarget) =>
-  JSON.stringify(addressOf(a)) === JSON.stringify(addressOf(b))
+  JSON.stringify(deliveryAddressOf(a)) === JSON.stringify(deliveryAddressOf(b))
 const everyMs = ({ choices }: StoredTarget) => Math.max(1, Number(choices.settings['minutes'] ?? 5)) * 60_000
 
 export async function createNotifier({
@@ -83,11 +96,11 @@ export async function createNotifier({
   linkOf,
 }: Deps): Promise<Notifier> {
   let recipients: Recipient[] = []
-  let failing: OwnInput['failingTargets'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+  let failing: InternalRuleInput['failingTargets'] = { value: [], readAt: unixSeconds(clock), call: 'seen by Steward' }
   const inFlight = new Set<Promise<void>>()
   const removed = new WeakSet<Recipient>()
   let isStopped = false
-  const report = createReporter({ clock, store, reports, hand, linkOf })
+  const report = createMonthlyReporter({ clock, store, reports, hand, linkOf })
 
   async function reload() {
     const targets = await store.targets()
@@ -115,14 +128,14 @@ export async function createNotifier({
       sentMs: 0,
       notedMs: 0,
       warnedMs: [0, 0],
-      reporting: newReporting(null),
+      reporting: newReportProgress(null),
       restsMs: 0,
       entry: last?.id ?? null,
       failing: failure && { ...failure, againMs: 0, forms: 0 },
     }
   }
 
-  async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, KnownProblem>> {
+  async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, NotifiedProblem>> {
     const known = recipient.told.get(cluster)
     if (known) return known
     const told = new Map((await store.told(recipient.id, cluster)).map((one) => [one.id, one]))
@@ -138,8 +151,8 @@ export async function createNotifier({
     if (!isAllTold) return
     // Alerts take priority over the monthly report, which also does not prove that alerts get through.
     if (failure === null && choices.monthly) await report(recipient)
-    if (failure !== null && !isQuietAt(choices.quiet, seconds(clock)))
-      await send(recipient, await composeRecovery(failure.tries, choices, linkOf(recipient)))
+    if (failure !== null && !isInQuietHours(choices.quiet, unixSeconds(clock)))
+      await send(recipient, await composeRecoveryMessage(failure.tries, choices, linkOf(recipient)))
   }
 
   /** Sends the due messages of all clusters to a target, and returns whether all were delivered. */
@@ -148,12 +161,12 @@ export async function createNotifier({
     let isAllTold = true
     for (const cluster of clusters()) {
       const told = await knownProblems(recipient, cluster.id)
-      const due = dueFor({
-        concerns: concerns({ target, route: choices.route, cluster }),
+      const due = findDueNotifications({
+        concerns: createProblemFilter({ target, route: choices.route, cluster }),
         choices,
         told,
         rows: cluster.findings,
-        now: seconds(clock),
+        now: unixSeconds(clock),
       })
       if (due.dropped.length > 0) {
         const ids = due.dropped.map(({ id }) => id)
@@ -169,19 +182,22 @@ export async function createNotifier({
     return isAllTold
   }
 
-  function mayTell({ warnedMs: [last, before], sentMs }: Recipient, { problems: [gravest] }: Due): boolean {
+  function mayTell(
+    { warnedMs: [last, before], sentMs }: Recipient,
+    { problems: [gravest] }: DueNotifications,
+  ): boolean {
     if (!gravest) return clock.monotonic() - sentMs >= apartMs.other
     // The message that a problem is resolved must not delay a new problem.
     const apart = gravest.severity === 'critical' ? apartMs.critical : apartMs.other
     return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
   }
 
-  async function tell(recipient: Recipient, cluster: Watched, due: Due) {
+  async function tell(recipient: Recipient, cluster: ClusterProblems, due: DueNotifications) {
     const { id: target, choices } = recipient
     const origin = linkOf(recipient)
     const known = await knownProblems(recipient, cluster.id)
     const shape = shapes[recipient.failing?.forms ?? 0] ?? 'full'
-    await send(recipient, await compose(due, choices.locale, { ...cluster, origin }, shape), (at) => {
+    await send(recipient, await composeNotification(due, choices.locale, { ...cluster, origin }, shape), (at) => {
       if (due.problems.length > 0) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
       const told = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
       const over = due.resolved.map(({ id }) => id)
@@ -204,22 +220,22 @@ export async function createNotifier({
   async function show(recipient: Recipient) {
     if (recipient.failing === null && clock.monotonic() - recipient.sentMs < sensorsMs) return
     const found = await publications(recipient.choices)
-    if (found.length > 0) await send(recipient, await composeSensors(recipient.choices.locale, found))
+    if (found.length > 0) await send(recipient, await composeSensorMessage(recipient.choices.locale, found))
   }
 
   function reachesNobody(): boolean {
-    const targets = recipients.filter((one) => one.choices.enabled && !isForPrograms(one.choices.kind))
+    const targets = recipients.filter((one) => one.choices.enabled && !isMachineReadTarget(one.choices.kind))
     return (
       targets.length > 0 && targets.every((one) => one.choices.isExpired || (one.failing?.tries ?? 0) >= failingAfter)
     )
   }
 
   /** Sends once. Returns the service's response or the error. */
-  async function hand(recipient: Recipient, message: Message): Promise<string | NotDelivered> {
+  async function hand(recipient: Recipient, message: NotificationMessage): Promise<string | DeliveryError> {
     try {
-      return await deliver(addressOf(recipient), message)
+      return await deliver(deliveryAddressOf(recipient), message)
     } catch (error) {
-      if (!(error instanceof NotDelivered)) throw error
+      if (!(error instanceof DeliveryError)) throw error
       if (error.isPartly) return error.message
       recipient.restsMs = clock.monotonic() + error.waitSec * 1000
       // The subscription has expired for good, and only the user can create a new one.
@@ -235,17 +251,21 @@ export async function createNotifier({
   }
 
   /** Sends once, and records the result. */
-  async function send(recipient: Recipient, message: Message, learn: (at: number) => Learned | null = () => null) {
+  async function send(
+    recipient: Recipient,
+    message: NotificationMessage,
+    learn: (at: number) => NotifiedProblems | null = () => null,
+  ) {
     const { id: target, choices, failing: before } = recipient
-    const entry = before?.notification ?? (isForPrograms(choices.kind) ? recipient.entry : null)
+    const entry = before?.notification ?? (isMachineReadTarget(choices.kind) ? recipient.entry : null)
     const attempt = { id: entry, target, title: message.title, tries: (before?.tries ?? 0) + 1 }
     const answer = await hand(recipient, message)
     // The log of a removed target has been deleted.
     if (isStopped || removed.has(recipient)) return
-    const at = seconds(clock)
-    if (answer instanceof NotDelivered) {
+    const at = unixSeconds(clock)
+    if (answer instanceof DeliveryError) {
       const { tries } = attempt
-      const wait = againIn(tries)
+      const wait = retryDelayMs(tries)
       const againMs = clock.monotonic() + (isHeartbeat(recipient) ? Math.min(wait, everyMs(recipient)) : wait)
       const notification = await store.note({ ...attempt, at, state: 'failed', answer: answer.message }, null)
       const forms = answer.trouble === 'form' ? (before?.forms ?? 0) + 1 : 0
@@ -265,7 +285,9 @@ export async function createNotifier({
       for (const cluster of clusters()) {
         const told = await knownProblems(recipient, cluster.id)
         const isFailing = recipient.failing !== null
-        groups.push(...groupsFor({ target: recipient, isFailing, cluster, told, now: seconds(clock) }))
+        groups.push(
+          ...groupProblemsByDeliveryStatus({ target: recipient, isFailing, cluster, told, now: unixSeconds(clock) }),
+        )
       }
     return groups
   }
@@ -292,7 +314,7 @@ export async function createNotifier({
           : [],
       )
       if (JSON.stringify(value) !== JSON.stringify(failing.value))
-        failing = { ...failing, value, readAt: seconds(clock) }
+        failing = { ...failing, value, readAt: unixSeconds(clock) }
       return failing
     },
     round() {

@@ -1,30 +1,39 @@
-import { isForPrograms, type ProblemFate, type ProblemGroup } from '@steward/contracts'
+import { isMachineReadTarget, type ProblemDeliveryState, type ProblemGroup } from '@steward/contracts'
 import type { StoredTarget } from '../../data/store/tables/notifications.ts'
-import { concerns, type Watched } from './concerns.ts'
-import { fatesFor, type Fate, type KnownProblem } from './due.ts'
+import { createProblemFilter, type ClusterProblems } from './concerns.ts'
+import { deliveryStatusResolver, type DeliveryStatus, type NotifiedProblem } from './due.ts'
 type Asked = {
   target: Pick<StoredTarget, 'id' | 'choices'>
   isFailing: boolean
-  cluster: Watched
-  told: ReadonlyMap<string, KnownProblem>
+  cluster: ClusterProblems
+  told: ReadonlyMap<string, NotifiedProblem>
   now: number
 }
 
 /** The most problems named per group. The problems page lists them all. */
 const most = 20
 const weight = { critical: 0, warning: 1, notice: 2 } as const
-const wouldBeTold = new Set<ProblemFate>(['due', 'quiet', 'brought-along', 'unconfirmed'])
+const wouldBeTold = new Set<ProblemDeliveryState>(['due', 'quiet', 'brought-along', 'unconfirmed'])
 
 /** The status of a cluster's open problems at one target, judged as for sending. */
-export function groupsFor({ target: { id: target, choices }, isFailing, cluster, told, now }: Asked): ProblemGroup[] {
-  if (isForPrograms(choices.kind)) return []
+export function groupProblemsByDeliveryStatus({
+  target: { id: target, choices },
+  isFailing,
+  cluster,
+  told,
+  now,
+}: Asked): ProblemGroup[] {
+  if (isMachineReadTarget(choices.kind)) return []
   // An unreadable cluster is not found by a rule, and every page shows it at the top.
   const rows = [...cluster.findings.values()].filter(
     ({ state, rule }) => state !== 'resolved' && !rule.startsWith('blind-'),
   )
   const question = { choices, told, now, rows: cluster.findings }
-  const fateOf = fatesFor({ ...question, concerns: concerns({ target, route: choices.route, cluster }) })
-  const shownOf = ({ fate, at }: Fate): Fate =>
+  const fateOf = deliveryStatusResolver({
+    ...question,
+    concerns: createProblemFilter({ target, route: choices.route, cluster }),
+  })
+  const shownOf = ({ fate, at }: DeliveryStatus): DeliveryStatus =>
     !choices.enabled && wouldBeTold.has(fate)
       ? { fate: 'disabled', at: null }
       : choices.isExpired && wouldBeTold.has(fate)

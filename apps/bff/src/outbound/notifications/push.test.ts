@@ -6,12 +6,12 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../../data/store/database.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { pushKeyStore } from '../../data/store/tables/push-keys.ts'
-import { listen } from '../../testing/listen.ts'
-import type { Message } from './compose.ts'
-import { createDeliver, NotDelivered } from './deliver.ts'
-import { createPushKeys, payloadOf, type PushKeys } from './push.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
+import type { NotificationMessage } from './compose.ts'
+import { createMessageSender, DeliveryError } from './deliver.ts'
+import { createPushKeys, pushPayloadOf, type PushKeys } from './push.ts'
 
 /** A browser with its key pair and secret, which reads the messages of its push service. */
 const browser = createECDH('prime256v1')
@@ -32,10 +32,10 @@ let database: Database
 let keys: PushKeys
 let endpoint: string
 beforeAll(async () => {
-  endpoint = `http://127.0.0.1:${await listen(service)}`
+  endpoint = `http://127.0.0.1:${await listenOnFreePort(service)}`
   directory = mkdtempSync(join(tmpdir(), 'steward-push-'))
   database = await openDatabase(directory)
-  keys = createPushKeys(pushKeyStore(database, openSeal(directory, null)))
+  keys = createPushKeys(pushKeyStore(database, loadSecretCipher(directory, null)))
 })
 afterAll(async () => {
   service.close()
@@ -43,8 +43,8 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-const send = (path: string, message: Message) =>
-  createDeliver({ proxy: null, pushKeys: keys })(
+const send = (path: string, message: NotificationMessage) =>
+  createMessageSender({ proxy: null, pushKeys: keys })(
     {
       kind: 'push',
       typed: { endpoint: endpoint + path, p256dh: publicKey.toString('base64url'), auth: secret.toString('base64url') },
@@ -69,7 +69,7 @@ function open(sealed: Buffer): unknown {
   return JSON.parse(plain.slice(0, plain.lastIndexOf('\u0002')))
 }
 
-const message: Message = {
+const message: NotificationMessage = {
   title: 'Storage nas is 99 % full',
   lines: ['空间不足', 'Cluster: home'],
   severity: 'critical',
@@ -100,12 +100,12 @@ test('only the browser can read a message, and its service knows the sender', as
 
 test('an expired subscription is reported as such, without its address', async () => {
   const failure = await send('/gone', message).catch((error: unknown) => error)
-  expect(failure).toBeInstanceOf(NotDelivered)
+  expect(failure).toBeInstanceOf(DeliveryError)
   expect(String(failure)).toContain('410 push subscription has unsubscribed')
 })
 
 test('the keys stay the same, and are sealed in the database', async () => {
-  const again = createPushKeys(pushKeyStore(database, openSeal(directory, null)))
+  const again = createPushKeys(pushKeyStore(database, loadSecretCipher(directory, null)))
   expect(await again.publicKey()).toBe(await keys.publicKey())
   const files = ['steward.db', 'steward.db-wal'].map((name) => readFileSync(join(directory, name), 'latin1')).join('')
   expect(files).toContain('push-keys')
@@ -113,7 +113,7 @@ test('the keys stay the same, and are sealed in the database', async () => {
 })
 
 test('a long message is cut to the limit of push services', () => {
-  const long = payloadOf({
+  const long = pushPayloadOf({
     ...message,
     lines: Array.from({ length: 12 }, (_, line) => `${line} ${'问题'.repeat(200)}`),
   })

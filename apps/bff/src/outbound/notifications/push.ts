@@ -1,13 +1,13 @@
 import type { PushKeyStore, VapidKeys } from '../../data/store/tables/push-keys.ts'
-import type { WebMessage } from '../internet/outside.ts'
-import type { Message } from './compose.ts'
-import { bytesOf, fitted } from './lengths.ts'
-import type { Typed } from './requests.ts'
+import type { WebRequest } from '../internet/outside.ts'
+import type { NotificationMessage } from './compose.ts'
+import { utf8Length, truncateMessageToFit } from './lengths.ts'
+import type { TargetFieldValues } from './requests.ts'
 
 export type PushKeys = {
   publicKey(): Promise<string>
   /** Builds a push request, encrypted for one browser so that the push service cannot read it. */
-  request(subscription: Typed, message: Message): Promise<WebMessage>
+  request(subscription: TargetFieldValues, message: NotificationMessage): Promise<WebRequest>
 }
 
 /** Push services accept 4096 bytes. Mozilla's counts them for Android after encryption and base64. */
@@ -33,7 +33,7 @@ export function createPushKeys(store: PushKeyStore): PushKeys {
     publicKey: async () => (await keys()).publicKey,
     async request({ endpoint = '', p256dh = '', auth = '' }, message) {
       const { generateRequestDetails } = await import('web-push')
-      const { body, headers } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payloadOf(message), {
+      const { body, headers } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, pushPayloadOf(message), {
         vapidDetails: { subject: contact, ...(await keys()) },
         TTL: keptSec,
         urgency: message.severity === 'critical' ? 'high' : 'normal',
@@ -44,11 +44,11 @@ export function createPushKeys(store: PushKeyStore): PushKeys {
   }
 }
 
-export function payloadOf(message: Message): string {
-  return payload(fitted(message, (short) => bytesOf(payload(short)) <= mostBytes))
+export function pushPayloadOf(message: NotificationMessage): string {
+  return payload(truncateMessageToFit(message, (short) => utf8Length(payload(short)) <= mostBytes))
 }
 
-const payload = ({ title, lines, severity, link }: Message) =>
+const payload = ({ title, lines, severity, link }: NotificationMessage) =>
   JSON.stringify({
     title,
     body: lines.join('\n'),

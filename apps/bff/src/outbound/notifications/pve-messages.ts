@@ -2,10 +2,10 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { PveMessage, PveSource, TaskRow } from '@steward/contracts'
 import { z } from 'zod'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { PveMessageStore } from '../../data/store/tables/pve-messages.ts'
-import { safeText } from '../../pve/diagnosis/safe-text.ts'
+import { toPrintableText } from '../../pve/diagnosis/safe-text.ts'
 
 /** Receives PVE's own notifications and turns them into problems. */
 export type PveMessages = {
@@ -20,13 +20,13 @@ export type PveMessages = {
   /** Drops messages about events that Steward has found itself. */
   settle(): Promise<void>
   /** A cluster's messages as rule input. Returns the same object until something changes. */
-  of(cluster: string): OwnInput['pveMessages']
+  of(cluster: string): InternalRuleInput['pveMessages']
   list(clusters: readonly string[]): PveSource[]
   forget(cluster: string): Promise<void>
 }
 
 /** Which kinds of events Steward can detect in a cluster by itself. */
-export type Sight = {
+export type MonitoringCoverage = {
   readAt: number | null
   nodes: ReadonlySet<string>
   tasks: Iterable<Pick<TaskRow, 'type' | 'node' | 'startedAt' | 'endedAt'>>
@@ -34,7 +34,7 @@ export type Sight = {
   replicating: ReadonlySet<string>
 }
 
-type Deps = { clock: Clock; store: PveMessageStore; sightOf: (cluster: string) => Sight | null }
+type Deps = { clock: Clock; store: PveMessageStore; sightOf: (cluster: string) => MonitoringCoverage | null }
 
 /** Within this time Steward has read everything itself, also after a restart. */
 const settleSec = 180
@@ -61,7 +61,7 @@ function read(body: string): z.infer<typeof Sent> {
 
 const short = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 12)
 
-export function toMessage(
+export function parsePveMessage(
   { title, message, severity, timestamp, fields }: z.infer<typeof Sent>,
   at: number,
 ): PveMessage {
@@ -77,8 +77,8 @@ export function toMessage(
     kind,
     node,
     topic: [node ?? '', kind, ...(matter === '' ? [] : [short(matter)])].join('/'),
-    title: safeText(title, 200),
-    text: safeText(message, 1000),
+    title: toPrintableText(title, 200),
+    text: toPrintableText(message, 1000),
     state: hasSeen.has(kind) && severity !== 'info' ? 'new' : 'told',
   }
 }
@@ -87,7 +87,7 @@ export function toMessage(
  * By message type: whether Steward can detect the same event itself, in which case its own rules, which users can tune,
  * report it.
  */
-const hasSeen = new Map<string, (message: PveMessage, sight: Sight) => boolean>([
+const hasSeen = new Map<string, (message: PveMessage, sight: MonitoringCoverage) => boolean>([
   [
     'vzdump',
     ({ node, sentAt }, { tasks }) =>
@@ -103,13 +103,13 @@ const hasSeen = new Map<string, (message: PveMessage, sight: Sight) => boolean>(
   ['fencing', ({ node }, { nodes }) => node !== null && nodes.has(node)],
 ])
 
-const isSeen = (message: PveMessage, sight: Sight | null): boolean =>
+const isSeen = (message: PveMessage, sight: MonitoringCoverage | null): boolean =>
   sight !== null && (sight.readAt ?? 0) >= message.at && (hasSeen.get(message.kind)?.(message, sight) ?? false)
 
 export async function createPveMessages({ clock, store, sightOf }: Deps): Promise<PveMessages> {
   const keys = await store.keys()
   const held = new Map<string, Map<string, PveMessage>>()
-  const inputs = new Map<string, OwnInput['pveMessages']>()
+  const inputs = new Map<string, InternalRuleInput['pveMessages']>()
   for (const { cluster, message } of await store.messages()) messagesOf(cluster).set(message.topic, message)
 
   function messagesOf(cluster: string): Map<string, PveMessage> {
@@ -148,7 +148,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
         throw new AppError('sign-in-refused', 'This is not the key of this cluster’s notifications.')
     },
     async take(cluster, body) {
-      const message = toMessage(read(body), seconds(clock))
+      const message = parsePveMessage(read(body), unixSeconds(clock))
       const before = messagesOf(cluster).get(message.topic)
       // A problem that is already reported must not disappear and return.
       await keep(
@@ -157,7 +157,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
       )
     },
     async settle() {
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       for (const [cluster, messages] of held)
         for (const message of [...messages.values()].filter(({ state }) => state === 'new')) {
           const state = isSeen(message, sightOf(cluster)) ? 'seen' : now - message.at > settleSec ? 'told' : 'new'
@@ -168,7 +168,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
       const known = inputs.get(cluster)
       if (known) return known
       const value = [...messagesOf(cluster).values()].filter(({ state }) => state === 'told')
-      const input = { value, readAt: seconds(clock), call: 'sent by PVE' }
+      const input = { value, readAt: unixSeconds(clock), call: 'sent by PVE' }
       inputs.set(cluster, input)
       return input
     },

@@ -1,10 +1,10 @@
 import type { StoredTarget } from '../../data/store/tables/notifications.ts'
 import type { OwnAddresses } from '../../http/own-address.ts'
-import type { Address } from './deliver.ts'
-import type { KnownProblem } from './due.ts'
+import type { DeliveryAddress } from './deliver.ts'
+import type { NotifiedProblem } from './due.ts'
 
 /** The progress of a target's monthly reports. */
-export type Reporting = {
+export type ReportProgress = {
   /** The month of the last reports; null until it is read. */
   month: string | null
   /** Clusters whose report was sent or dropped. */
@@ -16,7 +16,7 @@ export type Reporting = {
   againMs: number
 }
 
-export const newReporting = (month: string | null): Reporting => ({
+export const newReportProgress = (month: string | null): ReportProgress => ({
   month,
   done: new Set(),
   entry: null,
@@ -37,14 +37,14 @@ type Failure = {
 /** A notification target with its in-memory delivery state. */
 export type Recipient = StoredTarget & {
   /** The problems that the target has been notified of, by cluster. */
-  told: Map<string, Map<string, KnownProblem>>
+  told: Map<string, Map<string, NotifiedProblem>>
   isBusy: boolean
   /** When the last message was sent, and when one was last recorded (milliseconds). */
   sentMs: number
   notedMs: number
   /** When problems were last sent, and the time before (milliseconds). */
   warnedMs: [last: number, before: number]
-  reporting: Reporting
+  reporting: ReportProgress
   /** The time before which the service has asked not to be retried (milliseconds). */
   restsMs: number
   /** A heartbeat has a single entry among the notifications, which is updated. */
@@ -52,22 +52,25 @@ export type Recipient = StoredTarget & {
   failing: Failure | null
 }
 
-export type LinkOf = (target: Pick<StoredTarget, 'choices' | 'origin'>) => string | null
+export type LinkBaseResolver = (target: Pick<StoredTarget, 'choices' | 'origin'>) => string | null
 
 /**
  * Chooses the base URL of links. Web push uses the URL at which the browser subscribed; other targets need one that
  * every device can open.
  */
-export const linkFor =
-  (own: Pick<OwnAddresses, 'forOthers'>): LinkOf =>
+export const createLinkBaseResolver =
+  (own: Pick<OwnAddresses, 'forOthers'>): LinkBaseResolver =>
   ({ choices: { kind }, origin }) =>
     kind === 'push' && origin !== null ? origin : own.forOthers(origin)
 
-export const addressOf = ({ choices: { kind, settings, isPrivate }, secrets }: StoredTarget): Address => ({
+export const deliveryAddressOf = ({
+  choices: { kind, settings, isPrivate },
+  secrets,
+}: StoredTarget): DeliveryAddress => ({
   kind,
   typed: { ...settings, ...secrets },
   isPrivate,
 })
 
 const againAfterMs = [10_000, 30_000, 120_000, 600_000]
-export const againIn = (tries: number) => againAfterMs[Math.min(tries, againAfterMs.length) - 1] ?? 0
+export const retryDelayMs = (tries: number) => againAfterMs[Math.min(tries, againAfterMs.length) - 1] ?? 0

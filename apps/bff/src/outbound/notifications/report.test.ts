@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { composeReport, reportMonth } from './report.ts'
+import { composeMonthlyReport, dueReportMonth } from './report.ts'
 
 const changes = {
   since: 1000,
@@ -25,7 +25,7 @@ const changes = {
 }
 
 test('describes a month in a few lines, with a link to the full history', async () => {
-  const report = await composeReport({ id: 'home', name: 'Home', changes }, 'en', 'https://steward.lan')
+  const report = await composeMonthlyReport({ id: 'home', name: 'Home', changes }, 'en', 'https://steward.lan')
   expect(report).toMatchObject({
     title: 'Monthly report: Home',
     lines: [
@@ -40,5 +40,5 @@ test('describes a month in a few lines, with a link to the full history', async 
 
 test('a new month begins at eight in the morning', () => {
   const at = (hour: number) => new Date(2026, 11, 1, hour).getTime()
-  expect([reportMonth(at(7)), reportMonth(at(8))]).toEqual(['2026-11', '2026-12'])
+  expect([dueReportMonth(at(7)), dueReportMonth(at(8))]).toEqual(['2026-11', '2026-12'])
 })

@@ -1,9 +1,9 @@
-import type { Changes } from '@steward/contracts'
+import type { RecentEvents } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { speak, type Message } from './compose.ts'
+import { notificationTranslator, type NotificationMessage } from './compose.ts'
 
 /** A cluster's changes in a month, from its history. */
-export type Report = { id: string; name: string; changes: Changes }
+export type MonthlyReport = { id: string; name: string; changes: RecentEvents }
 
 const most = 5
 const gib = 1024 ** 3
@@ -12,13 +12,17 @@ const gib = 1024 ** 3
  * The month of the most recent report that is due, in the server's time zone. Reports are sent on the first of a month
  * at 08:00, or at the next start after that.
  */
-export function reportMonth(nowMs: number): string {
+export function dueReportMonth(nowMs: number): string {
   const morning = new Date(nowMs - 8 * 3_600_000)
   return `${morning.getFullYear()}-${String(morning.getMonth() + 1).padStart(2, '0')}`
 }
 
-export async function composeReport({ id, name, changes: found }: Report, locale: Locale, origin: string | null) {
-  const say = await speak(locale)
+export async function composeMonthlyReport(
+  { id, name, changes: found }: MonthlyReport,
+  locale: Locale,
+  origin: string | null,
+) {
+  const say = await notificationTranslator(locale)
   const { changes, storages, problems, since } = found
   const guests = changes.filter(({ kind }) => kind === 'guest')
   const named = (what: string) => guests.filter((change) => change.what === what).map((change) => change.name)
@@ -46,5 +50,5 @@ export async function composeReport({ id, name, changes: found }: Report, locale
     ),
   ]
   const link = origin === null ? null : `${origin}/c/${id}/history?days=31`
-  return { title: say('notification:report', { name }), lines, severity: 'notice', link } satisfies Message
+  return { title: say('notification:report', { name }), lines, severity: 'notice', link } satisfies NotificationMessage
 }

@@ -1,23 +1,23 @@
 import { createHmac } from 'node:crypto'
 import { expect, test } from 'vitest'
-import type { Message } from './compose.ts'
-import { requestFor, type PlainKind, type Typed } from './requests.ts'
+import type { NotificationMessage } from './compose.ts'
+import { buildNotificationRequest, type HttpTargetKind, type TargetFieldValues } from './requests.ts'
 
 const now = 1_767_225_600_123
-const message: Message = {
+const message: NotificationMessage = {
   title: '[Steward] Storage nas is 99 % full',
   lines: ['Remove <old> backups', 'Cluster: home'],
   severity: 'critical',
   link: 'https://steward.lan/c/home/findings?id=nas&all',
 }
-const bodyOf = (kind: PlainKind, typed: Typed, said = message) =>
-  JSON.parse(String(requestFor(kind, typed, said, now).body))
-const webhook = (format: string, said = message, more: Typed = {}) =>
+const bodyOf = (kind: HttpTargetKind, typed: TargetFieldValues, said = message) =>
+  JSON.parse(String(buildNotificationRequest(kind, typed, said, now).body))
+const webhook = (format: string, said = message, more: TargetFieldValues = {}) =>
   bodyOf('webhook', { url: 'https://bot.example/send', format, ...more }, said)
 
 test('the address for DingTalk contains time and signature', () => {
   const typed = { url: 'https://bot.example/send?access_token=abc', format: 'dingtalk', signing: 'SEC1' }
-  const { url, body } = requestFor('webhook', typed, message, now)
+  const { url, body } = buildNotificationRequest('webhook', typed, message, now)
   const query = new URL(url).searchParams
   expect(query.get('access_token')).toBe('abc')
   expect(query.get('timestamp')).toBe(String(now))

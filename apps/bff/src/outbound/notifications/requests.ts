@@ -1,18 +1,19 @@
 import { createHmac } from 'node:crypto'
 import type { TargetKind } from '@steward/contracts'
-import type { WebMessage } from '../internet/outside.ts'
-import type { Message } from './compose.ts'
-import { bytesOf, fitted } from './lengths.ts'
+import type { WebRequest } from '../internet/outside.ts'
+import type { NotificationMessage } from './compose.ts'
+import { utf8Length, truncateMessageToFit } from './lengths.ts'
 
 /** Target kinds whose HTTP request can be built from the message alone. */
-export type PlainKind = Exclude<TargetKind, 'email' | 'push' | 'homeassistant'>
+export type HttpTargetKind = Exclude<TargetKind, 'email' | 'push' | 'homeassistant'>
 /** The field values that the user entered for a target, including secrets. */
-export type Typed = Readonly<Record<string, string>>
+export type TargetFieldValues = Readonly<Record<string, string>>
 
-const textOf = ({ title, lines, link }: Message) => [title, ...lines, ...(link === null ? [] : [link])].join('\n')
+const textOf = ({ title, lines, link }: NotificationMessage) =>
+  [title, ...lines, ...(link === null ? [] : [link])].join('\n')
 /** The whole message as one text of limited length, in the service's own unit. */
-const textWithin = (most: number, measure: (text: string) => number) => (message: Message) =>
-  textOf(fitted(message, (short) => measure(textOf(short)) <= most))
+const textWithin = (most: number, measure: (text: string) => number) => (message: NotificationMessage) =>
+  textOf(truncateMessageToFit(message, (short) => measure(textOf(short)) <= most))
 const charsOf = (text: string) => text.length
 
 /** Priority 5 in ntfy, and 8 and above in Gotify, ring even if the phone is silent. */
@@ -23,7 +24,7 @@ const priority = {
   resolved: { ntfy: 2, gotify: 2 },
 } as const
 
-const json = (url: string, body: object, headers: Record<string, string> = {}): WebMessage => ({
+const json = (url: string, body: object, headers: Record<string, string> = {}): WebRequest => ({
   url,
   headers: { 'content-type': 'application/json', ...headers },
   body: JSON.stringify(body),
@@ -47,21 +48,21 @@ const wecomBytes = 2048
 const roomyBytes = 12_000
 
 const asText = {
-  slack: textWithin(roomyBytes, bytesOf),
+  slack: textWithin(roomyBytes, utf8Length),
   discord: textWithin(discordChars, (text) => charsOf(withoutLinks(text))),
-  dingtalk: textWithin(roomyBytes, bytesOf),
-  wecom: textWithin(wecomBytes, (text) => bytesOf(withoutMentions(text))),
-  feishu: textWithin(roomyBytes, bytesOf),
+  dingtalk: textWithin(roomyBytes, utf8Length),
+  wecom: textWithin(wecomBytes, (text) => utf8Length(withoutMentions(text))),
+  feishu: textWithin(roomyBytes, utf8Length),
   telegram: textWithin(telegramChars, charsOf),
 }
 
 /** The body in each service's format. Names in it can neither notify users nor create links. */
-const formats: Readonly<Record<string, (message: Message) => object>> = {
+const formats: Readonly<Record<string, (message: NotificationMessage) => object>> = {
   json: ({ title, lines, severity, link }) => ({ title, text: lines.join('\n'), severity, link, from: 'Steward' }),
   slack: (message) => ({ text: escaped(asText.slack(message)) }),
   discord: (message) => ({ content: withoutLinks(asText.discord(message)), allowed_mentions: { parse: [] } }),
   teams(message) {
-    const { title, lines, link } = fitted(message, (short) => bytesOf(textOf(short)) <= roomyBytes)
+    const { title, lines, link } = truncateMessageToFit(message, (short) => utf8Length(textOf(short)) <= roomyBytes)
     const content = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
       type: 'AdaptiveCard',
@@ -76,7 +77,7 @@ const formats: Readonly<Record<string, (message: Message) => object>> = {
   },
   // Without `html` the text is read as Markdown, where a line break becomes a space.
   matrix(message) {
-    const { title, lines, link } = fitted(message, (short) => bytesOf(textOf(short)) <= roomyBytes)
+    const { title, lines, link } = truncateMessageToFit(message, (short) => utf8Length(textOf(short)) <= roomyBytes)
     const address = link === null ? [] : [`<a href="${escaped(link).replaceAll('"', '&quot;')}">${escaped(link)}</a>`]
     const html = [`<strong>${escaped(title)}</strong>`, ...lines.map(escaped), ...address].join('<br>')
     return { text: textOf({ ...message, title, lines, link }), html }
@@ -86,10 +87,15 @@ const formats: Readonly<Record<string, (message: Message) => object>> = {
   feishu: (message) => ({ msg_type: 'text', content: { text: asText.feishu(message) } }),
 }
 
-const kinds: Readonly<Record<PlainKind, (typed: Typed, message: Message, nowMs: number) => WebMessage>> = {
+const kinds: Readonly<
+  Record<HttpTargetKind, (typed: TargetFieldValues, message: NotificationMessage, nowMs: number) => WebRequest>
+> = {
   // JSON sent to the server itself: headers can contain neither Chinese nor arbitrary names of guests.
   ntfy({ server = '', topic, token = '' }, message) {
-    const { title, lines, severity, link } = fitted(message, (short) => bytesOf(short.lines.join('\n')) <= ntfyBytes)
+    const { title, lines, severity, link } = truncateMessageToFit(
+      message,
+      (short) => utf8Length(short.lines.join('\n')) <= ntfyBytes,
+    )
     return json(
       below(server, ''),
       { topic, title, message: lines.join('\n'), priority: priority[severity].ntfy, ...(link && { click: link }) },
@@ -122,10 +128,14 @@ const kinds: Readonly<Record<PlainKind, (typed: Typed, message: Message, nowMs: 
     return json(url, format === 'feishu' ? { ...signedForFeishu(signing, nowMs), ...body } : body)
   },
 }
-const textOnly = (message: Message) => ({ text: textOf(message) })
+const textOnly = (message: NotificationMessage) => ({ text: textOf(message) })
 
-export const requestFor = (kind: PlainKind, typed: Typed, message: Message, nowMs: number): WebMessage =>
-  kinds[kind](typed, message, nowMs)
+export const buildNotificationRequest = (
+  kind: HttpTargetKind,
+  typed: TargetFieldValues,
+  message: NotificationMessage,
+  nowMs: number,
+): WebRequest => kinds[kind](typed, message, nowMs)
 
 const hmac = (key: string, text: string) => createHmac('sha256', key).update(text).digest('base64')
 

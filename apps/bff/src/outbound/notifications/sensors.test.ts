@@ -8,7 +8,7 @@ import { connectAsync, type MqttClient } from 'mqtt'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { publicationsOf } from './sensors.ts'
+import { homeAssistantMessagesOf } from './sensors.ts'
 import { saveTarget, startMosquitto } from './testing/helpers.ts'
 
 const mosquitto = findProgram('mosquitto')
@@ -19,7 +19,7 @@ test('sends empty settings for sensors that Home Assistant must remove: removed 
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the values that a sensor needs
   const guest = (id: string, tags: string[]) =>
     ({ id, name: id, tags, template: false, state: 'running', unknown: null }) as GuestRow
-  const [config] = publicationsOf(
+  const [config] = homeAssistantMessagesOf(
     {
       id: 'home',
       name: 'Home',

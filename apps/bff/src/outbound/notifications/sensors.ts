@@ -1,10 +1,10 @@
-import type { ClusterStatus, FindingRow, GuestRow, NodeRow, Route, StorageRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow, GuestRow, NodeRow, NotificationFilter, StorageRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { safeText } from '../../pve/diagnosis/safe-text.ts'
-import { sensorWords } from './words.ts'
+import { toPrintableText } from '../../pve/diagnosis/safe-text.ts'
+import { sensorNames } from './words.ts'
 
 /** One message to an MQTT broker, which keeps the last one of each topic for later clients. */
-export type Publication = { topic: string; payload: string }
+export type MqttMessage = { topic: string; payload: string }
 
 export type SensorSource = {
   id: string
@@ -41,10 +41,10 @@ const percent = (amount: number | null, whole: number | null): Value =>
  * A cluster as one device of Home Assistant, with its sensors and their values
  * (https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload). Unknown values are null there too.
  */
-export function publicationsOf(
+export function homeAssistantMessagesOf(
   source: SensorSource,
-  { route, locale }: { route: Route; locale: Locale },
-): Publication[] {
+  { route, locale }: { route: NotificationFilter; locale: Locale },
+): MqttMessage[] {
   const sensors = sensorsOf(source, { route, locale })
   const device = `steward_${source.id}`
   const state = `steward/${source.id}/state`
@@ -72,7 +72,12 @@ export function publicationsOf(
     ...source.guests.map(({ id }) => `guest/${id}`),
   ].map((key) => [nameOf(key), { platform: isMeasurement(key) ? 'sensor' : 'binary_sensor' }])
   const config = {
-    device: { identifiers: [device], name: safeText(source.name, 60), manufacturer: 'Steward', model: 'Proxmox VE' },
+    device: {
+      identifiers: [device],
+      name: toPrintableText(source.name, 60),
+      manufacturer: 'Steward',
+      model: 'Proxmox VE',
+    },
     origin: { name: 'Steward' },
     components: Object.fromEntries([...removed.slice(0, mostRemoved), ...components]),
   }
@@ -82,8 +87,11 @@ export function publicationsOf(
   ]
 }
 
-function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: Route; locale: Locale }): Sensor[] {
-  const strings = sensorWords[locale]
+function sensorsOf(
+  source: SensorSource,
+  { route: { tags }, locale }: { route: NotificationFilter; locale: Locale },
+): Sensor[] {
+  const strings = sensorNames[locale]
   const open = source.findings.filter(({ state, snooze, onPurpose }) => state === 'open' && !snooze && !onPurpose)
   const grave = open.filter(({ severity }) => severity !== 'notice')
   const guests = source.guests
@@ -105,7 +113,7 @@ function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: R
     ...guests.map((guest): Sensor => ({
       kind: 'binary_sensor',
       key: `guest/${guest.id}`,
-      name: safeText(guest.name ?? guest.id, 60),
+      name: toPrintableText(guest.name ?? guest.id, 60),
       device: 'running',
       value: onOff(guest.unknown === null ? guest.state === 'running' : null),
     })),
@@ -119,7 +127,7 @@ function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: R
   ]
 }
 
-function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, strings: (typeof sensorWords)[Locale]): Sensor[] {
+function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, strings: (typeof sensorNames)[Locale]): Sensor[] {
   const load = cpu === null ? null : Math.round(cpu * 100)
   return [
     {

@@ -1,34 +1,34 @@
 import {
-  isForPrograms,
+  isMachineReadTarget,
   targetFields,
   type Notification,
   type ProblemGroup,
   type NotificationTarget,
-  type TargetChoices,
+  type TargetSettings,
   type TargetField,
-  type TestReply,
+  type TestNotificationReply,
   type RefusalKey,
 } from '@steward/contracts'
 import type { NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { composeSensors, composeTest } from './compose.ts'
-import { NotDelivered, type Deliver } from './deliver.ts'
+import { composeSensorMessage, composeTestMessage } from './compose.ts'
+import { DeliveryError, type MessageSender } from './deliver.ts'
 import type { Notifier } from './notifier.ts'
-import { addressOf, type LinkOf } from './recipient.ts'
-import type { Publication } from './sensors.ts'
+import { deliveryAddressOf, type LinkBaseResolver } from './recipient.ts'
+import type { MqttMessage } from './sensors.ts'
 
-export type TypedTarget = TargetChoices & { secrets: Record<string, string> }
-type Asking = { id: string; typed: TypedTarget; origin: string | null }
+export type TargetInput = TargetSettings & { secrets: Record<string, string> }
+type Asking = { id: string; typed: TargetInput; origin: string | null }
 
 export type TargetService = {
   list(): Promise<NotificationTarget[]>
   save(asking: Asking, actor: Requester): Promise<NotificationTarget>
   remove(id: string, actor: Requester): Promise<void>
   /** Sends a test message with the entered values, whether or not they are saved. */
-  test(asking: Asking, actor: Requester): Promise<TestReply>
+  test(asking: Asking, actor: Requester): Promise<TestNotificationReply>
   notifications(): Promise<Notification[]>
   fates(): Promise<ProblemGroup[]>
   /** Sends the messages about a new cluster's existing problems now. */
@@ -36,18 +36,18 @@ export type TargetService = {
 }
 
 type Deps = {
-  publications: (choices: TargetChoices) => Promise<Publication[]>
-  note: SettingsNotes
+  publications: (choices: TargetSettings) => Promise<MqttMessage[]>
+  note: SettingsAuditor
   store: NotificationStore
   notifier: Notifier
-  deliver: Deliver
-  linkOf: LinkOf
+  deliver: MessageSender
+  linkOf: LinkBaseResolver
   clusterOf: (id: string) => Pick<Cluster, 'record' | 'tellNow'>
 }
 
 const most = 30
 
-export function createTargets({
+export function createTargetService({
   note,
   store,
   notifier,
@@ -89,9 +89,11 @@ export function createTargets({
   async function removeSensors(target: StoredTarget) {
     if (target.choices.kind !== 'homeassistant') return
     const empty = (await publications(target.choices)).map(({ topic }) => ({ topic, payload: '' }))
-    await deliver(addressOf(target), await composeSensors(target.choices.locale, empty)).catch((error: unknown) => {
-      if (!(error instanceof NotDelivered)) throw error
-    })
+    await deliver(deliveryAddressOf(target), await composeSensorMessage(target.choices.locale, empty)).catch(
+      (error: unknown) => {
+        if (!(error instanceof DeliveryError)) throw error
+      },
+    )
   }
 
   return {
@@ -123,14 +125,14 @@ export function createTargets({
       try {
         const message =
           target.choices.kind === 'homeassistant'
-            ? await composeSensors(locale, await publications(target.choices))
-            : await composeTest(target.choices, linkOf(target))
-        const answer = await deliver(addressOf(target), message)
+            ? await composeSensorMessage(locale, await publications(target.choices))
+            : await composeTestMessage(target.choices, linkOf(target))
+        const answer = await deliver(deliveryAddressOf(target), message)
         // Reloading also retries messages that are waiting after a failure.
         await notifier.reload()
         return { sent: true, answer }
       } catch (error) {
-        if (error instanceof NotDelivered) return { sent: false, answer: error.message, isPrivate: error.isPrivate }
+        if (error instanceof DeliveryError) return { sent: false, answer: error.message, isPrivate: error.isPrivate }
         throw error
       }
     },
@@ -142,7 +144,7 @@ export function createTargets({
     },
     async notifications() {
       const beats = new Set(
-        (await store.targets()).flatMap(({ id, choices }) => (isForPrograms(choices.kind) ? id : [])),
+        (await store.targets()).flatMap(({ id, choices }) => (isMachineReadTarget(choices.kind) ? id : [])),
       )
       return (await store.list()).filter(({ target }) => !beats.has(target))
     },
@@ -153,7 +155,7 @@ export function createTargets({
  * Identifies the server that receives a target's secrets. A user who may change the address must not obtain the token
  * by redirecting it.
  */
-const serverOf = ({ kind, settings: { server, host, port, security } }: TargetChoices) =>
+const serverOf = ({ kind, settings: { server, host, port, security } }: TargetSettings) =>
   [kind, server, host, port, security].join(' ')
 
 function refuseWrong(fields: readonly TargetField[], values: Readonly<Record<string, string>>) {

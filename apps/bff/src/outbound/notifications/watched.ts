@@ -1,36 +1,36 @@
-import type { TargetChoices } from '@steward/contracts'
+import type { TargetSettings } from '@steward/contracts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { storageId } from '../../pve/history/follow.ts'
-import { blindRow } from './blind.ts'
-import type { Watched } from './concerns.ts'
-import type { Sight } from './pve-messages.ts'
-import { publicationsOf, type Publication } from './sensors.ts'
+import { storageHistoryId } from '../../pve/history/follow.ts'
+import { unreadableClusterFinding } from './blind.ts'
+import type { ClusterProblems } from './concerns.ts'
+import type { MonitoringCoverage } from './pve-messages.ts'
+import { homeAssistantMessagesOf, type MqttMessage } from './sensors.ts'
 
 /** The problems of a cluster that may be reported; null while the cluster is read only for signed-in users. */
-export function watchedOf(cluster: Cluster, now: number): Watched | null {
+export function notifiableProblemsOf(cluster: Cluster, now: number): ClusterProblems | null {
   const { id, name } = cluster.record
   const findings = cluster.sharedFindings()
   if (!findings) return null
-  const blind = blindRow(id, name, cluster.connection().state, now)
+  const blind = unreadableClusterFinding(id, name, cluster.connection().state, now)
   return {
     id,
     name,
     findings: blind ? new Map(findings).set(blind.id, blind) : findings,
-    guests: cluster.sharedPoller()?.picture().guests ?? new Map(),
+    guests: cluster.sharedPoller()?.clusterState().guests ?? new Map(),
   }
 }
 
 /** Which kinds of events the reading token lets Steward detect by itself. */
-export function sightOf(cluster: Cluster | null): Sight | null {
+export function monitoringCoverageOf(cluster: Cluster | null): MonitoringCoverage | null {
   const poller = cluster?.sharedPoller()
   if (!poller) return null
-  const { nodes, tasks } = poller.picture()
+  const { nodes, tasks } = poller.clusterState()
   return {
     readAt: poller.readAt(),
     nodes: new Set(nodes.keys()),
     tasks: tasks.values(),
-    replicating: new Set(poller.gathered().facts.nodeReplication.read.keys()),
+    replicating: new Set(poller.gathered().inputs.nodeReplication.read.keys()),
   }
 }
 
@@ -40,11 +40,11 @@ const freshSec = 90
  * Sensor values for Home Assistant. Nothing is sent while the readings are old, so that the sensors become unavailable
  * there.
  */
-export async function sensorsIn(
+export async function sensorMessagesOf(
   cluster: Cluster,
-  choices: TargetChoices,
+  choices: TargetSettings,
   { store, now }: { store: Pick<HistoryStore, 'comeAndGone'>; now: number },
-): Promise<Publication[]> {
+): Promise<MqttMessage[]> {
   const { id, name } = cluster.record
   const { clusters } = choices.route
   const poller = cluster.sharedPoller()
@@ -52,14 +52,14 @@ export async function sensorsIn(
   if (!poller || !isSelected || now - (poller.readAt() ?? 0) > freshSec) return []
   // The history distinguishes removed guests from temporarily missing ones, also after a restart.
   const known = await store.comeAndGone(id, 0)
-  const { guests, nodes, storages, quorum } = poller.picture()
+  const { guests, nodes, storages, quorum } = poller.clusterState()
   const there = new Set([
     ...[...guests.keys()].map((guest) => `guest/${guest}`),
     ...[...nodes.values()].flatMap(({ name: node, ghost }) => (ghost ? [] : [`node/${node}`])),
-    ...[...storages.values()].map((storage) => `storage/${storageId(storage)}`),
+    ...[...storages.values()].map((storage) => `storage/${storageHistoryId(storage)}`),
   ])
   const gone = known.filter(({ kind, goneAt, subject }) => goneAt !== null && !there.has(`${kind}/${subject}`))
-  return publicationsOf(
+  return homeAssistantMessagesOf(
     {
       id,
       name,

@@ -63,7 +63,7 @@ const zhCN = translationOf<typeof en>()({
 })
 
 /** Names of the sensors in Home Assistant. */
-export const sensorWords = {
+export const sensorNames = {
   en: {
     problem: 'Problem',
     problems: 'Problems',
@@ -111,7 +111,7 @@ const blindGuidesZh = translationOf<typeof blindGuides>()({
   'blind-token-refused.title': '在 Steward 设置中创建新的 API 令牌',
 })
 
-export const notificationWords = {
+export const notificationStrings = {
   en: { notification: en, rules: blind, guides: blindGuides },
   'zh-CN': { notification: zhCN, rules: blindZh, guides: blindGuidesZh },
 } as const

@@ -1,13 +1,13 @@
 import type {
   ClusterStatus,
   Connection,
-  ConnectionNews,
+  RecentConnectionChange,
   FindingRow,
   Freeze,
   Realm,
   ChangedTopic,
 } from '@steward/contracts'
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import {
   createApi,
   createTransport,
@@ -18,7 +18,7 @@ import {
 } from '@steward/pve-client'
 import type { RunRecord } from '@steward/runbooks'
 import PQueue from 'p-queue'
-import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
@@ -29,20 +29,20 @@ import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { accessFilterOf, fullAccess, type AccessFilter } from '../../users/access/visibility.ts'
 import { isAllowedAddress } from '../connections/allowed-addresses.ts'
-import { readingsBehind } from '../diagnosis/recheck.ts'
-import type { Hub } from '../live/hub.ts'
-import { createRunNews } from '../live/run-news.ts'
+import { readingsToRecheck } from '../diagnosis/recheck.ts'
+import type { EventStreamHub } from '../live/hub.ts'
+import { createRunUpdatePublisher } from '../live/run-news.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { createBudget } from '../readers/scheduler/budget.ts'
+import { createRequestBudget } from '../readers/scheduler/budget.ts'
 import { createHangGuard, type HangGuard } from '../readers/scheduler/hang-guard.ts'
-import { connectionOf, connectionState } from './connection-facts.ts'
-import { ownPurpose, reopenWhenBack, divideTransport } from './divide-requests.ts'
+import { describeConnection, connectionState } from './connection-facts.ts'
+import { pollingRequestPurpose, retryRecoveredNodes, divideTransport } from './divide-requests.ts'
 import { createGuestIdentities, type GuestIdentities } from './guest-identities.ts'
-import { createNewObjects, type NewObjects } from './new-objects.ts'
+import { createNewObjectTracker, type NewObjectTracker } from './new-objects.ts'
 import { createPollers } from './pollers.ts'
-import { toStored, type UserAccess } from './user-access.ts'
+import { toStoredUserAccess, type UserAccess } from './user-access.ts'
 import { createClusterViews, type ClusterView } from './views.ts'
-import { createWebPages, type WebPages } from './web-pages.ts'
+import { createConfirmedWebPages, type ConfirmedWebPages } from './web-pages.ts'
 
 const stateSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
@@ -50,7 +50,7 @@ const newsLifeMs = 30 * 24 * 3600_000
 export type ClusterDeps = {
   clock: Clock
   log: Log
-  hub: Hub
+  hub: EventStreamHub
   clusterStore: ClusterStore
   findings: FindingStore
   freezes: FreezeStore
@@ -59,8 +59,8 @@ export type ClusterDeps = {
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
-  own(cluster: string): OwnInput
-  renumbered(cluster: string): Promise<readonly Renumbered[]>
+  own(cluster: string): InternalRuleInput
+  renumbered(cluster: string): Promise<readonly RenumberedGuest[]>
   /** Called after the rules have evaluated new readings: a notification may be due at once. */
   onJudged(): void
   /** The newest ticket of a user who is signed in to this cluster. */
@@ -81,9 +81,9 @@ export type Cluster = {
   /** The unfiltered view of the cluster, for the command line. */
   terminalView(): ClusterView | null
   setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
-  readonly newObjects: NewObjects
+  readonly newObjects: NewObjectTracker
   readonly identities: GuestIdentities
-  readonly webPages: WebPages
+  readonly webPages: ConfirmedWebPages
   /**
    * Reveals new objects up to this count. Called once the permissions of all users with an open page have been
    * refreshed.
@@ -115,8 +115,8 @@ export type Cluster = {
   connection(): Connection
   realms: Realm[] | null
   /** A recent change of the connection, to show to users who sign in. */
-  news(): ConnectionNews | null
-  noteNews(news: ConnectionNews): Promise<void>
+  news(): RecentConnectionChange | null
+  noteNews(news: RecentConnectionChange): Promise<void>
   /** Applies a changed record: endpoints, token, reading mode. */
   apply(record: StoredConnection): Promise<void>
   /** Reads everything soon, after a change to data that is read rarely. */
@@ -147,12 +147,12 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   const { clock, hub, log } = deps
   const { id } = initial
   let record = initial
-  const budget = createBudget(budgetFor(initial))
+  const budget = createRequestBudget(budgetFor(initial))
   const transport = createTransport({
     endpoints: endpointsOf(initial),
     now: () => clock.now(),
     monotonic: () => clock.monotonic(),
-    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === ownPurpose),
+    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === pollingRequestPurpose),
     isAllowedAddress,
   })
   const guard = createHangGuard({
@@ -165,7 +165,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   })
   const divided = divideTransport(transport, guard)
   const userAccess = new Map<string, UserAccess>()
-  const newObjects = createNewObjects()
+  const newObjects = createNewObjectTracker()
   const joined = () => deps.joined(record)
   const identities = await createGuestIdentities<ClusterPoller>({
     cluster: id,
@@ -180,7 +180,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
   })
   const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
-  const webPages = await createWebPages(id, deps.webPages, guestSince)
+  const webPages = await createConfirmedWebPages(id, deps.webPages, guestSince)
   const pollers = createPollers({
     clock,
     log,
@@ -214,13 +214,13 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       return isUnconfirmed && !seesAll ? { since: Infinity, lastRun: Infinity } : identities.originOf(vmid)
     },
     shownOf: (poller) => ({
-      ...poller.picture(),
+      ...poller.clusterState(),
       unconfirmed: identities.unconfirmed(poller),
       findings: pollers.diagnosisOf(poller).findings(),
       ...(poller === pollers.shared() && { held: newObjects.held }),
     }),
     statusOf(poller): ClusterStatus {
-      const pollerStatus = poller.facts()
+      const pollerStatus = poller.status()
       const connection = connectionState(record, { transport, joined: joined(), reading: pollerStatus.connection })
       return { ...pollerStatus, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
     },
@@ -228,19 +228,19 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   /** Called for a new cluster state, and when only the time of reading has changed. */
   function publish(poller: ClusterPoller) {
-    const { nodes, memory } = poller.picture()
+    const { nodes, memory } = poller.clusterState()
     budget.perMinute = budgetFor(record, nodes.size)
     for (const { name, startedAt } of nodes.values()) {
       const presence = memory.presence.get(name)
       const returnedAt = presence?.online ? presence.since : null
       const seen = { metricsChangedAt: poller.metricsChangedAt(name), startedAt, returnedAt }
       guard.observe(name, seen)
-      reopenWhenBack(transport, name, seen)
+      retryRecoveredNodes(transport, name, seen)
     }
     identities.unconfirmed(poller)
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
-    if (poller === pollers.shared()) newObjects.observe(poller.picture(), hub.watching(sharedPrefix) > 0)
+    if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
   }
 
@@ -318,22 +318,22 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       userAccess.set(viewer.user, viewer)
       // An open stream keeps the access that it was opened with, so a withdrawn permission must end it.
       if (before?.access.key !== viewer.access.key) hub.closeUser({ cluster: id, user: viewer.user })
-      if (keep) await deps.clusterStore.saveViewer(toStored(id, viewer))
+      if (keep) await deps.clusterStore.saveViewer(toStoredUserAccess(id, viewer))
     },
     showNewObjects(upTo) {
       const shared = pollers.shared()
       if (newObjects.release(upTo) && shared) publish(shared)
     },
     members: () =>
-      [...(pollers.any()?.picture().nodes.values() ?? [])]
+      [...(pollers.any()?.clusterState().nodes.values() ?? [])]
         .filter(({ ghost }) => !ghost)
         .map(({ name }) => name)
         .toSorted(),
-    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.picture().guests.size)),
+    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.clusterState().guests.size)),
     connection: () =>
-      connectionOf(record, {
+      describeConnection(record, {
         transport,
-        pollerStatus: pollers.any()?.facts() ?? null,
+        pollerStatus: pollers.any()?.status() ?? null,
         realms: cluster.realms,
         joined: joined(),
         budget,
@@ -348,7 +348,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       const readingChanged = next.reading !== record.reading || next.token !== record.token
       record = next
       transport.update(endpointsOf(next))
-      budget.perMinute = budgetFor(next, pollers.any()?.picture().nodes.size)
+      budget.perMinute = budgetFor(next, pollers.any()?.clusterState().nodes.size)
       if (!readingChanged) return cluster.wake()
       await restarts.add(async () => {
         await pollers.stop()
@@ -361,8 +361,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     async recheck() {
       const shared = pollers.shared()
-      if (shared?.facts().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
-      await shared.readNow(readingsBehind(pollers.diagnosisOf(shared).findings().values()))
+      if (shared?.status().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
+      await shared.readNow(readingsToRecheck(pollers.diagnosisOf(shared).findings().values()))
     },
     get freeze() {
       // A freeze ends by itself at its time.
@@ -383,7 +383,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     showChange() {
       for (const poller of pollers.all()) poller.showNow()
     },
-    publishRun: createRunNews((message) => views.publish('', message)),
+    publishRun: createRunUpdatePublisher((message) => views.publish('', message)),
     publishChange: (topic) => views.publish('', { type: 'changed', topic }),
     prune() {
       views.prune()

@@ -1,7 +1,7 @@
 import type { CertificateChange, ClusterStatus, Connection, ConnectionState, Realm } from '@steward/contracts'
 import type { PveTransport } from '@steward/pve-client'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
-import type { Budget } from '../readers/scheduler/budget.ts'
+import type { RequestBudget } from '../readers/scheduler/budget.ts'
 
 type Sources = {
   transport: PveTransport
@@ -9,12 +9,12 @@ type Sources = {
   realms: Realm[] | null
   /** The connected cluster that this single node has joined. */
   joined: { cluster: string; name: string } | null
-  budget: Budget
+  budget: RequestBudget
   nowMs: number
 }
 
 /** A connection as the settings page shows it, without the token's secret. */
-export function connectionOf(
+export function describeConnection(
   record: StoredConnection,
   { transport, pollerStatus, realms, joined, budget, nowMs }: Sources,
 ): Connection {

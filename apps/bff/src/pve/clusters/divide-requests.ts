@@ -6,10 +6,10 @@ import {
   type TransportRequest,
 } from '@steward/pve-client'
 import PQueue from 'p-queue'
-import type { HangGuard, Seen } from '../readers/scheduler/hang-guard.ts'
+import type { HangGuard, NodeLifeSigns } from '../readers/scheduler/hang-guard.ts'
 
 /** The purpose under which Steward's own requests are counted. */
-export const ownPurpose = 'reading'
+export const pollingRequestPurpose = 'reading'
 
 /** Concurrent calls per user, so that a plan for fifty guests delays only the user who requested it. */
 const callsPerUser = 4
@@ -51,7 +51,7 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
           { transport, guard, own: true },
           // Cluster-wide calls are sent together to the same node: responses from different moments could contradict
           // each other.
-          within(ownAnswerMs, { ...request, purpose: ownPurpose, together: request.node === null }),
+          within(ownAnswerMs, { ...request, purpose: pollingRequestPurpose, together: request.node === null }),
         ),
     },
     of(auth) {
@@ -80,13 +80,13 @@ function guarded({ transport, guard, own }: Way, request: TransportRequest) {
     via === node || transport.health().some((entry) => entry.name === via && (entry.lastAnswerAt ?? 0) > sentAt)
   return guard.run({
     node,
-    about: aboutOf(request.path),
+    about: callSubjectOf(request.path),
     storage: /^\/nodes\/[^/]+\/storage\/([^/]+)\/content\b/.exec(request.path)?.[1],
     slow,
     own,
     send: () => transport.send(request),
     hung(ending) {
-      if ('reply' in ending) return isHang(ending.reply)
+      if ('reply' in ending) return isHangReply(ending.reply)
       if (!(ending.error instanceof PveError)) return false
       const { kind, sent, via } = ending.error
       return kind === 'resting' ? null : kind === 'timeout' && sent && wayIsOpen(via)
@@ -101,10 +101,10 @@ function guarded({ transport, guard, own }: Way, request: TransportRequest) {
 const reportedLateMs = 45_000
 
 /** Retries an unresponsive node when the other nodes report signs of life from it (times in Unix seconds). */
-export function reopenWhenBack(
+export function retryRecoveredNodes(
   transport: Pick<PveTransport, 'silentSince' | 'reopen'>,
   node: string,
-  { metricsChangedAt, startedAt, returnedAt }: Seen,
+  { metricsChangedAt, startedAt, returnedAt }: NodeLifeSigns,
 ) {
   const since = transport.silentSince(node)
   if (since === null) return
@@ -118,10 +118,10 @@ export function reopenWhenBack(
  * The node's own daemon gave no answer within 30 s. 596 also comes when that daemon is restarted in the middle of a
  * call, as each upgrade does, and then the call no longer hangs.
  */
-export const isHang = ({ status, reason }: Pick<TransportReply, 'status' | 'reason'>): boolean =>
+export const isHangReply = ({ status, reason }: Pick<TransportReply, 'status' | 'reason'>): boolean =>
   status === 596 && /timed out/i.test(reason)
 
-export function aboutOf(path: string): string {
+export function callSubjectOf(path: string): string {
   const vmid = /^\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1]
   if (vmid !== undefined) return `guest/${vmid}`
   if (/^\/nodes\/[^/]+\/storage(\/[^/]+\/status)?$/.test(path)) return 'storage'

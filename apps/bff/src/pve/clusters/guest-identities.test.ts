@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
-import { identityText } from '../../data/store/tables/guest-identities.ts'
+import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
 import { isAnotherGuest } from './guest-identities.ts'
 
 const container = (name: string, mac: string | null) => ({
   kind: 'lxc',
   name,
-  config: identityText({ hostname: name, ...(mac !== null && { net0: `name=eth0,hwaddr=BC:24:11:00:00:${mac}` }) }),
+  config: serializeGuestIdentity({
+    hostname: name,
+    ...(mac !== null && { net0: `name=eth0,hwaddr=BC:24:11:00:00:${mac}` }),
+  }),
 })
 const dns = container('dns', '01')
 
@@ -38,7 +41,7 @@ test('a successor with the MAC address of the removed guest is another one', () 
   const vm = (end: number) => ({
     kind: 'qemu',
     name: 'web',
-    config: identityText({ net0: 'virtio=BC:24:11:00:00:01', smbios1: `uuid=${end}`, meta: `ctime=${end}` }),
+    config: serializeGuestIdentity({ net0: 'virtio=BC:24:11:00:00:01', smbios1: `uuid=${end}`, meta: `ctime=${end}` }),
   })
   expect(isAnotherGuest(vm(1), vm(2), 'unobserved')).toBe(true)
   expect(isAnotherGuest(dns, container('web', '01'), 'removed')).toBe(true)

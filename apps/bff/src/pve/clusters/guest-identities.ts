@@ -1,22 +1,26 @@
 import type { GuestRow, TaskRow } from '@steward/contracts'
-import { isSameGuest, nameIn, type ConfigValues } from '@steward/pve-format'
+import { isSameGuest, configuredGuestName, type ConfigValues } from '@steward/pve-format'
 import type { ClusterState } from '@steward/cluster-state'
-import { identityText, type GuestIdentity, type GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import {
+  serializeGuestIdentity,
+  type GuestIdentity,
+  type GuestIdentityStore,
+} from '../../data/store/tables/guest-identities.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { isThere } from '../readers/sources/own-views.ts'
+import { isNodeReadable } from '../readers/sources/own-views.ts'
 
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }
 
 /** Whether data stored since the given time belongs to the object that has this id now, rather than to a former one. */
-export const isOfPresent = (
+export const belongsToCurrentObject = (
   view: { originOf: (vmid: string) => GuestOrigin },
   { kind, subject, since }: { kind: string; subject: string; since: number },
 ): boolean => kind !== 'guest' || since >= view.originOf(subject).since
 
-type Poller = Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'>
+type Poller = Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'>
 
 /**
  * PVE gives the VMID of a removed guest to the next new one, and Steward stores everything by VMID. This decides when
@@ -105,22 +109,27 @@ export async function createGuestIdentities<Source extends Poller>(
     const isChanged = last.kind !== kind || (name !== null && last.name !== name) || last.pool !== pool
     const isBack = watch.guests !== null && !watch.guests.has(id)
     const isRemoved = removedAt > (open?.removedAt ?? last.removedAt)
-    const { facts: readings, outdatedAt, reportedAddresses } = poller.gathered()
+    const { inputs: readings, outdatedAt, reportedAddresses } = poller.gathered()
     if (!isRemoved && !isBack && (open || !isChanged)) {
       // After a start, all configurations are read anyway. Those on a node that is off cannot be.
-      if (watch.guests === null && isThere(poller.picture().nodes.get(row.node)))
-        watch.doubts.set(id, { at: seconds(clock), cause: 'unobserved', removedAt: last.removedAt, stale: undefined })
+      if (watch.guests === null && isNodeReadable(poller.clusterState().nodes.get(row.node)))
+        watch.doubts.set(id, {
+          at: unixSeconds(clock),
+          cause: 'unobserved',
+          removedAt: last.removedAt,
+          stale: undefined,
+        })
       return
     }
     const isUnobserved = isBack || watch.guests === null || last.pool !== pool
     watch.doubts.set(id, {
-      at: open?.at ?? seconds(clock),
+      at: open?.at ?? unixSeconds(clock),
       cause: isRemoved || open?.cause === 'removed' ? 'removed' : isUnobserved ? 'unobserved' : 'changed',
       removedAt: Math.max(removedAt, last.removedAt),
       stale: readings.guestConfigs.read.get(id),
       isSuspect: true,
     })
-    outdatedAt.set(id, Math.max(seconds(clock), (outdatedAt.get(id) ?? 0) + 1))
+    outdatedAt.set(id, Math.max(unixSeconds(clock), (outdatedAt.get(id) ?? 0) + 1))
     reportedAddresses.delete(id)
   }
 
@@ -128,17 +137,18 @@ export async function createGuestIdentities<Source extends Poller>(
     const { id, kind, name, pool } = row
     const last = known.get(id)
     const doubt = watch.doubts.get(id)
-    const read = poller.gathered().facts.guestConfigs.read.get(id)
+    const read = poller.gathered().inputs.guestConfigs.read.get(id)
     const isNewer = read && read !== doubt?.stale && !watch.compared.has(read)
     // PVE empties the configuration of a guest that it is removing.
     const config = isNewer && read.value.values['lock'] !== 'destroyed' ? read : null
     // The configurations of templates are not read.
     if (!last || (!config && !(doubt && row.template))) return
     // PVE's list keeps the removed guest's name for some seconds, and findings made meanwhile would show it.
-    const hasFormerName = last.config !== null && name === nameIn(JSON.parse(last.config))
-    if (doubt?.cause === 'removed' && hasFormerName && config && name !== nameIn(config.value.values)) return
+    const hasFormerName = last.config !== null && name === configuredGuestName(JSON.parse(last.config))
+    if (doubt?.cause === 'removed' && hasFormerName && config && name !== configuredGuestName(config.value.values))
+      return
     if (config) watch.compared.add(config)
-    const text = config && identityText(config.value.values)
+    const text = config && serializeGuestIdentity(config.value.values)
     if (!doubt && text === last.config) return
     watch.doubts.delete(id)
     const isNew = isAnotherGuest(last, { kind, name, config: text }, doubt?.cause ?? 'changed')
@@ -168,8 +178,8 @@ export async function createGuestIdentities<Source extends Poller>(
         compared: new WeakSet(),
       }
       watches.set(poller, watch)
-      const { guests, tasks } = poller.picture()
-      const basis = [guests, tasks, poller.gathered().facts.guestConfigs.version]
+      const { guests, tasks } = poller.clusterState()
+      const basis = [guests, tasks, poller.gathered().inputs.guestConfigs.version]
       // The stored cluster state from before a restart is not a reading.
       if (poller.readings().resources === null || basis.every((value, index) => value === watch.basis[index]))
         return watch.doubts
@@ -204,7 +214,7 @@ function removalsIn(tasks: ClusterState['tasks']): Map<string, number> {
 }
 
 /** Removes the tasks of former guests, which PVE keeps listing under the reused VMID. */
-export function withoutFormerGuests(
+export function withoutFormerGuestTasks(
   tasks: ClusterState['tasks'],
   reused: ReadonlyMap<string, number>,
 ): ClusterState['tasks'] {
@@ -232,6 +242,6 @@ export function isAnotherGuest(before: Compared, now: Compared, cause: Cause): b
   if ((differs('smbios1') && differs('meta')) || (cause === 'removed' && differs('hostname'))) return true
   const isSame = isSameGuest(former, present)
   if (cause !== 'removed' && before.config === now.config) return false
-  if (cause === 'changed') return isSame === false && nameIn(former) !== nameIn(present)
+  if (cause === 'changed') return isSame === false && configuredGuestName(former) !== configuredGuestName(present)
   return isSame !== true
 }

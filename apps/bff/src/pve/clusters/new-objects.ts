@@ -6,7 +6,7 @@ type Rows = Pick<ClusterState, 'guests' | 'storages'>
  * Tracks guests and storages that have just appeared. A user may have fewer permissions on them than on the pool or
  * path above them, so they are hidden until the permissions of all users with an open page have been refreshed.
  */
-export type NewObjects = {
+export type NewObjectTracker = {
   /** A counter that grows with each added or removed object and each pool change. */
   readonly count: number
   /** Sets the objects known before this process started, for which all users' permissions have already been read. */
@@ -21,7 +21,7 @@ export type NewObjects = {
   readonly held: ReadonlySet<string>
 }
 
-export function createNewObjects(): NewObjects {
+export function createNewObjectTracker(): NewObjectTracker {
   let count = 0
   let there = new Map<string, string | null>()
   /** The value of `count` when each object appeared. */

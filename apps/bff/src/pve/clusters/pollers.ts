@@ -1,17 +1,17 @@
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
-import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { agentRights, may } from '../../users/access/visibility.ts'
+import { guestAgentPrivileges, hasPrivilegeAt } from '../../users/access/visibility.ts'
 import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
-import type { Hub } from '../live/hub.ts'
+import type { EventStreamHub } from '../live/hub.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
-import type { Budget } from '../readers/scheduler/budget.ts'
-import type { NewObjects } from './new-objects.ts'
+import type { RequestBudget } from '../readers/scheduler/budget.ts'
+import type { NewObjectTracker } from './new-objects.ts'
 import { packClusterState, unpackClusterState } from './state-store.ts'
 import type { UserAccess } from './user-access.ts'
 
@@ -21,18 +21,18 @@ const askedMs = 2 * 60_000
 type Deps = {
   clock: Clock
   log: Log
-  hub: Hub
+  hub: EventStreamHub
   store: ClusterStore
   findings: FindingStore
-  budget: Budget
+  budget: RequestBudget
   transport: PveTransport
   /** The transport for Steward's own polling. */
   reading: PveTransport
-  newObjects: NewObjects
+  newObjects: NewObjectTracker
   userAccess: ReadonlyMap<string, UserAccess>
   record: () => StoredConnection
-  own(): OwnInput
-  renumbered(): Promise<readonly Renumbered[]>
+  own(): InternalRuleInput
+  renumbered(): Promise<readonly RenumberedGuest[]>
   confirmedPage: (vmid: string) => string | null
   guestSince: (vmid: string) => number
   ticketOf(user: string): PveAuth | null
@@ -73,7 +73,7 @@ export function createPollers(deps: Deps) {
       onClusterState: (from) => deps.onClusterState(from),
       refreshAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
       backupViewerOf: (storage) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate']),
-      agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, agentRights),
+      agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, guestAgentPrivileges),
       confirmedPage: deps.confirmedPage,
       guestSince: deps.guestSince,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
@@ -86,8 +86,10 @@ export function createPollers(deps: Deps) {
 
   /** PVE's API with the session of a user who has one of these privileges, which the reading token lacks. */
   function signedInWith(path: string, privileges: readonly string[]): PveApi | null {
-    for (const { user, rights: permissions } of deps.userAccess.values()) {
-      const auth = privileges.some((privilege) => may(permissions, path, privilege)) ? deps.ticketOf(user) : null
+    for (const { user, permissions } of deps.userAccess.values()) {
+      const auth = privileges.some((privilege) => hasPrivilegeAt(permissions, path, privilege))
+        ? deps.ticketOf(user)
+        : null
       if (auth) return createApi(deps.reading, auth)
     }
     return null
@@ -111,7 +113,7 @@ export function createPollers(deps: Deps) {
       if (reading !== 'token' || token === null) return
       const stored = await store.clusterState(id)
       const remembered = await loadFindings(deps.findings, id)
-      const restored = stored ? unpackClusterState(stored, seconds(clock)) : null
+      const restored = stored ? unpackClusterState(stored, unixSeconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.clusterState)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
@@ -140,7 +142,11 @@ export function createPollers(deps: Deps) {
     async saveClusterState() {
       const readAt = shared?.readAt()
       if (shared && readAt)
-        await store.saveClusterState(id, readAt, packClusterState(shared.picture(), shared.gathered().guestConfigs))
+        await store.saveClusterState(
+          id,
+          readAt,
+          packClusterState(shared.clusterState(), shared.gathered().guestConfigs),
+        )
     },
     async stop() {
       await Promise.all(all().map((poller) => poller.stop()))

@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ClusterChoice } from '@steward/contracts'
 import { AppError } from '../../http/app-error.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ConnectionStore, StoredConnection } from '../../data/store/tables/connections.ts'
-import { seconds } from '../../runtime/clock.ts'
-import { nothingOwn } from '../diagnosis/rule-inputs.ts'
-import { loadOf, overloadOf } from './capacity.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { emptyInternalInput } from '../diagnosis/rule-inputs.ts'
+import { serverLoadOf, findCapacityOverload } from './capacity.ts'
 import { createCluster, type Cluster, type ClusterDeps } from './cluster.ts'
 import { createUserAccess } from './user-access.ts'
 
 /** All connected clusters. The first one that was connected decides who may change Steward's own settings. */
-export type Registry = {
+export type ClusterRegistry = {
   all(): readonly Cluster[]
   get(id: string): Cluster
   find(id: string): Cluster | null
@@ -25,22 +25,22 @@ export type Registry = {
   stop(): Promise<void>
 }
 
-export async function createRegistry(
+export async function createClusterRegistry(
   given: Omit<ClusterDeps, 'joined' | 'own'> & {
     connections: ConnectionStore
-    own(cluster: string, isHome: boolean): Omit<OwnInput, 'overload'>
+    own(cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload'>
   },
-): Promise<Registry> {
+): Promise<ClusterRegistry> {
   const clusters = new Map<string, Cluster>()
   const claimed = new Set<string>()
   const deps = { ...given, joined, own }
-  let overload = nothingOwn.overload
+  let overload = emptyInternalInput.overload
 
-  function own(cluster: string): OwnInput {
-    if (cluster !== home()) return { ...given.own(cluster, false), overload: nothingOwn.overload }
-    const value = overloadOf(loadOf([...clusters.values()]))
+  function own(cluster: string): InternalRuleInput {
+    if (cluster !== home()) return { ...given.own(cluster, false), overload: emptyInternalInput.overload }
+    const value = findCapacityOverload(serverLoadOf([...clusters.values()]))
     // Keep the same object while the value is unchanged: rules rerun when their input's identity changes.
-    if (!isDeepStrictEqual(value, overload.value)) overload = { ...overload, value, readAt: seconds(given.clock) }
+    if (!isDeepStrictEqual(value, overload.value)) overload = { ...overload, value, readAt: unixSeconds(given.clock) }
     return { ...given.own(cluster, true), overload }
   }
 
@@ -78,7 +78,7 @@ export async function createRegistry(
       .get(viewer.cluster)
       ?.setUserAccess(createUserAccess(viewer.user, viewer.rights, viewer.denied, viewer.readAt * 1000), false)
 
-  const registry: Registry = {
+  const registry: ClusterRegistry = {
     all: () => [...clusters.values()],
     find: (id) => clusters.get(id) ?? null,
     get(id) {

@@ -1,10 +1,10 @@
 import type { StoredUserAccess } from '../../data/store/tables/clusters.ts'
-import { accessFilterOf, type AccessFilter, type Rights } from '../../users/access/visibility.ts'
+import { accessFilterOf, type AccessFilter, type PermissionMap } from '../../users/access/visibility.ts'
 
 /** One user's permissions in a cluster, as PVE reported them at `readAtMs`. */
 export type UserAccess = {
   user: string
-  rights: Rights
+  permissions: PermissionMap
   denied: readonly string[]
   access: AccessFilter
   readAtMs: number
@@ -12,21 +12,21 @@ export type UserAccess = {
 
 export const createUserAccess = (
   user: string,
-  permissions: Rights,
+  permissions: PermissionMap,
   denied: readonly string[],
   readAtMs: number,
 ): UserAccess => ({
   user,
-  rights: permissions,
+  permissions,
   denied,
   access: accessFilterOf(user, permissions, new Set(denied)),
   readAtMs,
 })
 
-export const toStored = (cluster: string, viewer: UserAccess): StoredUserAccess => ({
+export const toStoredUserAccess = (cluster: string, viewer: UserAccess): StoredUserAccess => ({
   cluster,
   user: viewer.user,
-  rights: viewer.rights,
+  rights: viewer.permissions,
   denied: [...viewer.denied],
   readAt: Math.floor(viewer.readAtMs / 1000),
 })

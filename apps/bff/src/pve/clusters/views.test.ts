@@ -3,7 +3,7 @@ import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { fullAccess } from '../../users/access/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
-import type { Hub } from '../live/hub.ts'
+import type { EventStreamHub } from '../live/hub.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { createClusterViews } from './views.ts'
 
@@ -13,7 +13,10 @@ test('a view without an open page is updated at the next request, and later patc
   const sent: LiveMessage[] = []
   // The stubs have only the members that the views use.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const hub = { watching: () => watching, publish: (_, message) => void sent.push(message) } as Partial<Hub> as Hub
+  const hub = {
+    watching: () => watching,
+    publish: (_, message) => void sent.push(message),
+  } as Partial<EventStreamHub> as EventStreamHub
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const poller = { readAt: () => 1000 } as Partial<ClusterPoller> as ClusterPoller
   const nothing = new Map<string, never>()

@@ -2,8 +2,8 @@ import type { ClusterStatus, LiveMessage } from '@steward/contracts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
-import type { Hub } from '../live/hub.ts'
-import { createView, type Shown, type View } from '../live/views.ts'
+import type { EventStreamHub } from '../live/hub.ts'
+import { createFilteredCollections, type CollectionSource, type FilteredCollections } from '../live/views.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { GuestOrigin } from './guest-identities.ts'
 
@@ -13,10 +13,10 @@ const viewLifeMs = 10 * 60_000
 /** A cluster as users with the same access see it: the source of their lists and live stream. */
 export type ClusterView = {
   poller: ClusterPoller
-  view: View
+  view: FilteredCollections
   group: string
   diagnosis: Diagnosis
-  facts(): ClusterStatus
+  status(): ClusterStatus
   /**
    * Where the current guest's stored data begins. While the guest may be a new one, no stored data counts as its own.
    */
@@ -27,8 +27,8 @@ export type ClusterView = {
 
 type Deps = {
   clock: Clock
-  hub: Hub
-  shownOf: (poller: ClusterPoller) => Shown
+  hub: EventStreamHub
+  shownOf: (poller: ClusterPoller) => CollectionSource
   statusOf: (poller: ClusterPoller) => ClusterStatus
   diagnosisOf: (poller: ClusterPoller) => Diagnosis
   refresh: (poller: ClusterPoller) => void
@@ -38,13 +38,18 @@ type Deps = {
 /** Users with the same access share a view, whose messages are made only once. */
 export function createClusterViews({ clock, hub, shownOf, statusOf, diagnosisOf, refresh, originOf }: Deps) {
   /** `isBehind`: the cluster state changed while no page was open, so the view catches up at the next request. */
-  const views = new Map<string, { view: View; poller: ClusterPoller; lastStatus: string; isBehind: boolean }>()
+  const views = new Map<
+    string,
+    { view: FilteredCollections; poller: ClusterPoller; lastStatus: string; isBehind: boolean }
+  >()
   return {
     of(poller: ClusterPoller, prefix: string, access: AccessFilter): ClusterView {
       const group = `${prefix}${access.key}`
       const held = views.get(group)
       const view =
-        held && held.poller === poller ? held.view : createView(access, shownOf(poller), poller.readAt(), clock.now())
+        held && held.poller === poller
+          ? held.view
+          : createFilteredCollections(access, shownOf(poller), poller.readAt(), clock.now())
       view.usedAt = clock.monotonic()
       if (held?.view !== view) views.set(group, { view, poller, lastStatus: '', isBehind: false })
       else if (held.isBehind) {
@@ -56,7 +61,7 @@ export function createClusterViews({ clock, hub, shownOf, statusOf, diagnosisOf,
         view,
         group,
         diagnosis: diagnosisOf(poller),
-        facts: () => access.cluster(statusOf(poller)),
+        status: () => access.cluster(statusOf(poller)),
         originOf: (vmid) => originOf(poller, access, vmid),
         refresh: () => refresh(poller),
       }

@@ -4,17 +4,17 @@ import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
  * Anyone who may edit a guest's notes in PVE can change the link there. It only counts while it equals the one that was
  * confirmed in Steward, for the same guest.
  */
-export type WebPages = {
+export type ConfirmedWebPages = {
   confirmed: (vmid: string) => string | null
   /** null removes the confirmation. */
   confirm(vmid: string, url: string | null): Promise<void>
 }
 
-export async function createWebPages(
+export async function createConfirmedWebPages(
   cluster: string,
   store: WebPageStore,
   guestSince: (vmid: string) => number,
-): Promise<WebPages> {
+): Promise<ConfirmedWebPages> {
   const pages = new Map((await store.list(cluster)).map((page) => [page.vmid, page]))
   return {
     confirmed(vmid) {

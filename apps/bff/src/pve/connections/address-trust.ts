@@ -12,7 +12,7 @@ import { isAllowedAddress } from './allowed-addresses.ts'
  * certificate, or root@pam signs in at an address that is already trusted, or the user enters the code from Steward's
  * own log.
  */
-export type Trusted = {
+export type TrustedEndpoint = {
   endpoint: StoredEndpoint
   /** Whether a user, not the cluster, vouched for the address. All users are then signed out and notified. */
   isUserConfirmed: boolean
@@ -26,7 +26,7 @@ type Deps = {
   useCode: (code: string) => void
 }
 
-export async function trustAddress(asked: Asked, deps: Deps): Promise<Trusted> {
+export async function trustAddress(asked: Asked, deps: Deps): Promise<TrustedEndpoint> {
   const { cluster } = deps
   const known = await knownCertificates(cluster)
   const ofNode = [...known].find(([, node]) => node !== null && node === asked.node)
@@ -46,7 +46,7 @@ export async function trustCertificate(
   held: StoredEndpoint,
   fingerprint: string,
   deps: Deps & { isTerminal: boolean; rootTicket: TicketAuth | null },
-): Promise<Trusted> {
+): Promise<TrustedEndpoint> {
   const endpoint = { ...held, fingerprint, from: 'person' as const }
   if (deps.isTerminal) return { endpoint, isUserConfirmed: true }
   if ((await knownCertificates(deps.cluster)).has(fingerprint)) return { endpoint, isUserConfirmed: false }

@@ -1,12 +1,12 @@
-import { createApi, createTransport, parseAddress, PveError } from '@steward/pve-client'
+import { createApi, createTransport, parseHostAndPort, PveError } from '@steward/pve-client'
 import type { StoredEndpoint } from '../../data/store/tables/connections.ts'
 import { AppError } from '../../http/app-error.ts'
-import type { Registry } from '../clusters/registry.ts'
+import type { ClusterRegistry } from '../clusters/registry.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
 
-export function addressOf(text: string) {
+export function parseAddressInput(text: string) {
   try {
-    return parseAddress(text)
+    return parseHostAndPort(text)
   } catch (error) {
     throw new AppError('address-invalid', error instanceof Error ? error.message : 'This is not an address.', {
       fields: { address: 'invalid' },
@@ -15,15 +15,15 @@ export function addressOf(text: string) {
 }
 
 /** The host of an address as users type it, without port and scheme. */
-export function hostOf(text: string): string {
+export function parseHostInput(text: string): string {
   const bare = text.replace(/^\[(.*)\]$/, '$1')
-  const { host } = addressOf(bare)
+  const { host } = parseAddressInput(bare)
   if (host !== bare) throw new AppError('address-invalid', `"${text}" is not a host.`, { fields: { host: 'invalid' } })
   return host
 }
 
 /** The connection that has a node with this certificate. */
-export const connectedAs = (registry: Registry, fingerprint: string) =>
+export const findClusterByFingerprint = (registry: ClusterRegistry, fingerprint: string) =>
   registry
     .all()
     .find(
@@ -36,8 +36,8 @@ export const connectedAs = (registry: Registry, fingerprint: string) =>
  * Throws if a node with this certificate is already connected. A certificate belongs to one node, and a node to one
  * cluster.
  */
-export function refuseKnown(registry: Registry, fingerprint: string) {
-  const known = connectedAs(registry, fingerprint)
+export function assertNodeNotConnected(registry: ClusterRegistry, fingerprint: string) {
+  const known = findClusterByFingerprint(registry, fingerprint)
   if (known)
     throw new AppError('cluster-known', `This node belongs to "${known.record.name}", which is already connected.`, {
       reason: { key: 'cluster-known-as', params: { name: known.record.name } },
@@ -45,7 +45,7 @@ export function refuseKnown(registry: Registry, fingerprint: string) {
 }
 
 /** Throws if the name is taken: two clusters with the same name would be ambiguous on the sign-in page. */
-export function refuseNameTaken(registry: Registry, name: string, own?: string) {
+export function assertClusterNameFree(registry: ClusterRegistry, name: string, own?: string) {
   const normalized = name.trim().toLowerCase()
   const other = registry
     .all()
@@ -58,7 +58,7 @@ export function refuseNameTaken(registry: Registry, name: string, own?: string) 
 }
 
 /** Removes an earlier attempt that ended before a way of reading was chosen. */
-export async function dropUnfinished(registry: Registry, endpoint: StoredEndpoint) {
+export async function dropUnfinishedConnection(registry: ClusterRegistry, endpoint: StoredEndpoint) {
   for (const cluster of registry.all()) {
     const { record } = cluster
     if (
@@ -70,7 +70,7 @@ export async function dropUnfinished(registry: Registry, endpoint: StoredEndpoin
 }
 
 /** Sends the only call that PVE answers without a sign-in, to make sure that this is PVE and not another device. */
-export async function proveProxmox(endpoint: StoredEndpoint) {
+export async function assertIsProxmox(endpoint: StoredEndpoint) {
   const transport = createTransport({
     endpoints: [{ name: endpoint.host, host: endpoint.host, port: endpoint.port, fingerprint: endpoint.fingerprint }],
     isAllowedAddress,
@@ -95,7 +95,7 @@ export async function proveProxmox(endpoint: StoredEndpoint) {
  * Picks an unused cluster id and reserves it at once: two clusters that are added at the same moment must not share
  * stored data.
  */
-export function freeId(registry: Registry, name: string): string {
+export function reserveClusterId(registry: ClusterRegistry, name: string): string {
   const base =
     name
       .toLowerCase()

@@ -1,49 +1,49 @@
 import { probeCertificate } from '@steward/pve-client'
 import type { StoredConnection, StoredEndpoint } from '../../data/store/tables/connections.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds } from '../../runtime/clock.ts'
-import { loadOf, refuseFurtherCluster } from '../clusters/capacity.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { serverLoadOf, assertRoomForCluster } from '../clusters/capacity.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { trustAddress, trustCertificate, type Trusted } from './address-trust.ts'
+import { trustAddress, trustCertificate, type TrustedEndpoint } from './address-trust.ts'
 import {
-  addressOf,
-  connectedAs,
-  dropUnfinished,
-  freeId,
-  hostOf,
-  proveProxmox,
-  refuseKnown,
-  refuseNameTaken,
+  parseAddressInput,
+  findClusterByFingerprint,
+  dropUnfinishedConnection,
+  reserveClusterId,
+  parseHostInput,
+  assertIsProxmox,
+  assertNodeNotConnected,
+  assertClusterNameFree,
 } from './addresses.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
-import type { Requester, AddressService, ConnectionDeps, Note } from './service.ts'
+import type { Requester, AddressService, ConnectionDeps, ConnectionAuditor } from './service.ts'
 
 /** A cluster's addresses and their trusted certificates. */
-export function createAddresses(deps: ConnectionDeps, note: Note): AddressService {
+export function createAddressService(deps: ConnectionDeps, note: ConnectionAuditor): AddressService {
   const { registry, clock } = deps
 
   /** Announces a changed address, because users must know before they enter their passwords there. */
   async function announce(
     what: 'moved' | 'certificate',
     cluster: Cluster,
-    trusted: readonly Trusted[],
+    trusted: readonly TrustedEndpoint[],
     actor: Requester,
   ) {
     const moved = trusted.find(({ isUserConfirmed }) => isUserConfirmed)
     if (!moved) return
     const { host, port } = moved.endpoint
-    await cluster.noteNews({ what, at: seconds(clock), by: actor.user, address: `${host}:${port}` })
+    await cluster.noteNews({ what, at: unixSeconds(clock), by: actor.user, address: `${host}:${port}` })
     await deps.onMoved(cluster.record.id)
   }
 
   return {
     async probe(address, joins = false) {
-      const target = addressOf(address)
+      const target = parseAddressInput(address)
       const seen = await probeCertificate({ ...target, isAllowedAddress })
-      if (!joins) refuseKnown(registry, seen.fingerprint)
+      if (!joins) assertNodeNotConnected(registry, seen.fingerprint)
       return {
         ...target,
-        known: connectedAs(registry, seen.fingerprint)?.record.name ?? null,
+        known: findClusterByFingerprint(registry, seen.fingerprint)?.record.name ?? null,
         certificate: {
           ...seen,
           validFrom: Math.floor(Date.parse(seen.validFrom) / 1000),
@@ -55,10 +55,10 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
       }
     },
     async create({ host: typed, port, trust, name }, actor) {
-      const host = hostOf(typed)
-      if (trust !== 'system') refuseKnown(registry, trust)
-      refuseNameTaken(registry, name ?? host)
-      refuseFurtherCluster(loadOf(registry.all()))
+      const host = parseHostInput(typed)
+      if (trust !== 'system') assertNodeNotConnected(registry, trust)
+      assertClusterNameFree(registry, name ?? host)
+      assertRoomForCluster(serverLoadOf(registry.all()))
       const endpoint: StoredEndpoint = {
         node: null,
         host,
@@ -66,19 +66,19 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
         fingerprint: trust === 'system' ? null : trust,
         from: trust === 'system' ? 'system' : 'person',
       }
-      await proveProxmox(endpoint)
-      await dropUnfinished(registry, endpoint)
-      const id = freeId(registry, name ?? host)
+      await assertIsProxmox(endpoint)
+      await dropUnfinishedConnection(registry, endpoint)
+      const id = reserveClusterId(registry, name ?? host)
       const cluster = await registry.add({
         id,
         name: name ?? host,
-        createdAt: seconds(clock),
+        createdAt: unixSeconds(clock),
         reading: null,
         token: null,
         madeReader: false,
         endpoints: [endpoint],
       })
-      await cluster.noteNews({ what: 'added', at: seconds(clock), by: actor.user, address: `${host}:${port}` })
+      await cluster.noteNews({ what: 'added', at: unixSeconds(clock), by: actor.user, address: `${host}:${port}` })
       await note(
         { cluster: id, action: 'connection-created', outcome: 'done', detail: `${host}:${port} ${trust}` },
         actor,
@@ -87,10 +87,10 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
     },
     async update(id, change, actor) {
       const before = registry.get(id)
-      if (change.name !== undefined) refuseNameTaken(registry, change.name, id)
+      if (change.name !== undefined) assertClusterNameFree(registry, change.name, id)
       // Checked before it is stored: an invalid address would keep Steward from starting again.
-      const asked = change.endpoints?.map((next) => ({ ...next, host: hostOf(next.host) }))
-      const trusted: Trusted[] = []
+      const asked = change.endpoints?.map((next) => ({ ...next, host: parseHostInput(next.host) }))
+      const trusted: TrustedEndpoint[] = []
       for (const next of asked ?? []) {
         const same = before.record.endpoints.find((item) => item.host === next.host && item.port === next.port)
         const { proof } = change

@@ -1,22 +1,22 @@
 import { probeCertificate } from '@steward/pve-client'
-import { seconds } from '../../runtime/clock.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
-import { createAddresses } from './cluster-addresses.ts'
+import { createAddressService } from './cluster-addresses.ts'
 import { learnEndpoints } from './learn-endpoints.ts'
-import { createReading } from './reading.ts'
+import { createReadingAccountService } from './reading.ts'
 import { renewedCertificates } from './renewed-certificates.ts'
-import type { ConnectionDeps, ConnectionService, Note } from './service.ts'
+import type { ConnectionDeps, ConnectionService, ConnectionAuditor } from './service.ts'
 
-export function createConnections(deps: ConnectionDeps): ConnectionService {
+export function createConnectionService(deps: ConnectionDeps): ConnectionService {
   const { registry, audit, clock } = deps
-  const note: Note = (entry, { user, address }) =>
-    audit.append({ at: seconds(clock), user, address, calls: [], ...entry })
+  const note: ConnectionAuditor = (entry, { user, address }) =>
+    audit.append({ at: unixSeconds(clock), user, address, calls: [], ...entry })
 
   async function learnNodes(cluster: Cluster): Promise<void> {
     const reader = cluster.reader()
     const { record } = cluster
-    const learned = reader && (await learnEndpoints(record, reader, seconds(clock)))
+    const learned = reader && (await learnEndpoints(record, reader, unixSeconds(clock)))
     // Settings that a user has changed meanwhile must not be lost.
     if (record !== cluster.record) return learnNodes(cluster)
     if (learned) await registry.change(cluster.record.id, learned)
@@ -40,5 +40,10 @@ export function createConnections(deps: ConnectionDeps): ConnectionService {
     }
   }
 
-  return { ...createAddresses(deps, note), ...createReading(deps, note, learnNodes), learnNodes, acceptRenewed }
+  return {
+    ...createAddressService(deps, note),
+    ...createReadingAccountService(deps, note, learnNodes),
+    learnNodes,
+    acceptRenewed,
+  }
 }

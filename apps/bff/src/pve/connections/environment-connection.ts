@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { ConfigError, type Config } from '../../config.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { seconds } from '../../runtime/clock.ts'
-import type { Registry } from '../clusters/registry.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import type { ClusterRegistry } from '../clusters/registry.ts'
 
 /**
  * The connection from environment variables (containers): created or updated at each start, keeping the addresses that
  * were learnt.
  */
-export async function environmentConnection(registry: Registry, pve: NonNullable<Config['pve']>, clock: Clock) {
+export async function connectFromEnvironment(registry: ClusterRegistry, pve: NonNullable<Config['pve']>, clock: Clock) {
   const id = 'cluster'
   const host = pve.url.hostname.replace(/^\[|\]$/g, '')
   const port = Number(pve.url.port || '8006')
@@ -28,7 +28,7 @@ export async function environmentConnection(registry: Registry, pve: NonNullable
     await registry.add({
       id,
       name: host,
-      createdAt: seconds(clock),
+      createdAt: unixSeconds(clock),
       reading,
       token: pve.token,
       madeReader: false,

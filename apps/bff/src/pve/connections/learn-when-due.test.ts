@@ -2,7 +2,7 @@ import type { ConnectionState } from '@steward/contracts'
 import { expect, test, vi } from 'vitest'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { learnWhenDue } from './learn-when-due.ts'
+import { createEndpointDiscovery } from './learn-when-due.ts'
 import type { ConnectionService } from './service.ts'
 
 test('the other nodes are learnt again every ten minutes, and within seconds when one has a new certificate', async () => {
@@ -10,7 +10,7 @@ test('the other nodes are learnt again every ten minutes, and within seconds whe
   let state: ConnectionState = { state: 'connected', since: 1 }
   const learnNodes = vi.fn(async () => {})
   const cluster = { connection: () => ({ state }), members: () => ['alder', 'birch'] } as unknown as Cluster
-  const due = learnWhenDue({
+  const due = createEndpointDiscovery({
     clock: { now: () => now, monotonic: () => now } as never,
     log: {} as Log,
     service: { learnNodes, acceptRenewed: async () => {} } as unknown as ConnectionService,
@@ -37,7 +37,11 @@ test('a new certificate of the only node is checked at once, and again every ten
   const acceptRenewed = vi.fn(async () => {})
   const cluster = { connection: () => ({ state }) } as unknown as Cluster
   const service = { acceptRenewed } as unknown as ConnectionService
-  const due = learnWhenDue({ clock: { now: () => now, monotonic: () => now } as never, log: {} as Log, service })
+  const due = createEndpointDiscovery({
+    clock: { now: () => now, monotonic: () => now } as never,
+    log: {} as Log,
+    service,
+  })
   for (const [seconds, times] of [
     [0, 1],
     [300, 1],

@@ -12,7 +12,15 @@ const recheckMs = 3_000
  * with a single address, Steward would lose the whole cluster when that node dies. A renewed certificate is learnt as
  * soon as it is seen, because the next node may get a new one a moment later.
  */
-export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; service: ConnectionService }) {
+export function createEndpointDiscovery({
+  clock,
+  log,
+  service,
+}: {
+  clock: Clock
+  log: Log
+  service: ConnectionService
+}) {
   const learned = new WeakMap<Cluster, { since: number; members: string; seen: string | undefined; atMs: number }>()
   const checkedMs = new WeakMap<Cluster, number>()
   const checked = new WeakMap<Cluster, { seen: string; atMs: number }>()

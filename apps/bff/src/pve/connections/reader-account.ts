@@ -1,7 +1,7 @@
 import type { CallResult, PlannedCall } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
-import { messageOf } from '../../http/app-error.ts'
+import { errorMessageOf } from '../../http/app-error.ts'
 
 /** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
 const privileges = ['VM.Audit', 'Sys.Audit', 'Datastore.Audit', 'Pool.Audit', 'SDN.Audit', 'Mapping.Audit']
@@ -16,12 +16,12 @@ export type AccountStep = {
 }
 
 /** The calls that create a reading account, in order. `tokenId` is the part after the "!". */
-export function makeSteps(tokenId: string): AccountStep[] {
+export function readerAccountCreationSteps(tokenId: string): AccountStep[] {
   const token = `${user}!${tokenId}`
   const privs = [...privileges, since9].join(',')
   return [
     {
-      planned: plan(
+      planned: describeAccountCall(
         'create-role',
         'POST',
         '/access/roles',
@@ -30,19 +30,19 @@ export function makeSteps(tokenId: string): AccountStep[] {
       ),
       run: createRole,
     },
-    createUser(user, 'reads for Steward'),
+    createUserStep(user, 'reads for Steward'),
     {
-      planned: plan(
+      planned: describeAccountCall(
         'grant-user',
         'PUT',
         '/access/acl',
         { path: '/', users: user, roles: role },
         `pveum acl modify / --users ${user} --roles ${role}`,
       ),
-      run: async (api) => quiet(api.call('aclUpdate', { path: '/', users: [user], roles: [role] })),
+      run: async (api) => withoutResultMessage(api.call('aclUpdate', { path: '/', users: [user], roles: [role] })),
     },
     {
-      planned: plan(
+      planned: describeAccountCall(
         'create-token',
         'POST',
         `/access/users/${user}/token/${tokenId}`,
@@ -60,32 +60,32 @@ export function makeSteps(tokenId: string): AccountStep[] {
       },
     },
     {
-      planned: plan(
+      planned: describeAccountCall(
         'grant-token',
         'PUT',
         '/access/acl',
         { path: '/', tokens: token, roles: role },
         `pveum acl modify / --tokens ${shellWord(token)} --roles ${role}`,
       ),
-      run: async (api) => quiet(api.call('aclUpdate', { path: '/', tokens: [token], roles: [role] })),
+      run: async (api) => withoutResultMessage(api.call('aclUpdate', { path: '/', tokens: [token], roles: [role] })),
     },
   ]
 }
 
-export const createUser = (userid: string, comment: string): AccountStep => ({
-  planned: plan(
+export const createUserStep = (userid: string, comment: string): AccountStep => ({
+  planned: describeAccountCall(
     'create-user',
     'POST',
     '/access/users',
     { userid, comment },
     `pveum user add ${userid} --comment '${comment}'`,
   ),
-  run: async (api) => quiet(api.call('userCreate', { userid, comment })),
+  run: async (api) => withoutResultMessage(api.call('userCreate', { userid, comment })),
 })
 
 async function createRole(api: PveApi) {
   try {
-    return await quiet(api.call('roleCreate', { roleid: role, privs: [...privileges, since9] }))
+    return await withoutResultMessage(api.call('roleCreate', { roleid: role, privs: [...privileges, since9] }))
   } catch (error) {
     if (
       !(error instanceof PveError) ||
@@ -99,40 +99,46 @@ async function createRole(api: PveApi) {
 }
 
 /** The calls that remove the account. User and role stay if another token still uses them. */
-export function removeSteps(fullTokenId: string): AccountStep[] {
+export function readerAccountRemovalSteps(fullTokenId: string): AccountStep[] {
   const [userid = user, tokenid = ''] = fullTokenId.split('!')
   return [
     {
-      planned: plan(
+      planned: describeAccountCall(
         'remove-token',
         'DELETE',
         `/access/users/${userid}/token/${tokenid}`,
         {},
         `pveum user token remove ${shellWord(userid)} ${shellWord(tokenid)}`,
       ),
-      run: async (api) => quiet(api.call('tokenDelete', { userid, tokenid })),
+      run: async (api) => withoutResultMessage(api.call('tokenDelete', { userid, tokenid })),
     },
     {
-      planned: plan('remove-user', 'DELETE', `/access/users/${userid}`, {}, `pveum user delete ${shellWord(userid)}`),
+      planned: describeAccountCall(
+        'remove-user',
+        'DELETE',
+        `/access/users/${userid}`,
+        {},
+        `pveum user delete ${shellWord(userid)}`,
+      ),
       async run(api) {
         const left = (await api.call('tokens', { userid })).data
         if (left.length > 0) return { message: 'kept: another token of this user is in use' }
-        return quiet(api.call('userDelete', { userid }))
+        return withoutResultMessage(api.call('userDelete', { userid }))
       },
     },
     {
-      planned: plan('remove-role', 'DELETE', `/access/roles/${role}`, {}, `pveum role delete ${role}`),
+      planned: describeAccountCall('remove-role', 'DELETE', `/access/roles/${role}`, {}, `pveum role delete ${role}`),
       async run(api) {
         const used = (await api.call('acl', {})).data.some((entry) => entry.roleid === role)
         if (used) return { message: 'kept: the role is still granted to somebody' }
-        return quiet(api.call('roleDelete', { roleid: role }))
+        return withoutResultMessage(api.call('roleDelete', { roleid: role }))
       },
     },
   ]
 }
 
 /** Runs the steps in order and stops at the first that fails. An existing user or role is not a failure. */
-export async function runSteps(
+export async function runAccountSteps(
   steps: readonly AccountStep[],
   api: PveApi,
 ): Promise<{ results: CallResult[]; token: string | null }> {
@@ -149,20 +155,20 @@ export async function runSteps(
       token = done.token ?? token
       results.push({ call: planned, outcome: 'done', message: done.message })
     } catch (error) {
-      const there = /already exists/.test(messageOf(error)) && planned.purpose !== 'create-token'
-      results.push({ call: planned, outcome: there ? 'already-there' : 'failed', message: messageOf(error) })
+      const there = /already exists/.test(errorMessageOf(error)) && planned.purpose !== 'create-token'
+      results.push({ call: planned, outcome: there ? 'already-there' : 'failed', message: errorMessageOf(error) })
       broken = !there
     }
   }
   return { results, token: broken ? null : token }
 }
 
-export const quiet = async (call: Promise<unknown>) => {
+export const withoutResultMessage = async (call: Promise<unknown>) => {
   await call
   return { message: null }
 }
 
-export function plan(
+export function describeAccountCall(
   purpose: PlannedCall['purpose'],
   method: PlannedCall['method'],
   path: string,

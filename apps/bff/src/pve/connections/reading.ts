@@ -3,19 +3,19 @@ import type { CallResult, PermissionCheck } from '@steward/contracts'
 import { PveError, signIn, type PveAuth, type TicketResult } from '@steward/pve-client'
 import type { AuditEntry } from '../../data/store/tables/audit.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds } from '../../runtime/clock.ts'
-import { checkFeatures } from '../../users/access/features.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { checkFeaturePermissions } from '../../users/access/features.ts'
 import { readRoles } from '../../users/access/grants.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { makeSteps, removeSteps, runSteps } from './reader-account.ts'
-import type { ConnectionDeps, Credentials, Note, ReadingService } from './service.ts'
+import { readerAccountCreationSteps, readerAccountRemovalSteps, runAccountSteps } from './reader-account.ts'
+import type { ConnectionDeps, Credentials, ConnectionAuditor, ReadingAccountService } from './service.ts'
 
 /** The account with which Steward reads a cluster, and its permissions. */
-export function createReading(
+export function createReadingAccountService(
   deps: ConnectionDeps,
-  note: Note,
+  note: ConnectionAuditor,
   learnNodes: (cluster: Cluster) => Promise<void>,
-): ReadingService {
+): ReadingAccountService {
   const { registry, clock } = deps
   const tokenIds = new Map<string, string>()
 
@@ -32,13 +32,13 @@ export function createReading(
     const major = version ? Number.parseInt(version.data.version, 10) : null
     const [userid = identity] = identity.split('!')
     const owner = userid === identity ? null : await api.call('accessPermissions', { userid }).catch(() => null)
-    return checkFeatures({
+    return checkFeaturePermissions({
       identity,
-      rights: permissions,
+      permissions,
       owner: owner?.data ?? null,
       roles: await readRoles(api),
       major: Number.isNaN(major) ? null : major,
-      now: seconds(clock),
+      now: unixSeconds(clock),
     })
   }
 
@@ -71,13 +71,13 @@ export function createReading(
     },
     planReader: (id) => {
       registry.get(id)
-      return makeSteps(tokenIdOf(id)).map((step) => step.planned)
+      return readerAccountCreationSteps(tokenIdOf(id)).map((step) => step.planned)
     },
     async makeReader(id, credentials, actor) {
       const cluster = registry.get(id)
       const { username: user, auth } = await signInAdmin(cluster, credentials)
       const holder = { cluster: id, user, auth, ticketAtMs: clock.now() }
-      const { results, token } = await runSteps(makeSteps(tokenIdOf(id)), cluster.api(auth))
+      const { results, token } = await runAccountSteps(readerAccountCreationSteps(tokenIdOf(id)), cluster.api(auth))
       const by = { ...actor, user: `${credentials.username}@${credentials.realm}` }
       await note(
         {
@@ -85,7 +85,7 @@ export function createReading(
           action: 'reader-made',
           outcome: token === null ? 'failed' : 'done',
           detail: token?.split('=')[0] ?? '',
-          calls: auditCalls(results),
+          calls: toAuditCalls(results),
         },
         by,
       )
@@ -97,7 +97,7 @@ export function createReading(
       return { ok: true, results, check: await takeToken(cluster, token, true), holder }
     },
     async pasteToken(id, text, actor) {
-      const token = tokenOf(text)
+      const token = normalizePastedToken(text)
       const check = await takeToken(registry.get(id), token, false)
       await note({ cluster: id, action: 'token-pasted', outcome: 'done', detail: check.identity }, actor)
       return check
@@ -112,7 +112,7 @@ export function createReading(
     planRemoval(id) {
       const { record } = registry.get(id)
       return record.madeReader && record.token
-        ? removeSteps(record.token.split('=')[0] ?? '').map((step) => step.planned)
+        ? readerAccountRemovalSteps(record.token.split('=')[0] ?? '').map((step) => step.planned)
         : []
     },
     async remove(id, removeReader, { actor, auth }) {
@@ -125,7 +125,9 @@ export function createReading(
             'signed-out',
             'Sign in to this cluster first: the account is removed with your own permissions.',
           )
-        results = (await runSteps(removeSteps(record.token.split('=')[0] ?? ''), cluster.api(auth))).results
+        results = (
+          await runAccountSteps(readerAccountRemovalSteps(record.token.split('=')[0] ?? ''), cluster.api(auth))
+        ).results
       }
       const ok = results.every((result) => result.outcome !== 'failed' && result.outcome !== 'not-tried')
       await note(
@@ -134,7 +136,7 @@ export function createReading(
           action: 'connection-removed',
           outcome: ok ? 'done' : 'failed',
           detail: record.name,
-          calls: auditCalls(results),
+          calls: toAuditCalls(results),
         },
         actor,
       )
@@ -168,7 +170,7 @@ async function signInAdmin(cluster: Cluster, { username, realm, password, otp }:
 }
 
 /** Normalises a pasted token, with or without the `PVEAPIToken=` prefix. */
-export function tokenOf(text: string): string {
+export function normalizePastedToken(text: string): string {
   const token = text.trim().replace(/^(Authorization:\s*)?PVEAPIToken[= ]/i, '')
   if (
     !/^[^\s:/@!=]+@[A-Za-z][A-Za-z0-9._-]*![A-Za-z][A-Za-z0-9._-]+=[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(
@@ -182,7 +184,7 @@ export function tokenOf(text: string): string {
   return token
 }
 
-export const auditCalls = (results: readonly CallResult[]): AuditEntry['calls'] =>
+export const toAuditCalls = (results: readonly CallResult[]): AuditEntry['calls'] =>
   results
     .filter((result) => result.outcome !== 'not-tried')
     .map(({ call, outcome, message }) => ({

@@ -2,9 +2,9 @@ import type { CallResult, Connection, PermissionCheck, PlannedCall, ProbeReply, 
 import type { PveAuth, TicketAuth } from '@steward/pve-client'
 import type { AuditEntry, AuditLog } from '../../data/store/tables/audit.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { Holder } from '../../users/sessions/sessions.ts'
+import type { ClusterSignIn } from '../../users/sessions/sessions.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import type { Registry } from '../clusters/registry.ts'
+import type { ClusterRegistry } from '../clusters/registry.ts'
 
 /**
  * The user who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
@@ -37,7 +37,7 @@ export type AddressService = {
   takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Requester): Promise<void>
 }
 
-export type ReadingService = {
+export type ReadingAccountService = {
   readWithSignIn(id: string, actor: Requester): Promise<Connection>
   planReader(id: string): PlannedCall[]
   /** `holder`: the administrator's sign-in, from which a session can be opened. It must not reach the browser. */
@@ -45,7 +45,7 @@ export type ReadingService = {
     id: string,
     credentials: Credentials,
     actor: Requester,
-  ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null; holder: Holder }>
+  ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null; holder: ClusterSignIn }>
   pasteToken(id: string, token: string, actor: Requester): Promise<PermissionCheck>
   checkReader(id: string): Promise<PermissionCheck>
   checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck>
@@ -58,7 +58,7 @@ export type ReadingService = {
 }
 
 export type ConnectionService = AddressService &
-  ReadingService & {
+  ReadingAccountService & {
     /** Learns the other nodes' addresses and certificates from the cluster itself, over the pinned connection. */
     learnNodes(cluster: Cluster): Promise<void>
     /** Pins new certificates that the system trusts for the names of their addresses. */
@@ -66,7 +66,7 @@ export type ConnectionService = AddressService &
   }
 
 export type ConnectionDeps = {
-  registry: Registry
+  registry: ClusterRegistry
   audit: AuditLog
   clock: Clock
   /** Accepts the code from Steward's log; throws if it is wrong. */
@@ -78,7 +78,7 @@ export type ConnectionDeps = {
 }
 
 /** Writes to the audit log in the name of the user who made the request. */
-export type Note = (
+export type ConnectionAuditor = (
   entry: Pick<AuditEntry, 'cluster' | 'action' | 'outcome' | 'detail'> & { calls?: AuditEntry['calls'] },
   actor: Requester,
 ) => Promise<void>

@@ -1,31 +1,37 @@
 import type { FindingRow, DiagnosisStatus, RuleRow, RuleSettings, RulesReply } from '@steward/contracts'
 import {
-  fold,
-  isOn,
+  groupByCause,
+  isRuleEnabled,
   rules,
   runRule,
   type AnyRule,
-  type Judged,
-  type Outcome,
-  type Unseen,
+  type DetectedProblem,
+  type RuleOutcome,
+  type UncheckedObject,
   type InputName,
   type RuleInputs,
-  type RunSettings,
-  type OwnInput,
+  type RuleRunSettings,
+  type InternalRuleInput,
 } from '@steward/diagnostics'
 import type { FindingStore } from '../../data/store/tables/findings.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { withNewNames } from './earlier-names.ts'
-import { beginLook, firstLookOf, finishedFirstLook, lookOn, tellFromOf } from './first-look.ts'
-import { clampFinding, clampFirstLook, clampObserved } from './future-times.ts'
+import { withCurrentThresholdNames } from './earlier-names.ts'
+import {
+  beginInitialScan,
+  parseInitialScan,
+  finishedInitialScan,
+  advanceInitialScan,
+  deferredNotifyTimeOf,
+} from './first-look.ts'
+import { clampFindingTimes, clampInitialScanTime, clampObservedTimes } from './future-times.ts'
 import { compileIgnores } from './ignores.ts'
-import { isLookedAt, uncheckedOf } from './judgement.ts'
-import { guestOf, live, nextTurn, type Life } from './life.ts'
+import { isCheckComplete, summarizeMissingInputs } from './judgement.ts'
+import { vmidOfFinding, advanceFindings, nextFindingTransitionAt, type FindingsState } from './life.ts'
 import { meterLimitsOf } from './meter-limits.ts'
-import { lookedAtOf, observe, packObserved, unpackObserved } from './observe.ts'
+import { parseLastCheckedAt, updateObservations, serializeObservations, parseObservations } from './observe.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
@@ -48,7 +54,7 @@ export type Diagnosis = {
   /** When time alone may change the findings, so that a new cluster state is needed (Unix seconds). */
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
-  outcomeForPlans(rule: AnyRule): Outcome | undefined
+  outcomeForPlans(rule: AnyRule): RuleOutcome | undefined
   rules(): RulesReply
   judgement(): DiagnosisStatus
   settings(): RuleSettings
@@ -67,17 +73,17 @@ export type Diagnosis = {
   save(): Promise<void>
 }
 
-export const standardSettings: RuleSettings = { profile: 'home', switches: {}, thresholds: {}, ignores: [] }
+export const defaultRuleSettings: RuleSettings = { profile: 'home', switches: {}, thresholds: {}, ignores: [] }
 
 /** The state that is kept across restarts; null for a user's own reading, which stores nothing. */
-export type Remembered = {
+export type PersistedDiagnosis = {
   store: FindingStore
   rows: FindingRow[]
   observed: string | null
   settings: RuleSettings | null
 }
 
-export async function loadFindings(store: FindingStore, cluster: string): Promise<Remembered> {
+export async function loadFindings(store: FindingStore, cluster: string): Promise<PersistedDiagnosis> {
   return {
     store,
     rows: await store.list(cluster),
@@ -86,26 +92,32 @@ export async function loadFindings(store: FindingStore, cluster: string): Promis
   }
 }
 
-type Deps = { cluster: string; clock: Clock; log: Log; remembered: Remembered | null; own?: () => OwnInput }
+type Deps = {
+  cluster: string
+  clock: Clock
+  log: Log
+  remembered: PersistedDiagnosis | null
+  own?: () => InternalRuleInput
+}
 
 export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps): Diagnosis {
   const store = remembered?.store ?? null
-  let settings = remembered?.settings ?? standardSettings
-  settings = { ...settings, thresholds: withNewNames(settings.thresholds) }
+  let settings = remembered?.settings ?? defaultRuleSettings
+  settings = { ...settings, thresholds: withCurrentThresholdNames(settings.thresholds) }
   const limitsNow = () => meterLimitsOf(rules.map((rule) => ruleRow(rule, undefined, settings)))
   let meters = limitsNow()
-  const startedAt = seconds(clock)
+  const startedAt = unixSeconds(clock)
   const storedRows = remembered?.rows ?? []
-  let life: Life = {
-    rows: new Map(storedRows.map((row) => [row.id, clampFinding(row, startedAt)])),
+  let life: FindingsState = {
+    rows: new Map(storedRows.map((row) => [row.id, clampFindingTimes(row, startedAt)])),
     absences: new Map(),
   }
-  let observed = clampObserved(unpackObserved(remembered?.observed ?? null), startedAt)
+  let observed = clampObservedTimes(parseObservations(remembered?.observed ?? null), startedAt)
   let savedObserved: typeof observed | null = null
-  let observedGuests: Parameters<typeof observe>[3]
-  let outcomes = new Map<string, Outcome>()
-  const wasCheckedBefore = lookedAtOf(remembered?.observed ?? null)
-  let initialScan = clampFirstLook(firstLookOf(remembered?.observed ?? null), startedAt)
+  let observedGuests: Parameters<typeof updateObservations>[3]
+  let outcomes = new Map<string, RuleOutcome>()
+  const wasCheckedBefore = parseLastCheckedAt(remembered?.observed ?? null)
+  let initialScan = clampInitialScanTime(parseInitialScan(remembered?.observed ?? null), startedAt)
   const memory = newInputCache()
   const judgedOn = new Map<string, readonly unknown[]>()
   let lastAllMs = 0
@@ -113,15 +125,15 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let checkedAt: number | null = null
   let nextTurnAt = Infinity
   let judgement: Omit<DiagnosisStatus, 'saveFailed'> = { complete: false, unchecked: [] }
-  let saved: Life['rows'] = new Map(storedRows.map((row) => [row.id, row]))
+  let saved: FindingsState['rows'] = new Map(storedRows.map((row) => [row.id, row]))
   let saving = false
   let saveFailed = false
   const loggedCrashes = new Set<string>()
   /** Runs a rule on the newest inputs, including ignored subjects; null if nothing is ignored. */
-  let withoutIgnores: ((rule: AnyRule) => Outcome) | null = null
+  let withoutIgnores: ((rule: AnyRule) => RuleOutcome) | null = null
 
   /** Runs the rules whose input has changed, and returns whether a result has. */
-  function run(inputs: RuleInputs, runSettings: RunSettings, all: boolean): boolean {
+  function run(inputs: RuleInputs, runSettings: RuleRunSettings, all: boolean): boolean {
     let hasChanged = false
     for (const rule of rules) {
       const needs = [...rule.needs, ...(rule.wants ?? [])].map((name: InputName) => inputs[name])
@@ -143,25 +155,25 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   }
 
   function update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>) {
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     // A stored cluster state from before a restart does not count as a reading.
     if (poller.readings().resources !== null) {
-      const clusterState = poller.picture()
+      const clusterState = poller.clusterState()
       const { guests } = memory.steadyOf(clusterState)
-      observed = observe(observed, { ...clusterState, guests }, now, observedGuests)
+      observed = updateObservations(observed, { ...clusterState, guests }, now, observedGuests)
       observedGuests = guests
-      initialScan ??= beginLook(now, rules)
+      initialScan ??= beginInitialScan(now, rules)
     }
     // Guests are checked one by one, for hours: a problem that appears on a guest after its first check counts as new.
     const before = judgement.complete && initialScan && initialScan.open.length > 0 ? new Map(outcomes) : null
     const all = clock.monotonic() - lastAllMs >= rerunAllMs
     if (all) lastAllMs = clock.monotonic()
-    const runSettings: RunSettings = {
+    const runSettings: RuleRunSettings = {
       profile: settings.profile,
       now,
       switches: new Map(Object.entries(settings.switches)),
       thresholds: new Map(Object.entries(settings.thresholds)),
-      ignores: compileIgnores(settings.ignores, poller.picture().guests),
+      ignores: compileIgnores(settings.ignores, poller.clusterState().guests),
     }
     const inputs = ruleInputsOf(poller, observed, memory, own?.(), reused)
     const hasChanged = run(inputs, runSettings, all)
@@ -175,31 +187,32 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
    * Updates the findings from the rule outcomes. `before`: the previous outcomes, given while newly found problems may
    * be pre-existing ones.
    */
-  function follow(now: number, before: ReadonlyMap<string, Outcome> | null) {
+  function follow(now: number, before: ReadonlyMap<string, RuleOutcome> | null) {
     judgement = {
-      complete: judgement.complete || isLookedAt(outcomes.values(), now - (wasCheckedBefore ?? 0) < findingsValidSec),
-      unchecked: uncheckedOf(outcomes.values()),
+      complete:
+        judgement.complete || isCheckComplete(outcomes.values(), now - (wasCheckedBefore ?? 0) < findingsValidSec),
+      unchecked: summarizeMissingInputs(outcomes.values()),
     }
     const scan = initialScan
     const found = [...outcomes.values()].flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
-    life = live(life, {
+    life = advanceFindings(life, {
       now,
       outcomes: [...outcomes.values()],
       under: underOf(found),
       ruleOf: (id) => byId.get(id),
-      tellFrom: (finding) => scan && tellFromOf(scan, finding, before?.get(finding.rule)),
+      tellFrom: (finding) => scan && deferredNotifyTimeOf(scan, finding, before?.get(finding.rule)),
     })
-    initialScan = scan && lookOn(scan, outcomes, judgement.complete)
+    initialScan = scan && advanceInitialScan(scan, outcomes, judgement.complete)
     // Saved at once, so that after a crash later problems do not count as existing ones.
     if (initialScan !== scan) lastSaveMs = 0
     nextTurnAt = Math.min(
-      nextTurn(life, now, (id) => byId.get(id)),
+      nextFindingTransitionAt(life, now, (id) => byId.get(id)),
       ...[...outcomes.values()].map(againAtOf),
     )
   }
 
   async function saveObserved() {
-    const text = packObserved(observed, judgement.complete ? checkedAt : wasCheckedBefore, initialScan)
+    const text = serializeObservations(observed, judgement.complete ? checkedAt : wasCheckedBefore, initialScan)
     savedObserved = observed
     await store?.saveObserved(cluster, text)
   }
@@ -232,7 +245,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     findings: () => life.rows,
     update,
     forgetGuest(vmid) {
-      life = { ...life, rows: new Map([...life.rows].filter(([, row]) => guestOf(row) !== vmid)) }
+      life = { ...life, rows: new Map([...life.rows].filter(([, row]) => vmidOfFinding(row) !== vmid)) }
       lastAllMs = -Infinity
     },
     outcomeForPlans: (rule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
@@ -243,7 +256,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     lockSince: (guest, lock) => observed.lockSince.get(`${guest}:${lock}`) ?? null,
     rules: () => ({ checkedAt, settings, rules: rules.map((rule) => ruleRow(rule, outcomes.get(rule.id), settings)) }),
     async changeSettings(given) {
-      const change = { ...given, thresholds: withNewNames(given.thresholds ?? {}) }
+      const change = { ...given, thresholds: withCurrentThresholdNames(given.thresholds ?? {}) }
       const unknown = Object.keys(change.switches ?? {}).find((id) => !byId.has(id))
       if (unknown !== undefined)
         throw new AppError('bad-input', `There is no rule "${unknown}".`, {
@@ -271,8 +284,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       await store?.save(cluster, [row], [])
     },
     async tellNow() {
-      initialScan = finishedFirstLook
-      const now = seconds(clock)
+      initialScan = finishedInitialScan
+      const now = unixSeconds(clock)
       const waiting = [...life.rows.values()].filter(({ tellFrom = 0 }) => tellFrom > now)
       const reported = waiting.map((row) => ({ ...row, tellFrom: now }))
       life = { ...life, rows: new Map([...life.rows, ...reported.map((row) => [row.id, row] as const)]) }
@@ -286,8 +299,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 }
 
 /** Caches rule outcomes, because a plan for many guests runs the same rules repeatedly. */
-function runOnce(inputs: RuleInputs, settings: RunSettings): (rule: AnyRule) => Outcome {
-  const known = new Map<AnyRule, Outcome>()
+function runOnce(inputs: RuleInputs, settings: RuleRunSettings): (rule: AnyRule) => RuleOutcome {
+  const known = new Map<AnyRule, RuleOutcome>()
   return (rule) => {
     const outcome = known.get(rule) ?? runRule(rule, inputs, settings)
     known.set(rule, outcome)
@@ -296,13 +309,13 @@ function runOnce(inputs: RuleInputs, settings: RunSettings): (rule: AnyRule) => 
 }
 
 /** Whether a rule found nothing both times and was able to check the same objects. */
-function isStillFine(last: Outcome, next: Outcome): boolean {
+function isStillFine(last: RuleOutcome, next: RuleOutcome): boolean {
   if (last.state === 'off') return next.state === 'off'
   if (last.state !== 'ok' || next.state !== 'ok' || againAtOf(last) !== againAtOf(next)) return false
   return last.unseen.length === next.unseen.length && last.unseen.every((one, index) => one === next.unseen[index])
 }
 
-const againAtOf = (outcome: Outcome | undefined) =>
+const againAtOf = (outcome: RuleOutcome | undefined) =>
   outcome?.state === 'ok' || outcome?.state === 'found' ? (outcome.againAt ?? Infinity) : Infinity
 
 /** Throws unless the threshold is named `<rule>.<setting>` and is within the rule's own limits. */
@@ -331,14 +344,16 @@ function withChanges<T>(held: Record<string, T>, change: Record<string, T | null
   return Object.fromEntries(next)
 }
 
-function underOf(found: readonly Judged[]): Map<string, string> {
-  return new Map(fold(found).flatMap(({ cause, folded }) => folded.map((finding) => [finding.id, cause.id] as const)))
+function underOf(found: readonly DetectedProblem[]): Map<string, string> {
+  return new Map(
+    groupByCause(found).flatMap(({ cause, folded }) => folded.map((finding) => [finding.id, cause.id] as const)),
+  )
 }
 
 /** The most unchecked objects to name: a thousand VMIDs help nobody, and every guest rule would send the same ones. */
 const namedUnseen = 12
 
-function groupsOf(unseen: readonly Unseen[]): RuleRow['unseen'] {
+function groupsOf(unseen: readonly UncheckedObject[]): RuleRow['unseen'] {
   const groups = Map.groupBy(unseen, ({ part: input, missing }) => `${input} ${missing.reason} ${missing.message}`)
   return [...groups.values()].flatMap((group) => {
     const [first] = group
@@ -348,10 +363,10 @@ function groupsOf(unseen: readonly Unseen[]): RuleRow['unseen'] {
   })
 }
 
-function ruleRow(rule: AnyRule, outcome: Outcome | undefined, settings: RuleSettings): RuleRow {
+function ruleRow(rule: AnyRule, outcome: RuleOutcome | undefined, settings: RuleSettings): RuleRow {
   const state =
     outcome?.state ??
-    (isOn(rule, { switches: new Map(Object.entries(settings.switches)), profile: settings.profile })
+    (isRuleEnabled(rule, { switches: new Map(Object.entries(settings.switches)), profile: settings.profile })
       ? 'not-checked'
       : 'off')
   return {

@@ -2,7 +2,7 @@
 const newNames: Readonly<Record<string, string>> = { 'certificate-expiring.late': 'certificate-expiring.soon' }
 
 /** If both names are given, the current one counts. */
-export function withNewNames<T>(thresholds: Readonly<Record<string, T>>): Record<string, T> {
+export function withCurrentThresholdNames<T>(thresholds: Readonly<Record<string, T>>): Record<string, T> {
   const renamed = Object.entries(thresholds).flatMap(([name, value]) => {
     const now = newNames[name]
     return now === undefined ? [] : [[now, value] as const]

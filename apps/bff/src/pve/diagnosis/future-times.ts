@@ -1,11 +1,11 @@
 import type { FindingRow } from '@steward/contracts'
-import type { Observed } from '@steward/diagnostics'
-import { settlingSec, type FirstLook } from './first-look.ts'
+import type { ObservedSince } from '@steward/diagnostics'
+import { existingProblemDelaySec, type InitialScan } from './first-look.ts'
 
 // Stored times lie in the future after the wall clock was set back. Nothing would be confirmed, resolved or sent until
 // the clock has caught up, so they are moved to `now` (Unix seconds) when they are loaded.
 
-export function clampFinding(row: FindingRow, now: number): FindingRow {
+export function clampFindingTimes(row: FindingRow, now: number): FindingRow {
   const clamp = (at: number | null) => (at === null ? null : Math.min(at, now))
   const clamped: FindingRow = {
     ...row,
@@ -16,12 +16,12 @@ export function clampFinding(row: FindingRow, now: number): FindingRow {
     resolvedAt: clamp(row.resolvedAt),
     unseenSince: clamp(row.unseenSince),
     evidence: row.evidence.map((item) => ((item.readAt ?? 0) > now ? { ...item, readAt: now } : item)),
-    ...(row.tellFrom !== undefined && { tellFrom: Math.min(row.tellFrom, now + settlingSec) }),
+    ...(row.tellFrom !== undefined && { tellFrom: Math.min(row.tellFrom, now + existingProblemDelaySec) }),
   }
   return JSON.stringify(clamped) === JSON.stringify(row) ? row : clamped
 }
 
-export function clampObserved(observed: Observed, now: number): Observed {
+export function clampObservedTimes(observed: ObservedSince, now: number): ObservedSince {
   const clamp = (times: ReadonlyMap<string, number>) => new Map([...times].map(([key, at]) => [key, Math.min(at, now)]))
   return {
     ...observed,
@@ -32,5 +32,5 @@ export function clampObserved(observed: Observed, now: number): Observed {
   }
 }
 
-export const clampFirstLook = (scan: FirstLook | null, now: number): FirstLook | null =>
+export const clampInitialScanTime = (scan: InitialScan | null, now: number): InitialScan | null =>
   scan && { ...scan, from: Math.min(scan.from, now) }

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { rules, subjectKey, type Judged, type Subject } from '@steward/diagnostics'
+import { rules, subjectKey, type DetectedProblem, type ProblemSubject } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
-import { watch, type Judge, type Watcher, type WatchOptions } from '../../testing/watcher.ts'
-import type { Judgement } from './judge-once.ts'
+import { watchScenario, type ProfileDiagnoser, type ScenarioWatcher, type WatchOptions } from '../../testing/watcher.ts'
+import type { OneOffDiagnosis } from './judge-once.ts'
 
 /**
  * Compares the findings in each simulated world with golden/<name>.json. This shows a new rule that reports a problem
@@ -21,7 +21,7 @@ const day = 86_400
 
 type Visit = WatchOptions & { readings: readonly Reading[] }
 /** One reading of a scenario. Readings without a name are not compared. */
-type Reading = { name?: string; after?: number; first?: (watcher: Watcher) => Promise<unknown> }
+type Reading = { name?: string; after?: number; first?: (watcher: ScenarioWatcher) => Promise<unknown> }
 
 /**
  * Every world is read at its start. Some are also read later, because PVE does not report since when a state has
@@ -140,10 +140,10 @@ function scenarioNames(): string[] {
 }
 
 /** A UPID contains a process id and a time, which differ in each run. */
-const nameOf = (subject: Subject) =>
+const nameOf = (subject: ProblemSubject) =>
   subjectKey(subject).replace(/UPID:([^:]*):[^:]*:[^:]*:[^:]*:([^:]*):([^:]*):.*/, 'UPID:$1:$2:$3')
-const line = ({ rule, subject, severity }: Judged) => `${rule} ${nameOf(subject)} ${severity}`
-const linesOf = ({ roots }: Judgement) =>
+const line = ({ rule, subject, severity }: DetectedProblem) => `${rule} ${nameOf(subject)} ${severity}`
+const linesOf = ({ roots }: OneOffDiagnosis) =>
   roots
     .flatMap(({ cause, folded }) => [
       line(cause),
@@ -152,7 +152,7 @@ const linesOf = ({ roots }: Judgement) =>
     .filter((text) => !volatile.has(text.split(' ')[0] ?? ''))
 
 /** The findings under the home profile, and those that the production profile adds or rates more severe. */
-function findingLines(judge: Judge): string[] {
+function findingLines(judge: ProfileDiagnoser): string[] {
   const home = judge('home')
   const production = judge('production')
   expect([...home.outcomes, ...production.outcomes].filter(({ state }) => state === 'crashed')).toEqual([])
@@ -167,7 +167,7 @@ describe('each simulated world', () => {
   test.each(visits.map((visit) => [visit.readings.find(({ name }) => name !== undefined)?.name, visit] as const))(
     '%s',
     async (_, visit) => {
-      const watcher = await watch(visit)
+      const watcher = await watchScenario(visit)
       try {
         for (const { name, after = 0, first } of visit.readings) {
           await first?.(watcher)

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { compileIgnores } from './ignores.ts'
-import { wildcard } from './wildcard.ts'
+import { compileWildcard } from './wildcard.ts'
 
 test.each([
   ['test-*', 'test-web', true],
@@ -20,7 +20,7 @@ test.each([
   ['w.b', 'web', false],
   ['(a+)+$', 'aaa', false],
 ])('%s and %s: %s', (pattern, name, fits) => {
-  expect(wildcard(pattern)(name)).toBe(fits)
+  expect(compileWildcard(pattern)(name)).toBe(fits)
 })
 
 /** As a regular expression, each of these would take more than a lifetime, and the test would run out of time. */

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
-import { subjectKey, type Subject } from '@steward/diagnostics'
-import { wildcard } from './wildcard.ts'
+import { subjectKey, type ProblemSubject } from '@steward/diagnostics'
+import { compileWildcard } from './wildcard.ts'
 
 /**
  * Patterns of objects that the rules ignore: `guest/105`, `tag:lab`, `name:test-*`. With a rule in front, as in
@@ -9,7 +9,7 @@ import { wildcard } from './wildcard.ts'
 export function compileIgnores(
   patterns: readonly string[],
   guests: ReadonlyMap<string, GuestRow>,
-): (rule: string, subject: Subject) => boolean {
+): (rule: string, subject: ProblemSubject) => boolean {
   const compiled = patterns.map((pattern) => {
     const [, rule, rest] = /^(?:([a-z0-9-]+)=)?(.*)$/.exec(pattern) ?? []
     return { rule: rule ?? null, matches: matcher(rest ?? pattern) }
@@ -22,12 +22,12 @@ export function compileIgnores(
     )
 }
 
-function matcher(text: string): (subject: Subject, guest: GuestRow | undefined) => boolean {
+function matcher(text: string): (subject: ProblemSubject, guest: GuestRow | undefined) => boolean {
   const tag = /^tag:(.+)$/.exec(text)?.[1]
   if (tag !== undefined) return (_, guest) => guest?.tags.includes(tag) ?? false
   const name = /^name:(.+)$/.exec(text)?.[1]
   if (name !== undefined) {
-    const fits = wildcard(name)
+    const fits = compileWildcard(name)
     return (_, guest) => fits(guest?.name ?? '')
   }
   return (subject) => subjectKey(subject) === text

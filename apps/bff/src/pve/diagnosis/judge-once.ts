@@ -1,19 +1,19 @@
 import {
-  fold,
+  groupByCause,
   rules,
   runRules,
   type AnyRule,
-  type Judged,
-  type Observed,
-  type Outcome,
+  type DetectedProblem,
+  type ObservedSince,
+  type RuleOutcome,
   type Profile,
 } from '@steward/diagnostics'
-import type { Source } from '../readers/cluster-poller.ts'
-import { nothingObserved, observe } from './observe.ts'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { emptyObservations, updateObservations } from './observe.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
-export type Root = { cause: Judged; folded: Judged[] }
-export type Judgement = { roots: Root[]; outcomes: Outcome[] }
+export type RootCause = { cause: DetectedProblem; folded: DetectedProblem[] }
+export type OneOffDiagnosis = { roots: RootCause[]; outcomes: RuleOutcome[] }
 
 /** Rules that need several readings although none of their inputs says so. */
 const overTime = new Set(['node-statistics-stalled'])
@@ -22,20 +22,21 @@ const needsMemory = (rule: AnyRule | undefined) =>
 
 const byId = new Map(rules.map((rule) => [rule.id, rule]))
 const weight = { critical: 0, warning: 1, notice: 2 } as const
-const worstFirst = (a: Judged, b: Judged) => weight[a.severity] - weight[b.severity] || (a.id < b.id ? -1 : 1)
+const worstFirst = (a: DetectedProblem, b: DetectedProblem) =>
+  weight[a.severity] - weight[b.severity] || (a.id < b.id ? -1 : 1)
 
 /**
  * Runs the rules on one reading, and reports every problem at once instead of tracking it over time.
  *
  * @param now Unix seconds. @param before The results of earlier readings, if there are any.
  */
-export function judgeOnce(
-  source: Source,
+export function diagnoseOnce(
+  source: ReadingsSource,
   profile: Profile,
   now: number,
-  before: Observed = nothingObserved,
-): Judgement {
-  const inputs = ruleInputsOf(source, observe(before, source.picture(), now), newInputCache())
+  before: ObservedSince = emptyObservations,
+): OneOffDiagnosis {
+  const inputs = ruleInputsOf(source, updateObservations(before, source.clusterState(), now), newInputCache())
   const none = new Map<string, never>()
   const outcomes = runRules(rules, inputs, {
     profile,
@@ -45,13 +46,13 @@ export function judgeOnce(
     ignores: () => false,
   }).map(withoutMemory)
   const found = outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
-  const roots = fold(found).toSorted((a, b) => worstFirst(a.cause, b.cause))
+  const roots = groupByCause(found).toSorted((a, b) => worstFirst(a.cause, b.cause))
   for (const root of roots) root.folded.sort(worstFirst)
   return { roots, outcomes }
 }
 
 /** Only a running server knows how long a state has lasted, so finding nothing in a single reading does not mean "fine". */
-function withoutMemory(outcome: Outcome): Outcome {
+function withoutMemory(outcome: RuleOutcome): RuleOutcome {
   if (outcome.state !== 'ok' || !needsMemory(byId.get(outcome.rule))) return outcome
   const missing = {
     reason: 'not-read-yet',

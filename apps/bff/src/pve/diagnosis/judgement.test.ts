@@ -1,8 +1,12 @@
-import type { Outcome } from '@steward/diagnostics'
+import type { RuleOutcome } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
-import { isLookedAt, uncheckedOf } from './judgement.ts'
+import { isCheckComplete, summarizeMissingInputs } from './judgement.ts'
 
-const missing = (rule: string, inputName: string, reason: 'not-read-yet' | 'no-right' = 'not-read-yet'): Outcome => ({
+const missing = (
+  rule: string,
+  inputName: string,
+  reason: 'not-read-yet' | 'no-right' = 'not-read-yet',
+): RuleOutcome => ({
   rule,
   state: 'not-checked',
   part: inputName,
@@ -10,15 +14,15 @@ const missing = (rule: string, inputName: string, reason: 'not-read-yet' | 'no-r
 })
 
 test('the first check is complete when every rule that may warn has its data', () => {
-  expect(isLookedAt([], false)).toBe(false)
-  expect(isLookedAt([missing('node-service-down', 'nodeServices')], false)).toBe(false)
-  expect(isLookedAt([missing('cpu-kvm64', 'guestConfigs')], false)).toBe(true)
-  expect(isLookedAt([missing('node-service-down', 'nodeServices', 'no-right')], false)).toBe(true)
+  expect(isCheckComplete([], false)).toBe(false)
+  expect(isCheckComplete([missing('node-service-down', 'nodeServices')], false)).toBe(false)
+  expect(isCheckComplete([missing('cpu-kvm64', 'guestConfigs')], false)).toBe(true)
+  expect(isCheckComplete([missing('node-service-down', 'nodeServices', 'no-right')], false)).toBe(true)
 })
 
 test('after a restart only data that changes within seconds must be read again', () => {
-  expect(isLookedAt([missing('node-service-down', 'nodeServices')], true)).toBe(true)
-  expect(isLookedAt([missing('quorum-lost', 'quorum')], true)).toBe(false)
+  expect(isCheckComplete([missing('node-service-down', 'nodeServices')], true)).toBe(true)
+  expect(isCheckComplete([missing('quorum-lost', 'quorum')], true)).toBe(false)
 })
 
 test('a refused reading is named once, with the number of rules that need it', () => {
@@ -28,7 +32,7 @@ test('a refused reading is named once, with the number of rules that need it', (
     missing('quorum-split', 'quorum', 'no-right'),
     missing('cpu-kvm64', 'guestConfigs', 'no-right'),
   ]
-  expect(uncheckedOf(outcomes)).toMatchObject([
+  expect(summarizeMissingInputs(outcomes)).toMatchObject([
     { part: 'nodeServices', rules: 1 },
     { part: 'quorum', rules: 2 },
   ])

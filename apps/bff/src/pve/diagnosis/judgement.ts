@@ -1,5 +1,5 @@
 import type { DiagnosisStatus } from '@steward/contracts'
-import { rules, type Outcome } from '@steward/diagnostics'
+import { rules, type RuleOutcome } from '@steward/diagnostics'
 
 /** The rules that can raise a warning or worse. Inputs that only notices need can wait. */
 const warnings = new Set(rules.filter((rule) => rule.severity !== 'notice').map((rule) => rule.id))
@@ -14,7 +14,7 @@ const volatile = new Set(['guests', 'nodes', 'guestUsage', 'nodeUsage', 'storage
  * Whether every rule that may warn has its data, or knows why it cannot get them. `before`: everything had been checked
  * shortly before this start, and those findings remain valid.
  */
-export function isLookedAt(outcomes: Iterable<Outcome>, before: boolean): boolean {
+export function isCheckComplete(outcomes: Iterable<RuleOutcome>, before: boolean): boolean {
   let some = false
   for (const outcome of outcomes) {
     some = true
@@ -29,7 +29,7 @@ export function isLookedAt(outcomes: Iterable<Outcome>, before: boolean): boolea
 const counted = new Set(['no-right', 'read-failed'])
 
 /** The missing readings, each once, with the number of rules that need it. */
-export function uncheckedOf(outcomes: Iterable<Outcome>): DiagnosisStatus['unchecked'] {
+export function summarizeMissingInputs(outcomes: Iterable<RuleOutcome>): DiagnosisStatus['unchecked'] {
   const found = new Map<string, DiagnosisStatus['unchecked'][number]>()
   for (const outcome of outcomes) {
     if (!warnings.has(outcome.rule) || outcome.state !== 'not-checked' || !counted.has(outcome.missing.reason)) continue

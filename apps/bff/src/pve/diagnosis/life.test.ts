@@ -1,6 +1,6 @@
-import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
+import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
-import { live, nextTurn, type Life } from './life.ts'
+import { advanceFindings, nextFindingTransitionAt, type FindingsState } from './life.ts'
 
 const rule = {
   id: 'test-rule',
@@ -11,7 +11,7 @@ const rule = {
   fix: 'guide',
   check: () => [],
 } as AnyRule
-const judged = (id = 'alder', values: Partial<Judged> = {}): Judged => ({
+const judged = (id = 'alder', values: Partial<DetectedProblem> = {}): DetectedProblem => ({
   id: `test-rule:node/${id}`,
   rule: 'test-rule',
   subject: { kind: 'node', id },
@@ -21,12 +21,14 @@ const judged = (id = 'alder', values: Partial<Judged> = {}): Judged => ({
   explains: [],
   ...values,
 })
-const found = (...findings: Judged[]): Outcome[] => [{ rule: 'test-rule', state: 'found', findings, unseen: [] }]
-const ok: Outcome[] = [{ rule: 'test-rule', state: 'ok', unseen: [] }]
-const nothing: Life = { rows: new Map(), absences: new Map() }
-const step = (before: Life, now: number, outcomes: Outcome[]) =>
-  live(before, { now, outcomes, under: new Map(), ruleOf: () => rule })
-const only = (life: Life) => [...life.rows.values()][0]
+const found = (...findings: DetectedProblem[]): RuleOutcome[] => [
+  { rule: 'test-rule', state: 'found', findings, unseen: [] },
+]
+const ok: RuleOutcome[] = [{ rule: 'test-rule', state: 'ok', unseen: [] }]
+const nothing: FindingsState = { rows: new Map(), absences: new Map() }
+const step = (before: FindingsState, now: number, outcomes: RuleOutcome[]) =>
+  advanceFindings(before, { now, outcomes, under: new Map(), ruleOf: () => rule })
+const only = (life: FindingsState) => [...life.rows.values()][0]
 
 test("a finding is pending until its rule's time has passed", () => {
   const first = step(nothing, 1000, found(judged()))
@@ -53,7 +55,7 @@ test('a finding that is gone is resolved after a while, and removed a day later'
 test('a finding ends when a confirmed cause has ended it', () => {
   const load = judged('alder', { id: 'test-rule:node/alder/cpu', subject: { kind: 'node', id: 'alder/cpu' } })
   const off = judged('alder', { explains: [{ kind: 'node', id: 'alder/cpu' }] })
-  const afterBoth = (...first: Judged[]) =>
+  const afterBoth = (...first: DetectedProblem[]) =>
     step(step(step(nothing, 1000, found(...first)), 1100, found(...first)), 1105, found(off)).rows.get(load.id)
   expect(afterBoth(load, judged())).toMatchObject({ state: 'resolved', resolvedAt: 1105 })
   // An unconfirmed cause may be gone again in a moment.
@@ -103,8 +105,8 @@ test('a short return after the end does not reopen a finding', () => {
 describe('a condition that PVE reports itself', () => {
   const { confirmSec: _, ...unconfirmed } = rule
   const plain = { ...unconfirmed, atOnce: true as const }
-  const next = (before: Life, now: number, outcomes: Outcome[]) =>
-    live(before, { now, outcomes, under: new Map(), ruleOf: () => plain })
+  const next = (before: FindingsState, now: number, outcomes: RuleOutcome[]) =>
+    advanceFindings(before, { now, outcomes, under: new Map(), ruleOf: () => plain })
 
   test('is reported by the first reading that has it and ends with the first that does not', () => {
     const open = next(nothing, 1000, found(judged()))
@@ -113,8 +115,8 @@ describe('a condition that PVE reports itself', () => {
   })
 
   test('may need confirmation, but still ends at once', () => {
-    const split = (before: Life, now: number, outcomes: Outcome[]) =>
-      live(before, { now, outcomes, under: new Map(), ruleOf: () => ({ ...plain, confirmSec: 5 }) })
+    const split = (before: FindingsState, now: number, outcomes: RuleOutcome[]) =>
+      advanceFindings(before, { now, outcomes, under: new Map(), ruleOf: () => ({ ...plain, confirmSec: 5 }) })
     const seen = split(nothing, 1000, found(judged()))
     expect(only(seen)?.state).toBe('pending')
     const open = split(seen, 1005, found(judged()))
@@ -132,8 +134,8 @@ describe('a condition that PVE reports itself', () => {
 
 test('a rarely read input is confirmed by a second reading, not by time', () => {
   const rare = { ...rule, secondReading: true as const }
-  const next = (before: Life, now: number, readAt: number) =>
-    live(before, {
+  const next = (before: FindingsState, now: number, readAt: number) =>
+    advanceFindings(before, {
       now,
       outcomes: found(judged('alder', { evidence: [{ what: 'x', value: 'dead', call: 'GET /x', readAt }] })),
       under: new Map(),
@@ -167,7 +169,7 @@ test('switching off a rule removes its findings', () => {
 })
 
 test('the next turn is when the first finding is confirmed or ended by time alone', () => {
-  const turn = (life: Life, now: number) => nextTurn(life, now, () => rule)
+  const turn = (life: FindingsState, now: number) => nextFindingTransitionAt(life, now, () => rule)
   expect(turn(nothing, 1000)).toBe(Infinity)
   const first = step(nothing, 1000, found(judged()))
   expect(turn(first, 1000)).toBe(1060)
@@ -179,8 +181,8 @@ test('the next turn is when the first finding is confirmed or ended by time alon
 })
 
 test('an existing problem is not reported until it gets worse, returns, or fails again on a new attempt', () => {
-  const given = (finding: Judged, before: Life, now: number, tellFrom: number | null) =>
-    live(before, {
+  const given = (finding: DetectedProblem, before: FindingsState, now: number, tellFrom: number | null) =>
+    advanceFindings(before, {
       now,
       outcomes: found(finding),
       under: new Map(),
@@ -208,15 +210,15 @@ test('an ignored problem stays ignored after days without it', () => {
 describe('a problem that cannot pass by itself', () => {
   const id = 'cloud-init-disk-tiny'
   const ruleOf = () => rules.find((one) => one.id === id)
-  const there: Outcome[] = [{ rule: id, state: 'found', findings: [judged('alder', { rule: id })], unseen: [] }]
-  const gone: Outcome[] = [{ rule: id, state: 'ok', unseen: [] }]
-  const next = (before: Life, now: number, outcomes: Outcome[]) =>
-    live(before, { now, outcomes, under: new Map(), ruleOf })
+  const there: RuleOutcome[] = [{ rule: id, state: 'found', findings: [judged('alder', { rule: id })], unseen: [] }]
+  const gone: RuleOutcome[] = [{ rule: id, state: 'ok', unseen: [] }]
+  const next = (before: FindingsState, now: number, outcomes: RuleOutcome[]) =>
+    advanceFindings(before, { now, outcomes, under: new Map(), ruleOf })
   const first = next(nothing, 1000, there)
 
   test('is open at once, and checked again when it is to be reported', () => {
     expect(only(first)).toMatchObject({ state: 'open', confirmedAt: 1000 })
-    expect(nextTurn(first, 1000, ruleOf)).toBe(1030)
+    expect(nextFindingTransitionAt(first, 1000, ruleOf)).toBe(1030)
   })
 
   test('leaves no trace if the next step of a change ends it', () => {

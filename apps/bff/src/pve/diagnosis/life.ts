@@ -2,57 +2,57 @@ import type { FindingEvidence, FindingRow } from '@steward/contracts'
 import {
   type AnyRule,
   confirmSecOf,
-  isLasting,
-  type Judged,
-  type Outcome,
+  isPersistentProblem,
+  type DetectedProblem,
+  type RuleOutcome,
   rules,
   subjectKey,
-  usualConfirmSec,
+  defaultConfirmSec,
 } from '@steward/diagnostics'
-import { withoutExpected } from './own-changes.ts'
+import { withoutProblemsCausedByRuns } from './own-changes.ts'
 
 /** A finding that has been absent this long is resolved. Recurrences are counted in `flaps`. */
 const resolveAfterSec = 30
 /** A problem that returns within this time is the same finding. */
 export const flapWindowSec = 30 * 60
-export const resolvedKeptSec = 24 * 3600
+export const resolvedRetentionSec = 24 * 3600
 /**
  * How long a resolved finding stays ignored, so that a machine that is on for a few days a month is not reported each
  * time.
  */
 const ignoredKeptSec = 365 * 24 * 3600
-const waitSecOf = (rule: AnyRule | undefined) => (rule ? confirmSecOf(rule) : usualConfirmSec)
-const lastingRules = new Set(rules.filter(isLasting).map(({ id }) => id))
+const waitSecOf = (rule: AnyRule | undefined) => (rule ? confirmSecOf(rule) : defaultConfirmSec)
+const lastingRules = new Set(rules.filter(isPersistentProblem).map(({ id }) => id))
 
 /**
  * Whether a persistent problem is too new to notify. It is shown at once, but may be one step of an ongoing change,
  * such as a clone whose disk is enlarged next. If it goes away in this time, it leaves no trace.
  */
 export const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
-  lastingRules.has(rule) && now - since < usualConfirmSec
+  lastingRules.has(rule) && now - since < defaultConfirmSec
 
 type Lives = ReadonlyMap<string, FindingRow>
 /** Findings that were not found this time, and since when (Unix seconds). */
-export type Absences = ReadonlyMap<string, number>
-export type Life = { rows: Lives; absences: Absences }
+export type FindingAbsences = ReadonlyMap<string, number>
+export type FindingsState = { rows: Lives; absences: FindingAbsences }
 
-export type Step = {
+export type FindingsUpdate = {
   now: number
-  outcomes: readonly Outcome[]
+  outcomes: readonly RuleOutcome[]
   /** Maps each folded finding's id to the id of its cause. */
   under: ReadonlyMap<string, string>
   ruleOf: (id: string) => AnyRule | undefined
   /** When to notify a new finding; null: at once. */
-  tellFrom?: (finding: Judged) => number | null
+  tellFrom?: (finding: DetectedProblem) => number | null
 }
 
 /**
  * Updates the findings with the next reading, without side effects. A new finding is pending until its rule's time has
  * passed, one that could not be checked stays as it was, and one that is gone is resolved after a while.
  */
-export function live(before: Life, step: Step): Life {
+export function advanceFindings(before: FindingsState, step: FindingsUpdate): FindingsState {
   const all = step.outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
-  const found = new Map(withoutExpected(all, before.rows).map((finding) => [finding.id, finding] as const))
+  const found = new Map(withoutProblemsCausedByRuns(all, before.rows).map((finding) => [finding.id, finding] as const))
   const rows = new Map<string, FindingRow>()
   const absences = new Map<string, number>()
   for (const finding of found.values()) rows.set(finding.id, seen(finding, before.rows.get(finding.id), step))
@@ -72,14 +72,18 @@ export function live(before: Life, step: Step): Life {
 }
 
 /** The next moment at which time alone confirms a finding or ends it (Unix seconds); Infinity when there is none. */
-export function nextTurn({ rows, absences }: Life, now: number, ruleOf: Step['ruleOf']): number {
+export function nextFindingTransitionAt(
+  { rows, absences }: FindingsState,
+  now: number,
+  ruleOf: FindingsUpdate['ruleOf'],
+): number {
   let next = Infinity
   const consider = (at: number) => {
     if (at > now) next = Math.min(next, at)
   }
   for (const { rule, state, since, firstSeenAt } of rows.values()) {
     if (state === 'pending' && !ruleOf(rule)?.secondReading) consider((since ?? firstSeenAt) + waitSecOf(ruleOf(rule)))
-    if (state === 'open' && lastingRules.has(rule)) consider((since ?? firstSeenAt) + usualConfirmSec)
+    if (state === 'open' && lastingRules.has(rule)) consider((since ?? firstSeenAt) + defaultConfirmSec)
   }
   for (const since of absences.values()) consider(since + resolveAfterSec)
   return next
@@ -87,7 +91,7 @@ export function nextTurn({ rows, absences }: Life, now: number, ruleOf: Step['ru
 
 const weight = { critical: 2, warning: 1, notice: 0 } as const
 
-function seen(finding: Judged, held: FindingRow | undefined, step: Step): FindingRow {
+function seen(finding: DetectedProblem, held: FindingRow | undefined, step: FindingsUpdate): FindingRow {
   const { now, under, ruleOf } = step
   const rule = ruleOf(finding.rule)
   const again = held?.state === 'resolved'
@@ -137,17 +141,17 @@ function seen(finding: Judged, held: FindingRow | undefined, step: Step): Findin
 function notSeen(
   row: FindingRow,
   { absentSince, isOver }: { absentSince: number | undefined; isOver: boolean },
-  { now, outcomes, ruleOf }: Step,
+  { now, outcomes, ruleOf }: FindingsUpdate,
 ): { row: FindingRow; absentSince: number | null } | null {
   if (row.state === 'resolved') {
     const isMarked = row.onPurpose !== null || (row.snooze !== null && row.snooze.until > now)
-    const kept = isMarked ? ignoredKeptSec : resolvedKeptSec
+    const kept = isMarked ? ignoredKeptSec : resolvedRetentionSec
     return now - (row.resolvedAt ?? 0) > kept ? null : { row, absentSince: null }
   }
   const outcome = outcomes.find((item) => item.rule === row.rule)
   // Without the rule there are no findings.
   if (!outcome || outcome.state === 'off') return null
-  if (couldNotLook(outcome, row))
+  if (wasSubjectUnchecked(outcome, row))
     return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }
   const since = absentSince ?? now
   const wasBrief = isProvisional(row, since) && row.onPurpose === null && row.snooze === null
@@ -169,7 +173,7 @@ const over = (row: FindingRow, resolvedAt: number): FindingRow => ({
 })
 
 /** Whether the rule was unable to check a finding's subject. Such a finding does not count as resolved. */
-export function couldNotLook(outcome: Outcome, row: Pick<FindingRow, 'subject'>): boolean {
+export function wasSubjectUnchecked(outcome: RuleOutcome, row: Pick<FindingRow, 'subject'>): boolean {
   if (outcome.state === 'not-checked' || outcome.state === 'crashed') return true
   if (outcome.state !== 'ok' && outcome.state !== 'found') return false
   const [first] = row.subject.id.split('/')
@@ -190,5 +194,5 @@ function keepEvidence(
 const sameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** The VMID of the guest that a finding is about. */
-export const guestOf = ({ subject: { kind, id } }: Pick<FindingRow, 'subject'>): string | null =>
+export const vmidOfFinding = ({ subject: { kind, id } }: Pick<FindingRow, 'subject'>): string | null =>
   kind === 'guest' ? (id.split('/')[0] ?? null) : null

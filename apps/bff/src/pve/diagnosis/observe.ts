@@ -1,12 +1,12 @@
-import type { SteadyGuest } from '@steward/contracts'
-import type { Observed } from '@steward/diagnostics'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import type { ObservedSince } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
-import type { FirstLook } from './first-look.ts'
+import type { InitialScan } from './first-look.ts'
 
 const storageStepSec = 3600
 const storageKeptSec = 21 * 86_400
 
-export const nothingObserved: Observed = {
+export const emptyObservations: ObservedSince = {
   lockSince: new Map(),
   nodeOfflineSince: new Map(),
   stateSince: new Map(),
@@ -14,15 +14,20 @@ export const nothingObserved: Observed = {
   storageUsed: new Map(),
 }
 
-type Guests = Pick<Observed, 'lockSince' | 'stateSince' | 'wentOff'>
-type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, SteadyGuest> }
+type Guests = Pick<ObservedSince, 'lockSince' | 'stateSince' | 'wentOff'>
+type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, GuestWithoutMetrics> }
 
 /**
  * Tracks how long locks, states and absences have lasted, and how fast storages fill up, which PVE does not report.
  * Pure; returns the same object if nothing has changed. `guestsBefore` is the previously observed list.
  */
-export function observe(before: Observed, seen: Seen, now: number, guestsBefore?: Seen['guests']): Observed {
-  const next: Observed = {
+export function updateObservations(
+  before: ObservedSince,
+  seen: Seen,
+  now: number,
+  guestsBefore?: Seen['guests'],
+): ObservedSince {
+  const next: ObservedSince = {
     ...(seen.guests === guestsBefore ? before : observeGuests(before, seen.guests, now, guestsBefore)),
     nodeOfflineSince: since(before.nodeOfflineSince, offlineNodes(seen), now),
     silentSince: since(before.silentSince ?? noTimes, silentNodes(seen), now),
@@ -67,7 +72,7 @@ function since(before: Times, names: readonly string[], now: number): Times {
   return isSame ? before : new Map(names.map((name) => [name, before.get(name) ?? now]))
 }
 
-function usage(before: Observed['storageUsed'], { storages }: Seen, now: number): Observed['storageUsed'] {
+function usage(before: ObservedSince['storageUsed'], { storages }: Seen, now: number): ObservedSince['storageUsed'] {
   const points = new Map<string, { at: number; used: number }>()
   for (const storage of storages.values()) {
     const key = storage.shared ? storage.storage : storage.id
@@ -82,7 +87,11 @@ function usage(before: Observed['storageUsed'], { storages }: Seen, now: number)
 }
 
 /** Serialises the observations. `checkedAt`: when everything was last checked (Unix seconds); null: never. */
-export const packObserved = (observed: Observed, checkedAt: number | null, initialScan: FirstLook | null) =>
+export const serializeObservations = (
+  observed: ObservedSince,
+  checkedAt: number | null,
+  initialScan: InitialScan | null,
+) =>
   JSON.stringify({
     lookedAt: checkedAt,
     firstLook: initialScan,
@@ -92,13 +101,13 @@ export const packObserved = (observed: Observed, checkedAt: number | null, initi
     storageUsed: [...observed.storageUsed],
   })
 
-export function lookedAtOf(text: string | null): number | null {
+export function parseLastCheckedAt(text: string | null): number | null {
   const parsed: { lookedAt?: number | null } = text === null ? {} : JSON.parse(text)
   return parsed.lookedAt ?? null
 }
 
-export function unpackObserved(text: string | null): Observed {
-  if (text === null) return nothingObserved
+export function parseObservations(text: string | null): ObservedSince {
+  if (text === null) return emptyObservations
   const parsed: {
     lockSince: [string, number][]
     nodeOfflineSince: [string, number][]

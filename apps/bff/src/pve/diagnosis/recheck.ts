@@ -1,8 +1,8 @@
 import type { FindingRow } from '@steward/contracts'
 import { rules } from '@steward/diagnostics'
-import { readingNames, readingDefinitions, type Base } from '../readers/reading-definitions.ts'
-import { whole } from '../readers/reading-store.ts'
-import type { OutOfTurn } from '../readers/scheduler/round-schedule.ts'
+import { readingNames, readingDefinitions, type ReadingOptions } from '../readers/reading-definitions.ts'
+import { clusterWideKey } from '../readers/reading-store.ts'
+import type { RefreshRequest } from '../readers/scheduler/round-schedule.ts'
 
 const withinMs = 60_000
 /** Caps the extra requests, however many problems are open. */
@@ -13,7 +13,7 @@ const rareOf = new Map(
   rules.map(({ id, needs }) => [
     id,
     readingNames.filter((name) => {
-      const { everySec, slow }: Base = readingDefinitions[name]
+      const { everySec, slow }: ReadingOptions = readingDefinitions[name]
       return needs.some((need) => need === name) && everySec * 1000 > withinMs && !slow
     }),
   ]),
@@ -23,7 +23,7 @@ const rareOf = new Map(
  * The readings to refresh for the most severe open problems. A user who fixes one in PVE with a page open expects it to
  * go away, but most settings are read only a few times an hour.
  */
-export function readingsBehind(findings: Iterable<FindingRow>): OutOfTurn[] {
+export function readingsToRecheck(findings: Iterable<FindingRow>): RefreshRequest[] {
   const open = [...findings].filter(
     ({ state, severity, snooze, onPurpose }) => state === 'open' && severity !== 'notice' && !snooze && !onPurpose,
   )
@@ -34,7 +34,7 @@ export function readingsBehind(findings: Iterable<FindingRow>): OutOfTurn[] {
     .flatMap(({ rule, subject }) =>
       (rareOf.get(rule) ?? []).flatMap((round) => {
         const { per } = readingDefinitions[round]
-        const target = per === 'cluster' ? whole : per === subject.kind ? subject.id.split('/')[0] : undefined
+        const target = per === 'cluster' ? clusterWideKey : per === subject.kind ? subject.id.split('/')[0] : undefined
         return target === undefined ? [] : [[`${round} ${target}`, { round, target, withinMs }] as const]
       }),
     )

@@ -1,26 +1,35 @@
-import type { Source } from '../readers/cluster-poller.ts'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import { readingNames, readingDefinitions as factTable, type ReadingName } from '../readers/reading-definitions.ts'
-import { whole, type ReadingSet } from '../readers/reading-store.ts'
-import type { ByKey, RuleInput, PveHaRow, Missing, Observed, OwnInput, RuleInputs, Read } from '@steward/diagnostics'
-import { withoutFormerGuests } from '../clusters/guest-identities.ts'
-import { createSteady } from '../clusters/steady.ts'
-import { goneFrom, isNothingToRead, notRead, unreadOf } from './unread.ts'
+import { clusterWideKey, type ReadingSet } from '../readers/reading-store.ts'
+import type {
+  KeyedReadings,
+  RuleInput,
+  PveHaRow,
+  MissingInput,
+  ObservedSince,
+  InternalRuleInput,
+  RuleInputs,
+  InputReading,
+} from '@steward/diagnostics'
+import { withoutFormerGuestTasks } from '../clusters/guest-identities.ts'
+import { createMetricsStripper } from '../clusters/steady.ts'
+import { findRemovedTargets, isNothingToRead, notReadYet, findUnreadTargets } from './unread.ts'
 
 /** Keeps the identity of unchanged inputs, so that only rules whose inputs changed run again. */
 export type InputCache = {
   keys: Map<string, unknown>
   inputs: Map<string, unknown>
   readings: Map<ReadingName, { basis: readonly unknown[]; value: unknown }>
-  steadyOf: ReturnType<typeof createSteady>
+  steadyOf: ReturnType<typeof createMetricsStripper>
 }
 export const newInputCache = (): InputCache => ({
   keys: new Map(),
   inputs: new Map(),
   readings: new Map(),
-  steadyOf: createSteady(),
+  steadyOf: createMetricsStripper(),
 })
 
-export const nothingOwn: OwnInput = {
+export const emptyInternalInput: InternalRuleInput = {
   failingTargets: { value: [], readAt: 0, call: 'seen by Steward' },
   newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
@@ -37,13 +46,13 @@ export const nothingOwn: OwnInput = {
  * rules.
  */
 export function ruleInputsOf(
-  poller: Source,
-  observed: Observed,
+  poller: ReadingsSource,
+  observed: ObservedSince,
   memory: InputCache,
-  own = nothingOwn,
+  own = emptyInternalInput,
   reused?: ReadonlyMap<string, number>,
 ): RuleInputs {
-  const clusterState = poller.picture()
+  const clusterState = poller.clusterState()
   const readings = poller.readings()
   const readAt = poller.readAt()
   const keep = <T>(name: string, key: unknown, make: () => T): T => {
@@ -56,8 +65,12 @@ export function ruleInputsOf(
     memory.inputs.set(name, made)
     return made
   }
-  const list = <Row>(name: string, rows: ReadonlyMap<string, Row>, call: string): Read<readonly Row[]> | Missing =>
-    readAt === null ? notRead : keep(name, rows, () => ({ value: [...rows.values()], readAt, call }))
+  const list = <Row>(
+    name: string,
+    rows: ReadonlyMap<string, Row>,
+    call: string,
+  ): InputReading<readonly Row[]> | MissingInput =>
+    readAt === null ? notReadYet : keep(name, rows, () => ({ value: [...rows.values()], readAt, call }))
   const { guests, nodes } = memory.steadyOf(clusterState)
   const ownTasks = () => {
     if (!reused?.size) return clusterState.tasks
@@ -66,16 +79,16 @@ export function ruleInputsOf(
       clusterState.tasks,
       () => new WeakMap<object, typeof clusterState.tasks>(),
     )
-    const tasks = fromClusterState.get(reused) ?? withoutFormerGuests(clusterState.tasks, reused)
+    const tasks = fromClusterState.get(reused) ?? withoutFormerGuestTasks(clusterState.tasks, reused)
     fromClusterState.set(reused, tasks)
     return tasks
   }
   const gathered = poller.gathered()
-  const { facts: store } = gathered
-  const once = <Value>(readingSet: ReadingSet<Value>): Read<Value> | Missing =>
-    readingSet.read.get(whole) ?? readingSet.missing.get(whole) ?? notRead
-  const each = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): ByKey<Value> | Missing => {
-    if (readAt === null) return notRead
+  const { inputs: store } = gathered
+  const once = <Value>(readingSet: ReadingSet<Value>): InputReading<Value> | MissingInput =>
+    readingSet.read.get(clusterWideKey) ?? readingSet.missing.get(clusterWideKey) ?? notReadYet
+  const each = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): KeyedReadings<Value> | MissingInput => {
+    if (readAt === null) return notReadYet
     // These values alone determine which targets are unread and which no longer exist.
     const basis = [
       readingSet.version,
@@ -88,17 +101,18 @@ export function ruleInputsOf(
     const held = memory.readings.get(name)
     // Safe cast: a value cached under this name always comes from the same reading set.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    if (held?.basis.every((one, index) => one === basis[index])) return held.value as ByKey<Value> | Missing
+    if (held?.basis.every((one, index) => one === basis[index]))
+      return held.value as KeyedReadings<Value> | MissingInput
     const value = eachOf(name, readingSet)
     memory.readings.set(name, { basis, value })
     return value
   }
-  const eachOf = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): ByKey<Value> | Missing => {
+  const eachOf = <Value>(name: ReadingName, readingSet: ReadingSet<Value>): KeyedReadings<Value> | MissingInput => {
     const [refusal] = readingSet.missing.values()
     if (readingSet.read.size === 0 && (refusal || !isNothingToRead(name, gathered, clusterState)))
-      return refusal ?? notRead
-    const unread = unreadOf(name, gathered, clusterState)
-    const gone = goneFrom(name, readingSet, clusterState)
+      return refusal ?? notReadYet
+    const unread = findUnreadTargets(name, gathered, clusterState)
+    const gone = findRemovedTargets(name, readingSet, clusterState)
     const key = `${readingSet.version} ${[...unread].map(([id, { reason }]) => `${id}:${reason}`).join()} ${[...gone].join()}`
     const there = <Entry>(entries: ReadonlyMap<string, Entry>) =>
       [...entries].filter(([id]) => !gone.has(id) && !unread.has(id))
@@ -126,7 +140,7 @@ export function ruleInputsOf(
     ha:
       readings.ha === null
         ? missingInput(poller, 'ha')
-        : keep('ha', withoutTimes(readings.ha), (): Read<readonly PveHaRow[]> => ({
+        : keep('ha', withoutTimes(readings.ha), (): InputReading<readonly PveHaRow[]> => ({
             value: readings.ha ?? [],
             readAt: readAt ?? 0,
             call: 'GET /cluster/ha/status/current',
@@ -156,17 +170,17 @@ const withoutTimes = (rows: readonly PveHaRow[]) =>
 const clockText = /\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}/
 
 function quorumInput(
-  poller: Source,
+  poller: ReadingsSource,
   keep: <T>(name: string, key: unknown, make: () => T) => T,
-): RuleInput['quorum'] | Missing {
-  const { quorum } = poller.picture()
+): RuleInput['quorum'] | MissingInput {
+  const { quorum } = poller.clusterState()
   if (quorum.state === 'unknown')
     return {
       reason:
         quorum.unknown === 'no-right' ? 'no-right' : quorum.unknown === 'not-read-yet' ? 'not-read-yet' : 'read-failed',
       message: 'the quorum could not be determined',
     }
-  const readAt = poller.facts().parts.find((section) => section.part === 'status')?.readAt ?? 0
+  const readAt = poller.status().parts.find((section) => section.part === 'status')?.readAt ?? 0
   return keep(
     'quorum',
     JSON.stringify({ ...quorum, views: quorum.views.map((view) => ({ ...view, readAt: null })) }),
@@ -174,7 +188,9 @@ function quorumInput(
   )
 }
 
-function missingInput(poller: Source, name: 'ha' | 'configNodes'): Missing {
-  const error = poller.facts().parts.find((section) => section.part === name)?.error
-  return error ? { reason: error.code === 'pve-refused' ? 'no-right' : 'read-failed', message: error.message } : notRead
+function missingInput(poller: ReadingsSource, name: 'ha' | 'configNodes'): MissingInput {
+  const error = poller.status().parts.find((section) => section.part === name)?.error
+  return error
+    ? { reason: error.code === 'pve-refused' ? 'no-right' : 'read-failed', message: error.message }
+    : notReadYet
 }

@@ -9,15 +9,15 @@ const unprintable = /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b-\u200f\u2028-
  * Text from PVE on one line, safe to print. Guests' names and error messages may contain anything: in a terminal they
  * could move the cursor, fake lines or set the title.
  */
-export function safeText(text: string, limit = 500): string {
+export function toPrintableText(text: string, limit = 500): string {
   const clean = text.replaceAll(sequences, '').replaceAll(unprintable, ' ').trim()
   return clean.length > limit ? `${clean.slice(0, limit)}…` : clean
 }
 
 /** Makes all strings in a value safe, including keys. */
-export function safeValue(value: unknown): unknown {
-  if (typeof value === 'string') return safeText(value)
-  if (Array.isArray(value)) return value.map(safeValue)
+export function toPrintableValue(value: unknown): unknown {
+  if (typeof value === 'string') return toPrintableText(value)
+  if (Array.isArray(value)) return value.map(toPrintableValue)
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [safeText(key), safeValue(item)]))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [toPrintableText(key), toPrintableValue(item)]))
 }

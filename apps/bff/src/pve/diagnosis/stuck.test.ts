@@ -2,27 +2,27 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import {
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   guestsOf,
   startSteward,
-  type Browser,
+  type TestBrowser,
   type TestSteward,
 } from '../../testing/steward.ts'
 
 const cluster = 'cluster'
 let simulator: Simulator
 let steward: TestSteward
-let root: Browser
+let root: TestBrowser
 
 async function begin(scenario: string) {
-  simulator = await openSimulator(['--speed', '50', '--scenario', scenario])
+  simulator = await acquireSimulator(['--speed', '50', '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   root = steward.browser()
   await root.signIn(cluster)
   await eventually(async () => (await guestsOf(root, cluster)).length > 0, 'the first reading')
@@ -32,7 +32,7 @@ afterEach(async () => {
   await simulator.stop()
 })
 
-const ask = (browser: Browser, vmid: string) => browser.call('readStuck', { params: { cluster, vmid } })
+const ask = (browser: TestBrowser, vmid: string) => browser.call('readStuck', { params: { cluster, vmid } })
 
 test('a shutdown that the guest ignores is named, with the task that blocks the guest, and no lock file is deleted', async () => {
   await begin('hung-shutdown')

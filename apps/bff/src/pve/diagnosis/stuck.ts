@@ -2,41 +2,41 @@ import type { GuestRow, QuorumStatus, StuckReply } from '@steward/contracts'
 import {
   agentEnabled,
   dataDisksOf,
-  haStanceOf,
-  ignoredShutdown,
-  isMissing,
-  shutdownForecast,
-  whyStuck,
+  haHandlingOf,
+  findIgnoredShutdown,
+  isMissingInput,
+  forecastShutdown,
+  diagnoseStuckGuest,
   type ActiveTask,
-  type Current,
+  type GuestCurrentStatus,
   type PveHaRow,
   type LockHolder,
-  type Missing,
-  type Read,
+  type MissingInput,
+  type InputReading,
   type StuckInputs,
   type StuckVerdict,
 } from '@steward/diagnostics'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { commandText } from '@steward/runbooks'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { may, type AccessFilter, type Rights } from '../../users/access/visibility.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { hasPrivilegeAt, type AccessFilter, type PermissionMap } from '../../users/access/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { currentOf } from '../readers/current.ts'
-import { isThere } from '../readers/sources/own-views.ts'
+import { interpretGuestStatus } from '../readers/current.ts'
+import { isNodeReadable } from '../readers/sources/own-views.ts'
 import type { Diagnosis } from './diagnosis.ts'
 
 /** The subset of `ClusterView` that is needed here. */
 export type StuckView = {
-  poller: Pick<ClusterPoller, 'picture' | 'readings'>
+  poller: Pick<ClusterPoller, 'clusterState' | 'readings'>
   view: { access: Pick<AccessFilter, 'row'> }
   diagnosis: Pick<Diagnosis, 'lockSince'>
-  facts(): { quorum: QuorumStatus }
+  status(): { quorum: QuorumStatus }
 }
 type Ask = {
   clusterView: StuckView
   api: Pick<PveApi, 'call'>
-  rights: Rights
+  permissions: PermissionMap
   vmid: string
   clock: Pick<Clock, 'now' | 'monotonic'>
   /** Asks the guest's node which processes hold the lock file; null if the node cannot be asked. */
@@ -48,15 +48,15 @@ const callMs = 9000
 const byApiAlone = new Set<StuckVerdict>(['not-stuck', 'lock-file-held', 'cleanup-after-stop', 'cannot-tell'])
 
 /** Reads the guest's current state with the user's own ticket, and explains why the guest is stuck. */
-export async function readStuck({
+export async function readStuckDiagnosis({
   clusterView,
   api,
-  rights: permissions,
+  permissions,
   vmid,
   clock,
   lockHolders,
 }: Ask): Promise<StuckReply> {
-  const clusterState = clusterView.poller.picture()
+  const clusterState = clusterView.poller.clusterState()
   const row = clusterState.guests.get(vmid)
   const guest = row ? clusterView.view.access.row.guests(row) : null
   if (!guest) throw new AppError('not-found', `There is no guest ${vmid} that you may see.`)
@@ -64,8 +64,8 @@ export async function readStuck({
   const tasks = [...clusterState.tasks.values()].flatMap((task) => clusterView.view.access.row.tasks(task) ?? [])
   const options = { answerMs: callMs }
   const place = { node: guest.node, vmid: guest.vmid }
-  const answers = isThere(node)
-  const attempt = <T>(call: string, read: () => Promise<T>): Promise<Read<T> | Missing> =>
+  const answers = isNodeReadable(node)
+  const attempt = <T>(call: string, read: () => Promise<T>): Promise<InputReading<T> | MissingInput> =>
     answers ? tried(call, read, clock) : Promise.resolve(away(guest.node))
   const [activeTasks, current, config] = await Promise.all([
     attempt(`GET /nodes/${guest.node}/tasks?source=active`, async () =>
@@ -79,22 +79,22 @@ export async function readStuck({
   const wantsAgent =
     guest.kind === 'qemu' &&
     guest.state === 'running' &&
-    !isMissing(config) &&
+    !isMissingInput(config) &&
     agentEnabled({ values: config.value, pending: [] })
   const agent = wantsAgent
     ? await attempt(`POST …/qemu/${vmid}/agent/ping`, () => ping(api, place, options))
     : ({ reason: 'not-read-yet', message: 'not asked' } as const)
-  const names = isMissing(config)
+  const names = isMissingInput(config)
     ? []
     : dataDisksOf({ values: config.value, pending: [] }).flatMap((disk) => disk.storage ?? [])
   const inputs: StuckInputs = {
-    now: seconds(clock),
+    now: unixSeconds(clock),
     guest,
     node,
-    quorum: clusterView.facts().quorum,
+    quorum: clusterView.status().quorum,
     ha: haOf(clusterView, guest),
     activeTasks,
-    seesAllTasks: may(permissions, `/nodes/${guest.node}`, 'Sys.Audit'),
+    seesAllTasks: hasPrivilegeAt(permissions, `/nodes/${guest.node}`, 'Sys.Audit'),
     current,
     config,
     agent,
@@ -103,30 +103,30 @@ export async function readStuck({
     ),
     recent: tasks.filter((task) => task.subject === vmid),
     elsewhere: tasks.filter((task) => task.state === 'running' && task.node !== guest.node),
-    seesElsewhere: may(permissions, '/', 'Sys.Audit'),
+    seesElsewhere: hasPrivilegeAt(permissions, '/', 'Sys.Audit'),
     awayNodes: [...clusterState.nodes.values()]
       .filter((one) => one.state !== 'online' && !one.ghost)
       .map(({ name }) => name),
     lockSince: clusterView.diagnosis.lockSince(vmid, guest.lock),
     lockHolders: null,
   }
-  const seen = whyStuck(inputs)
+  const seen = diagnoseStuckGuest(inputs)
   const holders = byApiAlone.has(seen.verdict) ? ((await lockHolders?.(guest)) ?? null) : null
   if (holders)
     inputs.lockHolders = {
       value: holders,
-      readAt: seconds(clock),
+      readAt: unixSeconds(clock),
       call: commandText({ name: 'lock-holders', kind: guest.kind, vmid: guest.vmid }),
     }
-  const answer = holders ? whyStuck(inputs) : seen
-  const ignored = ignoredShutdown(guest, inputs.recent)
-  const forecast = shutdownForecast({
+  const answer = holders ? diagnoseStuckGuest(inputs) : seen
+  const ignored = findIgnoredShutdown(guest, inputs.recent)
+  const forecast = forecastShutdown({
     ignoredMinutesAgo:
       ignored?.state === 'failed' ? Math.max(1, Math.round((inputs.now - ignored.startedAt) / 60)) : null,
     guest,
-    config: isMissing(config) ? null : config.value,
-    agentAnswers: isMissing(agent) ? null : agent.value.answers,
-    ha: haStanceOf(inputs),
+    config: isMissingInput(config) ? null : config.value,
+    agentAnswers: isMissingInput(agent) ? null : agent.value.answers,
+    ha: haHandlingOf(inputs),
     version: node?.version ?? null,
   })
   return {
@@ -139,9 +139,13 @@ export async function readStuck({
   }
 }
 
-async function tried<T>(call: string, read: () => Promise<T>, clock: Ask['clock']): Promise<Read<T> | Missing> {
+async function tried<T>(
+  call: string,
+  read: () => Promise<T>,
+  clock: Ask['clock'],
+): Promise<InputReading<T> | MissingInput> {
   try {
-    return { value: await read(), readAt: seconds(clock), call }
+    return { value: await read(), readAt: unixSeconds(clock), call }
   } catch (error) {
     if (error instanceof PveError && error.kind === 'unauthorized') throw error
     const message = error instanceof PveError ? error.reason : error instanceof Error ? error.message : String(error)
@@ -149,7 +153,7 @@ async function tried<T>(call: string, read: () => Promise<T>, clock: Ask['clock'
   }
 }
 
-const away = (node: string): Missing => ({ reason: 'read-failed', message: `${node} does not answer` })
+const away = (node: string): MissingInput => ({ reason: 'read-failed', message: `${node} does not answer` })
 
 type PveTask = { upid: string; type: string; id?: string | undefined; user: string; starttime: number }
 const toActive = (task: PveTask): ActiveTask => ({
@@ -162,7 +166,7 @@ const toActive = (task: PveTask): ActiveTask => ({
 })
 
 type Asking = { options: { answerMs: number }; clock: Ask['clock'] }
-async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }: Asking): Promise<Current> {
+async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }: Asking): Promise<GuestCurrentStatus> {
   const place = { node: guest.node, vmid: guest.vmid }
   if (guest.kind === 'lxc') {
     const { data } = await api.call('lxcStatus', place, options)
@@ -170,7 +174,7 @@ async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }:
   }
   const askedAt = clock.monotonic()
   const { data } = await api.call('qemuStatus', place, options)
-  return { ...currentOf(data, clock.monotonic() - askedAt), lock: data.lock ?? null }
+  return { ...interpretGuestStatus(data, clock.monotonic() - askedAt), lock: data.lock ?? null }
 }
 
 async function ping(api: Ask['api'], place: { node: string; vmid: number }, options: { answerMs: number }) {

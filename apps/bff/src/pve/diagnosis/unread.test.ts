@@ -1,10 +1,10 @@
-import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { nothingGathered, type Gathered } from '../readers/gathered.ts'
+import { emptyRoundResults, type RoundResults } from '../readers/gathered.ts'
 import type { ReadingName } from '../readers/reading-definitions.ts'
-import { nothingObserved } from './observe.ts'
+import { emptyObservations } from './observe.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
-import { isNothingToRead, unreadOf } from './unread.ts'
+import { isNothingToRead, findUnreadTargets } from './unread.ts'
 
 const guest = (vmid: number, node: string, more = {}) => ({
   id: `qemu/${vmid}`,
@@ -23,8 +23,8 @@ const node = (name: string, status = 'online') => ({
   uptime: 900,
 })
 
-const clusterStateOf = (...resources: Parameters<typeof assemble>[0]['resources'] & object[]): ClusterState =>
-  assemble(
+const clusterStateOf = (...resources: Parameters<typeof buildClusterState>[0]['resources'] & object[]): ClusterState =>
+  buildClusterState(
     {
       now: 1000,
       resources,
@@ -54,22 +54,22 @@ const config = (values: Record<string, string> = {}) => ({
   call: 'GET /nodes/alder/qemu/100/pending',
 })
 
-function gatheredWith(configs: Record<string, ReturnType<typeof config>>): Gathered {
-  const gathered = nothingGathered()
-  const store = gathered.facts.guestConfigs
+function gatheredWith(configs: Record<string, ReturnType<typeof config>>): RoundResults {
+  const gathered = emptyRoundResults()
+  const store = gathered.inputs.guestConfigs
   for (const [id, read] of Object.entries(configs)) store.read.set(id, read)
   return gathered
 }
-const inputOf = (name: ReadingName, gathered: Gathered, clusterState = lab) =>
+const inputOf = (name: ReadingName, gathered: RoundResults, clusterState = lab) =>
   ruleInputsOf(
     {
-      picture: () => clusterState,
+      clusterState: () => clusterState,
       readings: () => readings,
       readAt: () => 1000,
       gathered: () => gathered,
-      facts: () => ({ parts: [] }),
+      status: () => ({ parts: [] }),
     },
-    nothingObserved,
+    emptyObservations,
     newInputCache(),
   )[name]
 const readings = {
@@ -87,7 +87,7 @@ const readings = {
 }
 
 test('guests whose configuration was not read are named with the reason, except templates', () => {
-  const unread = unreadOf('guestConfigs', gatheredWith({ 100: config() }), lab)
+  const unread = findUnreadTargets('guestConfigs', gatheredWith({ 100: config() }), lab)
   expect([...unread]).toEqual([
     ['101', { reason: 'not-read-yet', message: 'not read yet' }],
     ['102', { reason: 'read-failed', message: 'birch does not answer' }],
@@ -95,7 +95,7 @@ test('guests whose configuration was not read are named with the reason, except 
 })
 
 test('a configuration is not judged if it is incomplete or has changed since its reading', () => {
-  const read = (gathered: Gathered, clusterState = lab) => {
+  const read = (gathered: RoundResults, clusterState = lab) => {
     const readingSet = inputOf('guestConfigs', gathered, clusterState)
     return 'read' in readingSet && readingSet.read instanceof Map ? [...readingSet.read.keys()] : readingSet
   }
@@ -111,10 +111,10 @@ test('a configuration is not judged if it is incomplete or has changed since its
 })
 
 test('unread nodes are named too, and a refusal by PVE is reported only once', () => {
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const refusal = { reason: 'no-right', message: 'Permission check failed' } as const
-  gathered.facts.nodeNetwork.missing.set('alder', refusal)
-  expect([...unreadOf('nodeNetwork', gathered, lab).keys()]).toEqual(['birch'])
+  gathered.inputs.nodeNetwork.missing.set('alder', refusal)
+  expect([...findUnreadTargets('nodeNetwork', gathered, lab).keys()]).toEqual(['birch'])
 })
 
 test('an input has the values that were read and the names of missing ones', () => {
@@ -128,9 +128,9 @@ test('an input has the values that were read and the names of missing ones', () 
 })
 
 test('an input without any reading counts as not read yet, unless there is nothing to read', () => {
-  expect(inputOf('guestConfigs', nothingGathered())).toMatchObject({ reason: 'not-read-yet' })
+  expect(inputOf('guestConfigs', emptyRoundResults())).toMatchObject({ reason: 'not-read-yet' })
   const empty = clusterStateOf(node('alder'))
-  expect(inputOf('guestConfigs', nothingGathered(), empty)).toMatchObject({ read: new Map(), missing: new Map() })
+  expect(inputOf('guestConfigs', emptyRoundResults(), empty)).toMatchObject({ read: new Map(), missing: new Map() })
 })
 
 test('once all configurations were read, it is known that no guest has an agent or cloud-init', () => {
@@ -148,9 +148,9 @@ test('once all configurations were read, it is known that no guest has an agent 
 test('deleted guests and removed nodes are neither in an input nor missing from one', () => {
   const gathered = gatheredWith({ 100: config(), 999: config() })
   const refusal = { reason: 'read-failed', message: 'no answer' } as const
-  gathered.facts.guestConfigs.missing.set('998', refusal)
-  gathered.facts.nodeServices.read.set('alder', { value: [], readAt: 1, call: '' })
-  gathered.facts.nodeServices.missing.set('cedar', refusal)
+  gathered.inputs.guestConfigs.missing.set('998', refusal)
+  gathered.inputs.nodeServices.read.set('alder', { value: [], readAt: 1, call: '' })
+  gathered.inputs.nodeServices.missing.set('cedar', refusal)
   expect(inputOf('guestConfigs', gathered)).toMatchObject({ read: new Map([['100', expect.anything()]]) })
   const services = inputOf('nodeServices', gathered)
   expect('missing' in services && services.missing instanceof Map ? [...services.missing.keys()] : services).toEqual([
@@ -168,10 +168,12 @@ test('a backup server is read under its name from any node, and is not checked i
     status,
   })
   const one = clusterStateOf(node('alder'), node('birch'), on('alder', 'unknown'), on('birch', 'available'))
-  expect([...unreadOf('brokenBackups', nothingGathered(), one)]).toEqual([
+  expect([...findUnreadTargets('brokenBackups', emptyRoundResults(), one)]).toEqual([
     ['attic', { reason: 'not-read-yet', message: 'not read yet' }],
   ])
   const none = clusterStateOf(node('alder'), on('alder', 'unknown'))
-  expect(unreadOf('brokenBackups', nothingGathered(), none).get('attic')).toMatchObject({ reason: 'read-failed' })
-  expect(isNothingToRead('brokenBackups', nothingGathered(), lab)).toBe(true)
+  expect(findUnreadTargets('brokenBackups', emptyRoundResults(), none).get('attic')).toMatchObject({
+    reason: 'read-failed',
+  })
+  expect(isNothingToRead('brokenBackups', emptyRoundResults(), lab)).toBe(true)
 })

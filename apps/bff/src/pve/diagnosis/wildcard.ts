@@ -3,7 +3,7 @@
  * into regular expressions, which backtrack badly with many stars. Each literal segment matches at its first position
  * after the previous one.
  */
-export function wildcard(pattern: string): (text: string) => boolean {
+export function compileWildcard(pattern: string): (text: string) => boolean {
   const pieces = pattern.split('*')
   const first = pieces.shift() ?? ''
   const last = pieces.pop()

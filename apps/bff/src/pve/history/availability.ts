@@ -1,13 +1,13 @@
 import type { Availability, HistorySpan, HistoryState } from '@steward/contracts'
 
 /** Longer gaps between readings are unknown time. */
-export const gapSec = 300
+export const maxReadingGapSec = 300
 /** A period during which Steward could read the cluster. */
-export type Watch = { at: number; until: number }
+export type PollingPeriod = { at: number; until: number }
 type Question = {
   /** Oldest first; the first state may have begun before the period. */
   states: readonly HistoryState[]
-  watched: readonly Watch[]
+  watched: readonly PollingPeriod[]
   from: number
   to: number
 }
@@ -59,7 +59,7 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
 }
 
 /** Divides a span into times with readings and unknown times. */
-function splitSpan({ from, to, is }: HistorySpan, watched: readonly Watch[]): HistorySpan[] {
+function splitSpan({ from, to, is }: HistorySpan, watched: readonly PollingPeriod[]): HistorySpan[] {
   const pieces: HistorySpan[] = []
   let at = from
   for (const watch of watched) {

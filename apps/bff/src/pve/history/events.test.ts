@@ -1,6 +1,6 @@
 import type { HistoryKind } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { changeOf } from './events.ts'
+import { summarizeStateChanges } from './events.ts'
 
 /** The changes that are listed for an object with these states, all on one node. */
 function changesIn(kind: HistoryKind, first: string, ...states: string[]) {
@@ -13,7 +13,7 @@ function changesIn(kind: HistoryKind, first: string, ...states: string[]) {
     beforeNode: null,
   }))
   const subject = { kind, subject: 'x', name: 'x', since: 0, goneAt: null }
-  return changeOf(subject, changes, { since: 50, arrived: 60 }).map(({ what, from, to, times }) => [
+  return summarizeStateChanges(subject, changes, { since: 50, arrived: 60 }).map(({ what, from, to, times }) => [
     what,
     from,
     to,
@@ -64,7 +64,7 @@ test('a node that the cluster lost for a second had no outage', () => {
     at(260, 'online', 'offline'),
   ]
   const subject = { kind: 'node' as const, subject: 'x', name: 'x', since: 0, goneAt: null }
-  expect(changeOf(subject, states, { since: 50, arrived: 60 })).toMatchObject([{ what: 'away', times: 1 }])
+  expect(summarizeStateChanges(subject, states, { since: 50, arrived: 60 })).toMatchObject([{ what: 'away', times: 1 }])
 })
 
 test('a gap in the readings is not a change, and does not repeat an earlier restart', () => {
@@ -77,7 +77,7 @@ test('a gap in the readings is not a change, and does not repeat an earlier rest
     before: all[index - 1] ?? 'running',
   }))
   const subject = { kind: 'guest' as const, subject: 'x', name: 'x', since: 0, goneAt: null }
-  const changeFrom = (from: number) => changeOf(subject, states.slice(from), { since: 50, arrived: 60 })
+  const changeFrom = (from: number) => summarizeStateChanges(subject, states.slice(from), { since: 50, arrived: 60 })
   expect(changeFrom(0)).toMatchObject([{ what: 'restarted', at: 200, times: 1 }])
   expect(changeFrom(1)).toMatchObject([{ what: 'state', at: 200, from: 'stopped', to: 'running' }])
   expect(changeFrom(2)).toEqual([])

@@ -1,9 +1,9 @@
-import type { Changes, HistoryEvent, HistoryProblem } from '@steward/contracts'
-import type { KeptSubject, StateChange } from '../../data/store/tables/history.ts'
-import { seconds } from '../../runtime/clock.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
-import { runOf } from './blocks.ts'
-import { keyOf, storageId } from './follow.ts'
+import type { RecentEvents, HistoryEvent, HistoryProblem } from '@steward/contracts'
+import type { StoredHistorySubject, StateChange } from '../../data/store/tables/history.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
+import { timeSeriesFromBlocks } from './blocks.ts'
+import { historyKeyOf, storageHistoryId } from './follow.ts'
 import type { HistoryDeps } from './read-history.ts'
 
 const most = 200
@@ -13,8 +13,11 @@ const arrivingSec = 600
 const daySec = 86_400
 
 /** Changes of guests, nodes and storages in the last days, as far as this user may see them. */
-export async function listEvents({ clock, store, cluster, clusterView }: HistoryDeps, days: number): Promise<Changes> {
-  const now = seconds(clock)
+export async function listEvents(
+  { clock, store, cluster, clusterView }: HistoryDeps,
+  days: number,
+): Promise<RecentEvents> {
+  const now = unixSeconds(clock)
   const first = (await store.watched(cluster, 0))[0]?.at ?? now
   const since = Math.max(first, now - days * daySec)
   const sees = sightOf(clusterView)
@@ -26,7 +29,7 @@ export async function listEvents({ clock, store, cluster, clusterView }: History
   const arrived = first + arrivingSec
   const changes = [...subjects.values()]
     .filter(sees)
-    .flatMap((subject) => changeOf(subject, moved.get(subject.id) ?? [], { since, arrived }))
+    .flatMap((subject) => summarizeStateChanges(subject, moved.get(subject.id) ?? [], { since, arrived }))
     .toSorted((a, b) => b.at - a.at)
   const isNews = ({ at, endedAt }: HistoryProblem) => at < since || at >= arrived || endedAt !== null
   return {
@@ -38,24 +41,27 @@ export async function listEvents({ clock, store, cluster, clusterView }: History
   }
 }
 
-type Sees = (subject: Pick<KeptSubject, 'kind' | 'subject' | 'since' | 'goneAt'>) => boolean
+type Sees = (subject: Pick<StoredHistorySubject, 'kind' | 'subject' | 'since' | 'goneAt'>) => boolean
 
 function sightOf(clusterView: HistoryDeps['clusterView']): Sees {
   const { view, poller } = clusterView
   if (view.access.key === 'all') return () => true
-  const { nodes } = poller.picture()
+  const { nodes } = poller.clusterState()
   const seen = new Set([
-    ...view.rows('guests').map(({ id }) => keyOf('guest', id)),
-    ...view.rows('storages').map((row) => keyOf('storage', storageId(row))),
-    ...[...nodes.values()].filter((row) => view.access.row.nodes(row) === row).map(({ name }) => keyOf('node', name)),
+    ...view.rows('guests').map(({ id }) => historyKeyOf('guest', id)),
+    ...view.rows('storages').map((row) => historyKeyOf('storage', storageHistoryId(row))),
+    ...[...nodes.values()]
+      .filter((row) => view.access.row.nodes(row) === row)
+      .map(({ name }) => historyKeyOf('node', name)),
   ])
-  return (one) => one.goneAt === null && seen.has(keyOf(one.kind, one.subject)) && isOfPresent(clusterView, one)
+  return (one) =>
+    one.goneAt === null && seen.has(historyKeyOf(one.kind, one.subject)) && belongsToCurrentObject(clusterView, one)
 }
 
 type Times = { since: number; arrived: number }
 
-export function changeOf(
-  subject: Pick<KeptSubject, 'kind' | 'subject' | 'name' | 'since' | 'goneAt'>,
+export function summarizeStateChanges(
+  subject: Pick<StoredHistorySubject, 'kind' | 'subject' | 'name' | 'since' | 'goneAt'>,
   states: readonly StateChange[],
   { since, arrived }: Times,
 ): HistoryEvent[] {
@@ -134,20 +140,24 @@ const plain = (state: string | null) => (state === 'restarted' || state === 'onl
 type Growing = Pick<HistoryDeps, 'store' | 'cluster'> & { sees: Sees; since: number; now: number }
 
 /** The storages whose use has changed by at least a hundredth, the largest change first. */
-async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<Changes['storages']> {
+async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<RecentEvents['storages']> {
   const storages = (await store.ofKind(cluster, 'storage')).filter(sees)
   const grown = await Promise.all(
     storages.map(async ({ id, subject, name }) => {
       const [used] = await store.series(id, since)
       if (!used) return []
-      const values = runOf(used.blocks, used.step, { from: since, to: now, most: Number.POSITIVE_INFINITY }).values
+      const values = timeSeriesFromBlocks(used.blocks, used.step, {
+        from: since,
+        to: now,
+        most: Number.POSITIVE_INFINITY,
+      }).values
       const read = values.filter((value) => value !== null)
       const [before] = read
       const last = read.at(-1)
       return before === undefined || last === undefined ? [] : [{ id: subject, name, before, now: last, max: used.max }]
     }),
   )
-  const by = (one: Changes['storages'][number]) => Math.abs(one.now - one.before)
+  const by = (one: RecentEvents['storages'][number]) => Math.abs(one.now - one.before)
   return grown
     .flat()
     .filter((one) => by(one) >= (one.max ?? one.now) / 100)

@@ -2,7 +2,7 @@ import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import type { GuestRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { follow, goneAfterSec, isSettled, type Followed } from './follow.ts'
+import { trackObjectStates, goneAfterSec, areObjectStatesSettled, type TrackedObject } from './follow.ts'
 
 const t0 = 1_800_000_000
 const guest = (more: Partial<GuestRow> = {}) => guestRow(101, { startedAt: t0 - 1000, ...more })
@@ -11,9 +11,9 @@ const clusterState = (...guests: GuestRow[]): ClusterState => ({
   guests: new Map(guests.map((row) => [row.id, row])),
 })
 const walk = (...steps: readonly (readonly [number, ClusterState])[]) => {
-  let known: ReadonlyMap<string, Followed> = new Map()
+  let known: ReadonlyMap<string, TrackedObject> = new Map()
   return steps.map(([after, seen]) => {
-    const { next, notes } = follow(known, seen, t0 + after)
+    const { next, notes } = trackObjectStates(known, seen, t0 + after)
     known = next
     return notes.map(({ key, ...note }) => {
       expect(key).toBe('guest/101')
@@ -126,20 +126,22 @@ test('records a new node and a new name', () => {
 })
 
 test('a start that looks later because metrics stopped is not a restart', () => {
-  const young = follow(new Map(), clusterState(guest({ startedAt: t0 - 400 })), t0 - 390).next
+  const young = trackObjectStates(new Map(), clusterState(guest({ startedAt: t0 - 400 })), t0 - 390).next
   const shifted = clusterState(guest({ startedAt: t0 - 300 }))
-  expect(follow(young, shifted, t0, t0 - 10).notes).toEqual([])
+  expect(trackObjectStates(young, shifted, t0, t0 - 10).notes).toEqual([])
   const anew = clusterState(guest({ startedAt: t0 - 5 }))
-  expect(follow(young, anew, t0, t0 - 10).notes).toMatchObject([{ what: 'state', state: 'restarted', at: t0 - 5 }])
+  expect(trackObjectStates(young, anew, t0, t0 - 10).notes).toMatchObject([
+    { what: 'state', state: 'restarted', at: t0 - 5 },
+  ])
 })
 
 test('time alone changes nothing, except for a missing object and after a backup', () => {
   const off = guest({ state: 'stopped', startedAt: null })
-  const { next } = follow(new Map(), clusterState(off), t0)
-  expect(isSettled(next, t0)).toBe(true)
-  const missing = follow(next, clusterState(), t0 + 10).next
-  expect(isSettled(missing, t0 + 10)).toBe(false)
-  const backedUp = follow(next, clusterState(guest({ lock: 'backup' })), t0 + 10).next
-  expect(isSettled(backedUp, t0 + 10)).toBe(false)
-  expect(isSettled(backedUp, t0 + 60)).toBe(true)
+  const { next } = trackObjectStates(new Map(), clusterState(off), t0)
+  expect(areObjectStatesSettled(next, t0)).toBe(true)
+  const missing = trackObjectStates(next, clusterState(), t0 + 10).next
+  expect(areObjectStatesSettled(missing, t0 + 10)).toBe(false)
+  const backedUp = trackObjectStates(next, clusterState(guest({ lock: 'backup' })), t0 + 10).next
+  expect(areObjectStatesSettled(backedUp, t0 + 10)).toBe(false)
+  expect(areObjectStatesSettled(backedUp, t0 + 60)).toBe(true)
 })

@@ -2,7 +2,7 @@ import type { GuestRow, HistoryKind, NodeRow, StorageRow } from '@steward/contra
 import type { ClusterState } from '@steward/cluster-state'
 
 /** An object's last known state, and since when it has had it (Unix seconds). */
-export type Followed = {
+export type TrackedObject = {
   kind: HistoryKind
   id: string
   name: string
@@ -17,14 +17,14 @@ export type Followed = {
 }
 
 /** A recorded change. A state with the same time replaces the earlier one. */
-export type Note = { key: string; at: number } & (
+export type ObjectChange = { key: string; at: number } & (
   | { what: 'gone' | 'named' }
   /** `notBefore`: history that began earlier belongs to a former guest with this VMID, whatever its name. */
   | { what: 'new'; notBefore?: number }
   | { what: 'state'; state: string; node: string | null }
 )
 
-type Now = Pick<Followed, 'kind' | 'id' | 'name' | 'state' | 'node' | 'startedAt'> & {
+type Now = Pick<TrackedObject, 'kind' | 'id' | 'name' | 'state' | 'node' | 'startedAt'> & {
   fellWithNode: boolean
   isBackedUp?: boolean
 }
@@ -36,9 +36,9 @@ const backupTailSec = 30
 /** Start times are calculated from rounded metrics. */
 const jitterSec = 60
 
-export const keyOf = (kind: HistoryKind, id: string) => `${kind}/${id}`
+export const historyKeyOf = (kind: HistoryKind, id: string) => `${kind}/${id}`
 /** A shared storage counts once, whichever node reports it. */
-export const storageId = (row: StorageRow) => (row.shared ? row.storage : row.id)
+export const storageHistoryId = (row: StorageRow) => (row.shared ? row.storage : row.id)
 
 const ofGuest = (row: GuestRow): Now => ({
   kind: 'guest',
@@ -69,7 +69,7 @@ const ofNode = (row: NodeRow): Now => ({
 })
 const ofStorage = (row: StorageRow): Now => ({
   kind: 'storage',
-  id: storageId(row),
+  id: storageHistoryId(row),
   name: row.storage,
   state: row.state,
   node: null,
@@ -94,16 +94,16 @@ function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
  * Compares a cluster state with the last known object states. Pure; unchanged entries keep their identity. `lookedAt`
  * is the time of the previous reading.
  */
-export function follow(
-  before: ReadonlyMap<string, Followed>,
+export function trackObjectStates(
+  before: ReadonlyMap<string, TrackedObject>,
   clusterState: ClusterState,
   now: number,
   previousReadAt = 0,
 ) {
-  const next = new Map<string, Followed>()
-  const notes: Note[] = []
+  const next = new Map<string, TrackedObject>()
+  const notes: ObjectChange[] = []
   for (const row of rowsOf(clusterState)) {
-    const key = keyOf(row.kind, row.id)
+    const key = historyKeyOf(row.kind, row.id)
     const held = before.get(key)
     const backedUpAt = held && backupOf(held, row, now)
     if (held && backedUpAt !== undefined) {
@@ -133,7 +133,7 @@ export function follow(
  * To back up a stopped VM, PVE starts QEMU without running the guest (qemu-server: src/PVE/VZDump/QemuServer.pm).
  * Returns when that was last the case, or undefined for a guest that really runs.
  */
-function backupOf(held: Followed, row: Now, now: number): number | undefined {
+function backupOf(held: TrackedObject, row: Now, now: number): number | undefined {
   if (held.state !== 'stopped' || row.state === 'stopped' || row.node !== held.node) return undefined
   if (row.isBackedUp) return now
   const { backedUpAt } = held
@@ -144,7 +144,7 @@ function backupOf(held: Followed, row: Now, now: number): number | undefined {
  * Whether only a new cluster state, not time alone, can change these objects: none is missing, and no backup has just
  * ended.
  */
-export function isSettled(subjects: ReadonlyMap<string, Followed>, now: number): boolean {
+export function areObjectStatesSettled(subjects: ReadonlyMap<string, TrackedObject>, now: number): boolean {
   for (const { missingSince, backedUpAt = 0 } of subjects.values())
     if (missingSince !== null || now - backedUpAt < backupTailSec) return false
   return true
@@ -160,7 +160,7 @@ const removedIn = ({ tasks }: ClusterState) =>
       .map(({ subject, endedAt, startedAt }) => [subject, endedAt ?? startedAt]),
   )
 
-const isSame = (held: Followed, row: Now) =>
+const isSame = (held: TrackedObject, row: Now) =>
   held.missingSince === null &&
   held.state === row.state &&
   held.node === row.node &&
@@ -174,7 +174,7 @@ const begun = ({ state, node }: Now, at: number): Change => ({ at, state, node }
 const isUp = (state: string) => state === 'running' || state === 'online'
 
 function changesOf(
-  held: Followed,
+  held: TrackedObject,
   row: Now,
   { now, previousReadAt }: { now: number; previousReadAt: number },
 ): Change[] {

@@ -1,36 +1,46 @@
-import type { Agent, NodeDisk, Read } from '@steward/diagnostics'
-import { capacityOf } from '@steward/pve-format'
+import type { GuestAgentStatus, NodeDisk, InputReading } from '@steward/diagnostics'
+import { usableCapacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
 import type { ClusterState } from '@steward/cluster-state'
-import type { Measured } from '../../data/store/tables/history.ts'
-import { keyOf, storageId } from './follow.ts'
+import type { HistoryMeasurement } from '../../data/store/tables/history.ts'
+import { historyKeyOf, storageHistoryId } from './follow.ts'
 
 type Moment = { at: number; step: number }
 type Since = { since: number; step: number }
-type Reads<Value> = ReadonlyMap<string, Read<Value>>
+type Reads<Value> = ReadonlyMap<string, InputReading<Value>>
 
-export function measuredStorages({ storages }: ClusterState, { at, step }: Moment): Measured[] {
-  const byId = new Map([...storages.values()].map((row) => [storageId(row), row]))
+export function measureStorageUsage({ storages }: ClusterState, { at, step }: Moment): HistoryMeasurement[] {
+  const byId = new Map([...storages.values()].map((row) => [storageHistoryId(row), row]))
   return [...byId].flatMap(([id, row]) =>
     row.used === null || row.state !== 'available'
       ? []
-      : [{ key: keyOf('storage', id), unit: 'used', name: '', step, at, value: row.used, max: capacityOf(row) }],
+      : [
+          {
+            key: historyKeyOf('storage', id),
+            unit: 'used',
+            name: '',
+            step,
+            at,
+            value: row.used,
+            max: usableCapacityOf(row),
+          },
+        ],
   )
 }
 
 /** PVE itself reports a container's root disk. */
-export function measuredContainers({ guests }: ClusterState, { at, step }: Moment): Measured[] {
+export function measureContainerDisks({ guests }: ClusterState, { at, step }: Moment): HistoryMeasurement[] {
   return [...guests.values()].flatMap(({ id, kind, state, unknown, diskUsed, diskMax }) =>
     kind !== 'lxc' || state !== 'running' || unknown !== null || diskUsed === null
       ? []
-      : [{ key: keyOf('guest', id), unit: 'used', name: '/', step, at, value: diskUsed, max: diskMax }],
+      : [{ key: historyKeyOf('guest', id), unit: 'used', name: '/', step, at, value: diskUsed, max: diskMax }],
   )
 }
 
-export function measuredAgents(agents: Reads<Agent>, { since, step }: Since): Measured[] {
+export function measureGuestFileSystems(agents: Reads<GuestAgentStatus>, { since, step }: Since): HistoryMeasurement[] {
   return newerThan(agents, since).flatMap(([id, { value, readAt: at }]) =>
     (value.fileSystems ?? []).map(({ mount, used, max }) => ({
-      key: keyOf('guest', id),
+      key: historyKeyOf('guest', id),
       unit: 'used',
       name: mount,
       step,
@@ -41,16 +51,16 @@ export function measuredAgents(agents: Reads<Agent>, { since, step }: Since): Me
   )
 }
 
-export function measuredDisks(
+export function measureDiskTemperatures(
   disks: Reads<readonly (NodeDisk & { celsius?: number | null })[]>,
   { since, step }: Since,
-): Measured[] {
+): HistoryMeasurement[] {
   return newerThan(disks, since).flatMap(([node, { value, readAt: at }]) =>
     value.flatMap(({ devpath, model, serial, celsius }) => {
       // The path may change with the next boot.
       const name = [model, serial].filter(Boolean).join(' ') || devpath
       return typeof celsius === 'number'
-        ? [{ key: keyOf('node', node), unit: 'celsius' as const, name, step, at, value: celsius, max: null }]
+        ? [{ key: historyKeyOf('node', node), unit: 'celsius' as const, name, step, at, value: celsius, max: null }]
         : []
     }),
   )
@@ -63,7 +73,7 @@ const whole = /^(Package id \d+|Tctl|Tdie|Composite|CPU.*)$/
 /** Sensor chips of disks, which PVE's SMART values already cover. */
 const disks = new Set(['nvme', 'drivetemp'])
 
-export function chosenSensors(reported: readonly Temperature[]): { name: string; celsius: number }[] {
+export function selectTemperatureSensors(reported: readonly Temperature[]): { name: string; celsius: number }[] {
   const chips = Map.groupBy(
     reported.filter(({ chip }) => !disks.has(chip)),
     ({ chip }) => chip,

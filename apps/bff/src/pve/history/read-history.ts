@@ -1,18 +1,18 @@
 import type { HistoryKind, ObjectHistory, HistorySeries } from '@steward/contracts'
-import { fullIn } from '@steward/diagnostics'
-import type { HistoryStore, KeptSeries } from '../../data/store/tables/history.ts'
+import { forecastDaysUntilFull } from '@steward/diagnostics'
+import type { HistoryStore, StoredSeries } from '../../data/store/tables/history.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import { availabilityOf, gapSec, type Watch } from './availability.ts'
-import { runOf } from './blocks.ts'
-import { storageId } from './follow.ts'
+import { availabilityOf, maxReadingGapSec, type PollingPeriod } from './availability.ts'
+import { timeSeriesFromBlocks } from './blocks.ts'
+import { storageHistoryId } from './follow.ts'
 
 /** The cluster data that a user may see in the history. */
 export type VisibleHistory = {
   view: Pick<ClusterView['view'], 'access' | 'rows'>
-  poller: Pick<ClusterView['poller'], 'picture'>
+  poller: Pick<ClusterView['poller'], 'clusterState'>
   originOf: ClusterView['originOf']
 }
 export type HistoryDeps = { clock: Clock; store: HistoryStore; cluster: string; clusterView: VisibleHistory }
@@ -31,8 +31,8 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
   // A removed object is known only by its id, and other users may have been allowed to see it.
   if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
     throw new AppError('not-found', 'There is no such object, or you may not see it.')
-  if (!subject || (subject.goneAt === null && !isOfPresent(clusterView, subject))) return null
-  const now = seconds(clock)
+  if (!subject || (subject.goneAt === null && !belongsToCurrentObject(clusterView, subject))) return null
+  const now = unixSeconds(clock)
   const to = subject.goneAt ?? now
   const from = Math.max(subject.since, now - days * daySec)
   const [states, watched, series] = await Promise.all([
@@ -57,9 +57,9 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
 }
 
 /** Extends the last polling period to `to`, because its end is saved only once a minute. */
-const upTo = (watched: readonly Watch[], to: number): Watch[] =>
+const upTo = (watched: readonly PollingPeriod[], to: number): PollingPeriod[] =>
   watched.map((watch, index) =>
-    index === watched.length - 1 && to - watch.until < gapSec ? { ...watch, until: to } : watch,
+    index === watched.length - 1 && to - watch.until < maxReadingGapSec ? { ...watch, until: to } : watch,
   )
 
 /** The id under which an object's history is stored; null if the user may not see it. */
@@ -68,26 +68,30 @@ function visibleId({ view, poller }: VisibleHistory, kind: HistoryKind, id: stri
   if (kind === 'guest') return all || view.rows('guests').some((row) => row.id === id) ? id : null
   if (kind === 'node') {
     // The filter returns the same row object if its metrics may be seen.
-    const node = poller.picture().nodes.get(id)
+    const node = poller.clusterState().nodes.get(id)
     return all || (node && view.access.row.nodes(node) === node) ? id : null
   }
   const row = view.rows('storages').find((one) => one.id === id)
-  return row ? storageId(row) : all ? id : null
+  return row ? storageHistoryId(row) : all ? id : null
 }
 
 function seriesOf(
-  { unit, name, step, max, blocks }: KeptSeries,
+  { unit, name, step, max, blocks }: StoredSeries,
   { from, to, isGone }: { from: number; to: number; isGone: boolean },
 ): HistorySeries[] {
-  const run = runOf(blocks, step, { from, to, most: mostPoints })
+  const run = timeSeriesFromBlocks(blocks, step, { from, to, most: mostPoints })
   if (run.values.every((value) => value === null)) return []
   const canFill = unit === 'used' && max !== null && !isGone
   return [{ unit, name, max, ...run, full: canFill ? trendOf({ step, blocks }, max, to) : null }]
 }
 
-function trendOf({ step, blocks }: Pick<KeptSeries, 'step' | 'blocks'>, max: number, to: number) {
-  const { from, values } = runOf(blocks, step, { from: to - trendSec, to, most: Number.POSITIVE_INFINITY })
-  return fullIn(
+function trendOf({ step, blocks }: Pick<StoredSeries, 'step' | 'blocks'>, max: number, to: number) {
+  const { from, values } = timeSeriesFromBlocks(blocks, step, {
+    from: to - trendSec,
+    to,
+    most: Number.POSITIVE_INFINITY,
+  })
+  return forecastDaysUntilFull(
     values.flatMap((used, index) => (used === null ? [] : [{ at: from + index * step, used }])),
     max,
   )

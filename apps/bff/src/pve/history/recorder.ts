@@ -1,17 +1,30 @@
 import type { FindingRow } from '@steward/contracts'
 import type { Temperature } from '@steward/runbooks'
-import type { BegunProblem, HistoryStore, Measured } from '../../data/store/tables/history.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { createClockWatch } from '../../runtime/clock-watch.ts'
+import type { OpenedProblem, HistoryStore, HistoryMeasurement } from '../../data/store/tables/history.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { createClockJumpDetector } from '../../runtime/clock-watch.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { createSteady } from '../clusters/steady.ts'
+import { createMetricsStripper } from '../clusters/steady.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { gapSec, type Watch } from './availability.ts'
-import { follow, isSettled, keyOf, storageId, type Followed, type Note } from './follow.ts'
-import { chosenSensors, measuredAgents, measuredContainers, measuredDisks, measuredStorages } from './measure.ts'
+import { maxReadingGapSec, type PollingPeriod } from './availability.ts'
+import {
+  trackObjectStates,
+  areObjectStatesSettled,
+  historyKeyOf,
+  storageHistoryId,
+  type TrackedObject,
+  type ObjectChange,
+} from './follow.ts'
+import {
+  selectTemperatureSensors,
+  measureGuestFileSystems,
+  measureContainerDisks,
+  measureDiskTemperatures,
+  measureStorageUsage,
+} from './measure.ts'
 
-export type Recorder = {
+export type HistoryRecorder = {
   /** Records changes in the background. */
   round(): void
   /** Removes expired records, once a day. */
@@ -30,15 +43,15 @@ type Deps = {
 
 /** The in-memory recording state of one cluster. */
 type Known = {
-  subjects: ReadonlyMap<string, Followed>
+  subjects: ReadonlyMap<string, TrackedObject>
   /** The reused VMIDs whose former guests have been closed. */
   reused?: ReadonlyMap<string, number>
-  steadyOf: ReturnType<typeof createSteady>
+  steadyOf: ReturnType<typeof createMetricsStripper>
   /** The lists that the subjects were compared with, if time alone cannot change the result. */
   settledOn: readonly unknown[] | null
   /** Problems that have not ended yet. */
   problems: ReadonlySet<string>
-  watch: Watch | null
+  watch: PollingPeriod | null
   savedMs: number
   /** The time of the last saved reading of each kind. */
   hour: number
@@ -55,11 +68,11 @@ const sweepEveryMs = 24 * 3600 * 1000
 const hourSec = 3600
 const quarterSec = 6 * hourSec
 
-export function createRecorder({ clock, log, store, clusters, temperatures }: Deps): Recorder {
+export function createHistoryRecorder({ clock, log, store, clusters, temperatures }: Deps): HistoryRecorder {
   const known = new Map<string, Known>()
   const inFlight = new Map<string, Promise<void>>()
   let sweptMs = 0
-  const clockWatch = createClockWatch(clock, () => [])
+  const clockWatch = createClockJumpDetector(clock, () => [])
   let clockSetAtMs = 0
 
   /** Start times are calculated from uptimes and move with the wall clock, which would look like a restart. */
@@ -74,7 +87,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     if (held) return held
     const loaded = {
       ...(await store.followed(cluster)),
-      steadyOf: createSteady(),
+      steadyOf: createMetricsStripper(),
       settledOn: null,
       savedMs: 0,
       hour: 0,
@@ -91,10 +104,10 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const reused = identities.reused()
     if (reused === before.reused) return before
     const subjects = new Map(before.subjects)
-    const notes: Note[] = []
+    const notes: ObjectChange[] = []
     for (const [vmid, at] of reused) {
       const stored = before.reused?.get(vmid) === at ? null : await store.subject(id, 'guest', vmid)
-      const key = keyOf('guest', vmid)
+      const key = historyKeyOf('guest', vmid)
       if (stored?.goneAt === null && stored.since < at && subjects.delete(key)) notes.push({ key, at, what: 'gone' })
     }
     const { watch } = before
@@ -108,14 +121,14 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
   async function record(cluster: Cluster, poller: ClusterPoller) {
     const { id } = cluster.record
     const before = await closeFormerGuests(cluster, await load(id))
-    const now = seconds(clock)
-    const clusterState = poller.picture()
+    const now = unixSeconds(clock)
+    const clusterState = poller.clusterState()
     const { guests, nodes } = before.steadyOf(clusterState)
     const lists = [guests, nodes, clusterState.storages, clusterState.tasks]
     const isSame = before.settledOn?.every((list, index) => list === lists[index]) ?? false
     const { next, notes } = isSame
       ? { next: before.subjects, notes: [] }
-      : follow(comparable(before.subjects), clusterState, now, before.watch?.until)
+      : trackObjectStates(comparable(before.subjects), clusterState, now, before.watch?.until)
     for (const note of notes) {
       const subject = next.get(note.key)
       if (note.what === 'new' && subject?.kind === 'guest') note.notBefore = before.reused?.get(subject.id) ?? 0
@@ -123,7 +136,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const { open, begun, ended } = followProblems(before.problems, cluster, now)
     const hasNews = notes.length + begun.length + ended.size > 0
     const watch =
-      before.watch && now - before.watch.until <= gapSec && now >= before.watch.at
+      before.watch && now - before.watch.until <= maxReadingGapSec && now >= before.watch.at
         ? { ...before.watch, until: now }
         : { at: now, until: now }
     const isDue = clock.monotonic() - before.savedMs >= saveMs
@@ -131,7 +144,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const after = {
       ...before,
       subjects: next,
-      settledOn: isSame || isSettled(next, now) ? lists : null,
+      settledOn: isSame || areObjectStatesSettled(next, now) ? lists : null,
       problems: open,
       ...((hasNews || isDue) && { watch, savedMs: clock.monotonic() }),
     }
@@ -140,24 +153,24 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
   }
 
   async function measure({ record: { id } }: Cluster, poller: ClusterPoller, before: Known) {
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     const hour = Math.floor(now / hourSec)
     const quarter = Math.floor(now / quarterSec)
-    const { agents, nodeDisks } = poller.gathered().facts
-    const clusterState = poller.picture()
-    const measured: Measured[] = [
-      ...(hour === before.hour ? [] : measuredStorages(clusterState, { at: now, step: hourSec })),
-      ...(quarter === before.quarter ? [] : measuredContainers(clusterState, { at: now, step: quarterSec })),
-      ...measuredAgents(agents.read, { since: before.agentsAt, step: quarterSec }),
-      ...measuredDisks(nodeDisks.read, { since: before.disksAt, step: quarterSec }),
+    const { agents, nodeDisks } = poller.gathered().inputs
+    const clusterState = poller.clusterState()
+    const measured: HistoryMeasurement[] = [
+      ...(hour === before.hour ? [] : measureStorageUsage(clusterState, { at: now, step: hourSec })),
+      ...(quarter === before.quarter ? [] : measureContainerDisks(clusterState, { at: now, step: quarterSec })),
+      ...measureGuestFileSystems(agents.read, { since: before.agentsAt, step: quarterSec }),
+      ...measureDiskTemperatures(nodeDisks.read, { since: before.disksAt, step: quarterSec }),
     ]
     if (measured.length > 0) await store.measure(id, measured)
     known.set(id, { ...before, hour, quarter, agentsAt: now, disksAt: now })
     if (hour === before.hour) return
     for (const { name, state } of clusterState.nodes.values()) {
       if (state !== 'online') continue
-      const sensors = chosenSensors(await temperatures(id, name))
-      const reading = { key: keyOf('node', name), unit: 'celsius', step: hourSec, at: now, max: null } as const
+      const sensors = selectTemperatureSensors(await temperatures(id, name))
+      const reading = { key: historyKeyOf('node', name), unit: 'celsius', step: hourSec, at: now, max: null } as const
       if (sensors.length > 0)
         await store.measure(
           id,
@@ -172,7 +185,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
         const { id } = cluster.record
         const poller = cluster.sharedPoller()
         const isFresh =
-          cluster.connection().state.state === 'connected' && seconds(clock) - (poller?.readAt() ?? 0) <= freshSec
+          cluster.connection().state.state === 'connected' && unixSeconds(clock) - (poller?.readAt() ?? 0) <= freshSec
         if (!poller || !isFresh || inFlight.has(id)) continue
         const work = record(cluster, poller)
           // Nothing is lost: the next round finds the same difference.
@@ -196,7 +209,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
 function followProblems(before: ReadonlySet<string>, cluster: Cluster, now: number) {
   const findings = cluster.sharedFindings() ?? new Map<string, FindingRow>()
   const open = new Set<string>()
-  const begun: BegunProblem[] = []
+  const begun: OpenedProblem[] = []
   for (const row of findings.values()) {
     if (row.state !== 'open') continue
     open.add(row.id)
@@ -206,9 +219,9 @@ function followProblems(before: ReadonlySet<string>, cluster: Cluster, now: numb
   return { open, begun, ended: new Map(gone.map((id) => [id, findings.get(id)?.resolvedAt ?? now])) }
 }
 
-function begunOf({ id, rule, severity, params, since, subject }: FindingRow, cluster: Cluster): BegunProblem {
+function begunOf({ id, rule, severity, params, since, subject }: FindingRow, cluster: Cluster): OpenedProblem {
   const [first = '', second = ''] = subject.id.split('/')
-  const storage = cluster.sharedPoller()?.picture().storages.get(`${first}/${second}`)
-  const about = subject.kind === 'storage' && storage ? storageId(storage) : first
+  const storage = cluster.sharedPoller()?.clusterState().storages.get(`${first}/${second}`)
+  const about = subject.kind === 'storage' && storage ? storageHistoryId(storage) : first
   return { finding: id, kind: subject.kind, subject: about, rule, severity, params, at: since }
 }

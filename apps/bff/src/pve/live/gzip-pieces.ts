@@ -5,9 +5,9 @@ import { constants, crc32, deflateRawSync } from 'node:zlib'
  * once for all of them; a compressor per stream would repeat the work and hold 256 KiB. The browser can decode each
  * chunk as soon as it arrives.
  */
-export type GzipPiece = { plain: Buffer; packed: Buffer }
+export type GzipChunk = { plain: Buffer; packed: Buffer }
 
-export const gzipPiece = (plain: Buffer): GzipPiece => ({
+export const compressChunk = (plain: Buffer): GzipChunk => ({
   plain,
   packed: deflateRawSync(plain, { finishFlush: constants.Z_SYNC_FLUSH }),
 })
@@ -23,7 +23,7 @@ export function createGzipStream() {
   let length = 0
   let begun = false
   return {
-    next({ plain, packed }: GzipPiece): Buffer {
+    next({ plain, packed }: GzipChunk): Buffer {
       checksum = crc32(plain, checksum)
       length = (length + plain.length) % 2 ** 32
       if (begun) return packed

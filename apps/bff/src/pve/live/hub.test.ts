@@ -3,9 +3,9 @@ import type { AddressInfo } from 'node:net'
 import { createGunzip } from 'node:zlib'
 import type { LiveMessage } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createHub } from './hub.ts'
+import { createEventStreamHub } from './hub.ts'
 
-const hub = createHub()
+const hub = createEventStreamHub()
 const server = createServer((request, response) => {
   const gzip = request.url === '/gzip'
   hub.open(response, { group: 'g', session: 's', person: null, hello: { type: 'read', readAt: 0 }, gzip })

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import type { LiveMessage } from '@steward/contracts'
-import { createGzipStream, gzipPiece, type GzipPiece } from './gzip-pieces.ts'
+import { createGzipStream, compressChunk, type GzipChunk } from './gzip-pieces.ts'
 
 /** A browser that lags behind by more than this is disconnected. It reconnects and starts with a full list. */
 const maxBacklogBytes = 1_048_576
@@ -27,7 +27,7 @@ export type StreamOwner = { cluster: string; user: string }
  * The open event streams. A message is serialised once for each group of streams with the same content (same poller,
  * same access).
  */
-export type Hub = {
+export type EventStreamHub = {
   open(
     response: ServerResponse,
     options: { group: string; session: string; person: StreamOwner | null; hello: LiveMessage; gzip?: boolean },
@@ -47,7 +47,7 @@ export type Hub = {
   closeAll(): void
 }
 
-export function createHub(): Hub {
+export function createEventStreamHub(): EventStreamHub {
   const streams = new Set<Stream>()
   const heartbeat = chunkOf(': still here\n\n')
   const timer = setInterval(() => {
@@ -108,11 +108,11 @@ export function createHub(): Hub {
 
 const frame = (message: LiveMessage) => `data: ${JSON.stringify(message)}\n\n`
 
-type Chunk = { plain: Buffer; piece(): GzipPiece }
+type Chunk = { plain: Buffer; piece(): GzipChunk }
 
 /** Wraps a message so that it is compressed at most once, and only if a stream needs it. */
 function chunkOf(text: string): Chunk {
   const plain = Buffer.from(text)
-  let piece: GzipPiece | null = null
-  return { plain, piece: () => (piece ??= gzipPiece(plain)) }
+  let piece: GzipChunk | null = null
+  return { plain, piece: () => (piece ??= compressChunk(plain)) }
 }

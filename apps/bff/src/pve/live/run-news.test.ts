@@ -1,7 +1,7 @@
 import type { LiveMessage } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { createRunNews } from './run-news.ts'
+import { createRunUpdatePublisher } from './run-news.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -20,7 +20,7 @@ const record = (change: Partial<RunRecord>) =>
 
 test('many saves become one message, with the runs and whether the list has changed', () => {
   const sent: LiveMessage[] = []
-  const tell = createRunNews((message) => void sent.push(message))
+  const tell = createRunUpdatePublisher((message) => void sent.push(message))
   tell(record({}))
   tell(record({ id: 8, parent: 3 }))
   vi.advanceTimersByTime(500)

@@ -8,7 +8,7 @@ const gatherMs = 400
  * Notifies browsers of changed runs. A run is saved several times for each step, and every open page gets the message:
  * only pages that show this run read it again, and lists only if a row would look different.
  */
-export function createRunNews(publish: (message: LiveMessage) => void): (record: RunRecord) => void {
+export function createRunUpdatePublisher(publish: (message: LiveMessage) => void): (record: RunRecord) => void {
   const shown = new Map<number, string>()
   const changed = new Set<number>()
   let listed = false

@@ -1,9 +1,9 @@
 import { applyPatch, type FindingRow, type CollectionReply, type GuestRow, type Patch } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { accessFilterOf, fullAccess } from '../../users/access/visibility.ts'
-import { createView } from './views.ts'
+import { createFilteredCollections } from './views.ts'
 
 const guest = (vmid: number, cpu: number): PveResource => ({
   id: `qemu/${vmid}`,
@@ -20,7 +20,7 @@ const guest = (vmid: number, cpu: number): PveResource => ({
 })
 const node: PveResource = { id: 'node/a', type: 'node', node: 'a', status: 'online', uptime: 500, cpu: 0.1 }
 const clusterState = (now: number, guests: PveResource[], before = emptyClusterState) =>
-  assemble(
+  buildClusterState(
     {
       now,
       resources: [node, ...guests],
@@ -43,7 +43,7 @@ const listOf = (bytes: Buffer): CollectionReply<GuestRow> => JSON.parse(bytes.to
 
 test('patches turn the last sent list into the next one', () => {
   const first = clusterState(1000, [guest(100, 0.1), guest(101, 0.2)])
-  const view = createView(fullAccess, shown(first), 1000, 1)
+  const view = createFilteredCollections(fullAccess, shown(first), 1000, 1)
   const held = listOf(view.bytes('guests'))
   const second = clusterState(1010, [guest(101, 0.9), guest(102, 0.3)], first)
   const patch = view.update(shown(second), 1010).find((item) => item.collection === 'guests')?.patch as Patch<GuestRow>
@@ -57,7 +57,12 @@ test('patches turn the last sent list into the next one', () => {
 
 test('a list is serialised once, and users who see less get their own patches', () => {
   const first = clusterState(1000, [guest(100, 0.1), guest(101, 0.2)])
-  const mia = createView(accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1 } }, new Set()), shown(first), 1000, 1)
+  const mia = createFilteredCollections(
+    accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1 } }, new Set()),
+    shown(first),
+    1000,
+    1,
+  )
   expect(mia.bytes('guests')).toBe(mia.bytes('guests'))
   expect(listOf(mia.bytes('guests')).rows.map((row) => row.id)).toEqual(['101'])
   const second = clusterState(1010, [guest(100, 0.8), guest(101, 0.2)], first)
@@ -71,7 +76,7 @@ test('a list is serialised once, and users who see less get their own patches', 
 
 test('without changes no patch is sent, only the time of the newest reading', () => {
   const first = clusterState(1000, [guest(100, 0.1)])
-  const view = createView(fullAccess, shown(first), 1000, 1)
+  const view = createFilteredCollections(fullAccess, shown(first), 1000, 1)
   const before = listOf(view.bytes('guests'))
   for (const now of [1005, 1010]) {
     expect(view.update(shown(clusterState(now, [guest(100, 0.1)], first)), now)).toEqual([])

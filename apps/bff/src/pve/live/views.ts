@@ -1,13 +1,13 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
 import { diffRows, type ClusterState } from '@steward/cluster-state'
 import type { AccessFilter } from '../../users/access/visibility.ts'
-import { guestOf } from '../diagnosis/life.ts'
+import { vmidOfFinding } from '../diagnosis/life.ts'
 import { createRedactor, type Redactor } from './redact.ts'
 
 export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']
 
 /** The data of the lists: the cluster state and the problems found in it. */
-export type Shown = Pick<ClusterState, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
+export type CollectionSource = Pick<ClusterState, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
   findings: ReadonlyMap<string, FindingRow>
   /** New guests and storages (`guest/105`) that are not shown to anybody yet. */
   held?: ReadonlySet<string>
@@ -24,18 +24,23 @@ type AnyPatch = { collection: CollectionName; patch: Patch<Collections[Collectio
  * until it changes, so that a thousand requests for 5,000 guests need one serialisation. A new read time alone does not
  * invalidate it.
  */
-export type View = {
+export type FilteredCollections = {
   readonly access: AccessFilter
   versions(): Record<CollectionName, number>
   /** The complete list as JSON. */
   bytes(name: CollectionName): Buffer
   rows<N extends CollectionName>(name: N): Collections[N][]
   /** Applies a new cluster state, and returns the patches for this view. */
-  update(shown: Shown, readAt: number | null): AnyPatch[]
+  update(shown: CollectionSource, readAt: number | null): AnyPatch[]
   usedAt: number
 }
 
-export function createView(access: AccessFilter, shown: Shown, readAt: number | null, now: number): View {
+export function createFilteredCollections(
+  access: AccessFilter,
+  shown: CollectionSource,
+  readAt: number | null,
+  now: number,
+): FilteredCollections {
   const redacted = new WeakMap<object, object | null>()
   let unnamed = { key: '', rows: new WeakMap<object, object | null>() }
   let lists = filterAll(shown)
@@ -56,7 +61,7 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
     }
     return seen
   }
-  function filterAll(source: Shown): Lists {
+  function filterAll(source: CollectionSource): Lists {
     const guests = withoutHeld('guest', filter('guests', source.guests), source.held)
     const storages = withoutHeld('storage', filter('storages', source.storages), source.held)
     const nodes = filter('nodes', source.nodes)
@@ -74,18 +79,22 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
     }
   }
 
-  function isUnconfirmed({ unconfirmed }: Shown, vmid: string): boolean {
+  function isUnconfirmed({ unconfirmed }: CollectionSource, vmid: string): boolean {
     return access.key !== 'all' && (unconfirmed?.has(vmid) ?? false)
   }
 
-  function findingsFor(source: Shown, names: Redactor, guests: Lists['guests']): Shown['findings'] {
+  function findingsFor(
+    source: CollectionSource,
+    names: Redactor,
+    guests: Lists['guests'],
+  ): CollectionSource['findings'] {
     // The finding of a guest that is not listed may be that of a removed one, whose VMID the user has now.
     const isOfAnother = (vmid: string | null) =>
       access.key !== 'all' && vmid !== null && (!guests.has(vmid) || isUnconfirmed(source, vmid))
     if (names.key !== unnamed.key) unnamed = { key: names.key, rows: new WeakMap() }
     const shown = new Map<string, FindingRow>()
     for (const [id, row] of filter('findings', source.findings))
-      if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`) && !isOfAnother(guestOf(row))) {
+      if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`) && !isOfAnother(vmidOfFinding(row))) {
         const bare = onceARow(unnamed.rows, row, (one) => names.finding(one))
         if (bare) shown.set(id, bare)
       }

@@ -1,8 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { newStep, type RunRecord } from '@steward/runbooks'
+import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { readRenumbered } from '../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import { readNewestBackups } from '../readers/rounds/newest-backups.ts'
 import type { RoundContext } from '../readers/scheduler/round.ts'
@@ -14,11 +14,11 @@ const join: Partial<RunRecord> = {
   cluster: 'home',
   facts: { joining, others: [] },
   steps: [
-    { ...newStep('backup-birch-150'), outputs: { volume: 'nas:backup/150-1900' } },
-    { ...newStep('join-birch'), proven: true, endedAt: 2000 },
+    { ...newStepRecord('backup-birch-150'), outputs: { volume: 'nas:backup/150-1900' } },
+    { ...newStepRecord('join-birch'), proven: true, endedAt: 2000 },
   ],
 }
-const renumbered = () => readRenumbered({ ofRunbooks: async () => [join as RunRecord] }, 'home')
+const renumbered = () => readRenumberedGuests({ ofRunbooks: async () => [join as RunRecord] }, 'home')
 
 const times: Record<string, number[]> = { 'ash/local': [1100], 'birch/local': [1200, 2100], 'ash/nas': [1300, 1900] }
 const storages = Object.keys(times).map((id) => {

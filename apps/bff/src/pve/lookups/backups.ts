@@ -1,6 +1,6 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { presentVmid, type Renumbered } from '../../changes/runs/renumbered.ts'
+import { currentVmidOfBackup, type RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 
 type Asked = {
@@ -9,16 +9,16 @@ type Asked = {
   access: AccessFilter
   /** The nodes that are responding. */
   alive: readonly string[]
-  renumbered: readonly Renumbered[]
+  renumbered: readonly RenumberedGuest[]
   /** Limits the list to one guest. */
   vmid?: number
   /** Whether PVE silently leaves out the backups on this storage for lack of permissions. */
   isHidden?: (storage: string) => boolean
 }
-export type Backups = { rows: GuestBackup[]; unread: string[] }
+export type BackupListing = { rows: GuestBackup[]; unread: string[] }
 
 /** The backups on each storage, read from a node that can use it, as far as the user may see them. */
-export async function readBackups(asked: Asked): Promise<Backups> {
+export async function readBackups(asked: Asked): Promise<BackupListing> {
   const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
   // PVE files a backup under the VMID that its guest had then.
   const former = renumbered.flatMap(({ from, to }) => (to === of ? [from] : []))
@@ -38,7 +38,7 @@ export async function readBackups(asked: Asked): Promise<Backups> {
         const files = replies.flatMap(({ data }) => data)
         return files.flatMap(({ volid, vmid: filed, ctime, size, notes, encrypted, verification, ...more }) => {
           if (filed === undefined || ctime === undefined) return []
-          const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+          const vmid = currentVmidOfBackup({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
           if (of !== undefined && vmid !== of) return []
           return [
             {

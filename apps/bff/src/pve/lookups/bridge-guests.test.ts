@@ -6,8 +6,8 @@ test('a bridge may have the name of a property that every object has', () => {
   const guest = { id: '101', name: 'web', node: 'ash' }
   const config = { value: { values: { net0: 'virtio=02:00:00:00:00:01,bridge=constructor' } } }
   const poller = {
-    picture: () => ({ ...emptyClusterState, guests: new Map([['101', guest]]) }),
-    gathered: () => ({ facts: { guestConfigs: { read: new Map([['101', config]]) } } }),
+    clusterState: () => ({ ...emptyClusterState, guests: new Map([['101', guest]]) }),
+    gathered: () => ({ inputs: { guestConfigs: { read: new Map([['101', config]]) } } }),
   }
   const view = { access: { row: { guests: (row: unknown) => row } } }
   // Only the values that are read here.

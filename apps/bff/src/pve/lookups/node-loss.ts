@@ -1,18 +1,24 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { FiledDisk, ReplicaNow } from '@steward/runbooks'
-import { disksOfConfig, ranReads, readFiledGuests, readLife, readReplicas } from '../../changes/runs/reader/away.ts'
-import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
+import {
+  disksOfConfig,
+  createWasRunningLookup,
+  readGuestConfigSummaries,
+  readNodeLiveness,
+  readReplicas,
+} from '../../changes/runs/reader/away.ts'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import { type Backups, readBackups } from './backups.ts'
+import { type BackupListing, readBackups } from './backups.ts'
 
 type Asked = {
   clusterView: ClusterView
   api: PveApi
   node: string
   endpoints: StoredConnection['endpoints']
-  renumbered: readonly Renumbered[]
+  renumbered: readonly RenumberedGuest[]
 }
 type Backup = NonNullable<LostGuest['backup']>
 
@@ -20,10 +26,16 @@ type Backup = NonNullable<LostGuest['backup']>
  * Collects what can still be recovered from an unresponsive node. Its guests' configurations are in the cluster file
  * system, and their disks may be visible to other nodes. This is a forecast: each run checks again.
  */
-export async function readNodeLoss({ clusterView, api, node, endpoints, renumbered }: Asked): Promise<NodeLoss> {
+export async function readNodeRecoveryOptions({
+  clusterView,
+  api,
+  node,
+  endpoints,
+  renumbered,
+}: Asked): Promise<NodeLoss> {
   const { poller, view, diagnosis } = clusterView
-  const clusterState = poller.picture()
-  const ran = ranReads(poller)
+  const clusterState = poller.clusterState()
+  const ran = createWasRunningLookup(poller)
   const seen = [...clusterState.guests.values()].flatMap((row) =>
     row.node === node ? (view.access.row.guests(row) ?? []) : [],
   )
@@ -34,12 +46,12 @@ export async function readNodeLoss({ clusterView, api, node, endpoints, renumber
     .map(({ name }) => name)
   const storages = [...clusterState.storages.values()].filter(({ state }) => state === 'available')
   const [life, filed, replicas, backups] = await Promise.all([
-    readLife(api, node, clusterState.quorum.views, endpoints),
-    readFiledGuests(api),
+    readNodeLiveness(api, node, clusterState.quorum.views, endpoints),
+    readGuestConfigSummaries(api),
     readReplicas(api, clusterView),
     readBackups({ api, storages, access: clusterView.view.access, alive, renumbered }),
   ])
-  const last = poller.gathered().facts.guestConfigs.read
+  const last = poller.gathered().inputs.guestConfigs.read
   const { state } = clusterState.quorum
   const answer = clusterState.quorum.views.find((one) => one.node === node)?.notAsked
   return {
@@ -72,7 +84,7 @@ export async function readNodeLoss({ clusterView, api, node, endpoints, renumber
 }
 
 /** The list starts with the newest backup. */
-function newestOf({ rows }: Backups, vmid: number): Backup | null {
+function newestOf({ rows }: BackupListing, vmid: number): Backup | null {
   const found = rows.find((one) => one.vmid === vmid)
   if (!found) return null
   const { node, storage, takenAt, volid, formerVmid } = found
@@ -83,7 +95,7 @@ const free = ({ memory, memoryMax }: { memory: number | null; memoryMax: number 
   memory === null || memoryMax === null ? 0 : memoryMax - memory
 
 type About = {
-  disks: readonly FiledDisk[] | null
+  disks: readonly ConfiguredDisk[] | null
   ran: boolean | null
   alive: readonly string[]
   storages: readonly StorageRow[]
@@ -92,8 +104,8 @@ type About = {
 }
 
 function lostGuest(row: GuestRow, { disks, ran, alive, storages, replicas, backup }: About): LostGuest {
-  const storageOf = ({ volid }: FiledDisk) => volid.split(':')[0] ?? ''
-  const isShared = (disk: FiledDisk) => storages.some((one) => one.storage === storageOf(disk) && one.shared)
+  const storageOf = ({ volid }: ConfiguredDisk) => volid.split(':')[0] ?? ''
+  const isShared = (disk: ConfiguredDisk) => storages.some((one) => one.storage === storageOf(disk) && one.shared)
   const local = disks?.filter((disk) => !isShared(disk)) ?? null
   const reaches = (node: string) =>
     (disks ?? []).every((disk) => storages.some((one) => one.node === node && one.storage === storageOf(disk)))

@@ -27,10 +27,10 @@ export async function listSavePoints({
   }
   const stored = await storedSavePoints(store, cluster.record.id, clusterView)
   for (const { point, vmids } of stored) add(point, vmids)
-  for (const [id, { value }] of clusterView.poller.gathered().facts.snapshots.read)
+  for (const [id, { value }] of clusterView.poller.gathered().inputs.snapshots.read)
     for (const point of value.flatMap((one) => savePointOf(one) ?? [])) add(point, [Number(id)])
 
-  const { guests } = clusterView.poller.picture()
+  const { guests } = clusterView.poller.clusterState()
   const rows = [...new Set([...chosen.values()].flatMap(({ vmids }) => [...vmids]))].flatMap((vmid) => {
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []

@@ -1,7 +1,7 @@
 import type { GuestRow, TemplateClone, TemplateRow, TemplatesReply } from '@steward/contracts'
-import { readNotes, readOrigin } from '@steward/images'
+import { parseTemplateNotes, detectTemplateOrigin } from '@steward/images'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { baseOf, isDataDisk, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { baseTemplateVmid, isDataDisk, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import type { ClusterView } from '../clusters/views.ts'
 
 type Asked = { clusterView: ClusterView; api: PveApi }
@@ -13,10 +13,10 @@ const atOnce = 4
 /** All visible templates, each with the data from its notes and its clones. */
 export async function listTemplates({ clusterView, api }: Asked): Promise<TemplatesReply> {
   const { poller, view } = clusterView
-  const { guests, storages } = poller.picture()
+  const { guests, storages } = poller.clusterState()
   const seen = [...guests.values()].flatMap((row) => view.access.row.guests(row) ?? [])
   const others = seen.filter(({ template }) => !template)
-  const known = poller.gathered().facts.guestConfigs.read
+  const known = poller.gathered().inputs.guestConfigs.read
   const configs = others.flatMap((row): Config[] => {
     const config = known.get(row.id)
     return config ? [{ row, values: config.value.values }] : []
@@ -97,7 +97,7 @@ async function readOwn(
 }
 
 function originOf(values: ConfigValues, { name }: GuestRow): TemplateRow['origin'] {
-  const origin = readOrigin(values['description'] ?? '', name ?? '')
+  const origin = detectTemplateOrigin(values['description'] ?? '', name ?? '')
   if (!origin) return null
   const { created: _, ...rest } = origin
   return rest
@@ -105,7 +105,7 @@ function originOf(values: ConfigValues, { name }: GuestRow): TemplateRow['origin
 
 /** PVE has stored a VM's creation time since 7.1. A date in the notes is the template's own. */
 function createdAt(values: ConfigValues): number | null {
-  const noted = Date.parse(readNotes(values['description'] ?? '')?.created ?? '')
+  const noted = Date.parse(parseTemplateNotes(values['description'] ?? '')?.created ?? '')
   if (!Number.isNaN(noted)) return noted / 1000
   return Number(parseProperty(values['meta'] ?? '').options['ctime'] ?? 0) || null
 }
@@ -123,12 +123,12 @@ function aboutDisks(values: ConfigValues): Pick<TemplateRow, 'storages' | 'bytes
  * the first one (docs/pve-behaviour.md §10.4).
  */
 function identityOf(values: ConfigValues): string | null {
-  const notes = readNotes(values['description'] ?? '')
+  const notes = parseTemplateNotes(values['description'] ?? '')
   return notes ? JSON.stringify(notes) : (parseProperty(values['meta'] ?? '').options['ctime'] ?? null)
 }
 
 const baseIn = (values: ConfigValues): number | null =>
-  parseDisks(values).reduce<number | null>((found, { volume }) => found ?? baseOf(volume), null)
+  parseDisks(values).reduce<number | null>((found, { volume }) => found ?? baseTemplateVmid(volume), null)
 
 const isOnThin = ({ values }: Config, thin: ReadonlySet<string>) =>
   parseDisks(values).some((disk) => isDataDisk(disk) && thin.has(disk.storage ?? ''))

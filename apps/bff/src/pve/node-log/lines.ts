@@ -10,7 +10,7 @@ const longest = 4000
 const quarterHour = 900
 const day = 86_400
 
-export function parseLine(line: string, { offset, near }: NodeClock): LogLine {
+export function parseJournalLine(line: string, { offset, near }: NodeClock): LogLine {
   const [, name = '', date, hour, minute, second, source = '', text = ''] = form.exec(line.slice(0, longest)) ?? []
   const month = months.indexOf(name)
   if (month < 0) return { at: null, source: '', text: line.trim().slice(0, longest) }
@@ -31,13 +31,13 @@ export function timeOfCursor(cursor: string): number | null {
  * Derives the node's UTC offset by comparing a line with its cursor. PVE's call for the time zone would need another
  * permission.
  */
-export function clockOf(line: string, near: number): NodeClock {
-  const ahead = (parseLine(line, { offset: 0, near }).at ?? near) - near
+export function deriveNodeClock(line: string, near: number): NodeClock {
+  const ahead = (parseJournalLine(line, { offset: 0, near }).at ?? near) - near
   return { offset: Math.abs(ahead) < day ? Math.round(ahead / quarterHour) * quarterHour : 0, near }
 }
 
 /** Formats a time in the node's time zone, for `journalctl --since`. */
-export const localText = (at: number, { offset }: NodeClock): string =>
+export const formatNodeLocalTime = (at: number, { offset }: NodeClock): string =>
   new Date((at + offset) * 1000).toISOString().slice(0, 19).replace('T', ' ')
 
 /** `syslog` sends each byte of a line as one character. */

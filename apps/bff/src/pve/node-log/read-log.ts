@@ -1,7 +1,14 @@
 import type { NodeLogReply } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { clockOf, decodeBytes, localText, type NodeClock, parseLine, timeOfCursor } from './lines.ts'
-import { decodePage, encodePage } from './pages.ts'
+import {
+  deriveNodeClock,
+  decodeBytes,
+  formatNodeLocalTime,
+  type NodeClock,
+  parseJournalLine,
+  timeOfCursor,
+} from './lines.ts'
+import { decodeLogPageToken, encodeLogPageToken } from './pages.ts'
 
 const pageLines = 500
 /** The kernel is not a unit, so its lines are filtered from a longer page of the whole journal. */
@@ -17,10 +24,10 @@ type Asked = { at?: number | undefined; page?: string | undefined }
 const empty: NodeLogReply = { lines: [], earlier: null, later: null, hasLater: false }
 
 /** Reads one page of a node's journal with the user's ticket. See docs/pve-behaviour.md §16.1. */
-export async function readLog(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
+export async function readNodeJournal(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
   if (token === undefined)
     return source.unit === undefined || source.unit === 'kernel' ? openJournal(source, at) : openUnit(source, at)
-  const page = decodePage(token)
+  const page = decodeLogPageToken(token)
   switch (page.kind) {
     case 'before':
       return earlierPage(source, await journal(source, { lastentries: sizeOf(source), endcursor: page.cursor }))
@@ -55,19 +62,19 @@ async function journal({ api, node }: Source, range: Range): Promise<JournalPage
  */
 function clockOfPage({ texts: [line], first }: JournalPage): NodeClock | null {
   const time = timeOfCursor(first)
-  return line === undefined || time === null ? null : clockOf(line, time)
+  return line === undefined || time === null ? null : deriveNodeClock(line, time)
 }
 
 const linesOf = ({ unit }: Source, texts: readonly string[], clock: NodeClock) =>
   texts
-    .map((text) => parseLine(text, clock))
+    .map((text) => parseJournalLine(text, clock))
     .filter(({ at, source }) => unit !== 'kernel' || at === null || source === 'kernel')
 
 function earlierPage(source: Source, journalPage: JournalPage): NodeLogReply {
   const clock = clockOfPage(journalPage)
   if (!clock) return empty
   const earlier =
-    journalPage.texts.length < sizeOf(source) ? null : encodePage({ kind: 'before', cursor: journalPage.first })
+    journalPage.texts.length < sizeOf(source) ? null : encodeLogPageToken({ kind: 'before', cursor: journalPage.first })
   return { ...empty, lines: linesOf(source, journalPage.texts, clock), earlier }
 }
 
@@ -105,7 +112,7 @@ async function continuation(
 
 const laterPage = ({ cursor, clock, hasLater }: Continuation): NodeLogReply => ({
   ...empty,
-  later: encodePage({ kind: 'after', clock, cursor }),
+  later: encodeLogPageToken({ kind: 'after', clock, cursor }),
   hasLater,
 })
 
@@ -122,8 +129,8 @@ async function syslog(
 }
 
 const weekBefore = (clock: NodeClock) => ({
-  since: localText(Math.max(0, clock.near - unitSeconds), clock),
-  until: localText(clock.near, clock),
+  since: formatNodeLocalTime(Math.max(0, clock.near - unitSeconds), clock),
+  until: formatNodeLocalTime(clock.near, clock),
 })
 
 async function openUnit(source: Source, at: number | undefined): Promise<NodeLogReply> {
@@ -139,13 +146,17 @@ async function openUnit(source: Source, at: number | undefined): Promise<NodeLog
 async function unitBefore(source: Source, end: number, clock: NodeClock): Promise<NodeLogReply> {
   const start = Math.max(0, end - pageLines)
   const { texts } = await syslog(source, { ...weekBefore(clock), start, limit: end - start })
-  const earlier = start === 0 ? null : encodePage({ kind: 'unit-before', clock, start })
+  const earlier = start === 0 ? null : encodeLogPageToken({ kind: 'unit-before', clock, start })
   return { ...empty, lines: linesOf(source, texts, clock), earlier }
 }
 
 async function unitAfter(source: Source, start: number, clock: NodeClock): Promise<NodeLogReply> {
-  const { texts, total } = await syslog(source, { since: localText(clock.near, clock), start, limit: pageLines })
+  const { texts, total } = await syslog(source, {
+    since: formatNodeLocalTime(clock.near, clock),
+    start,
+    limit: pageLines,
+  })
   const end = start + texts.length
-  const later = encodePage({ kind: 'unit-after', clock, start: end })
+  const later = encodeLogPageToken({ kind: 'unit-after', clock, start: end })
   return { lines: linesOf(source, texts, clock), earlier: null, later, hasLater: total > end }
 }

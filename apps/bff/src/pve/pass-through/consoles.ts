@@ -16,7 +16,7 @@ const unsentBytes = 32 * 1024 * 1024
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
 type Asked = { api: PveApi; session: string; subject: ConsoleSubject; isText: boolean; serial?: SerialPort | undefined }
 
-export type Consoles = {
+export type ConsoleProxy = {
   open(asked: Asked): Promise<ConsoleReply>
   /** Connects the browser to a console that was opened, and forwards the data of both sides. */
   connect(id: string, session: string, browser: WebSocket): void
@@ -37,7 +37,7 @@ type Offered = {
 }
 
 /** Proxies guest consoles and node shells, opened with the user's own ticket. Steward does not inspect the traffic. */
-export function createConsoles(clock: Clock): Consoles {
+export function createConsoleProxy(clock: Clock): ConsoleProxy {
   const offered = new Map<string, Offered>()
   /** Functions that close both sides, by session. */
   const shown = new Map<string, Set<() => void>>()

@@ -9,6 +9,6 @@ const collect: unknown = runInNewContext('gc')
  * object on the heap, so V8 sees no reason to collect young objects and instead runs full collections as external
  * memory grows. Those took three times as long as receiving, hashing, encrypting and sending together.
  */
-export function freeYoung() {
+export function runMinorGc() {
   if (typeof collect === 'function') collect({ type: 'minor' })
 }

@@ -1,14 +1,19 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
 import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
-import { type GuestInterface, type PassThroughReplies, withoutStorage } from '@steward/pve-format'
+import { type GuestInterface, type PassThroughReplies, stripStoragePrefix } from '@steward/pve-format'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 type Params = { node: string; kind: 'qemu' | 'lxc'; vmid: number; storage: string; upid: string }
 type Query = Record<string, string>
-type Read<Data> = (api: PveApi, params: Params, query: Query, onAddress: OnAddress) => Promise<PveReply<Data>>
+type Read<Data> = (
+  api: PveApi,
+  params: Params,
+  query: Query,
+  onAddress: GuestAddressListener,
+) => Promise<PveReply<Data>>
 /** Addresses that a user has just read from a guest are newer than those in the lists. */
-export type OnAddress = (vmid: number, devices: readonly GuestInterface[]) => void
+export type GuestAddressListener = (vmid: number, devices: readonly GuestInterface[]) => void
 
 const timeframe = (query: Query) => {
   const known = (['hour', 'day', 'week', 'month', 'year'] as const).find((name) => name === query['timeframe'])
@@ -83,7 +88,7 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   storageContent: (api, { node, storage }, query) =>
     api.call('storageContent', { node, storage, content: query['content'], vmid: whole(query['vmid'], 999_999_999) }),
   importMetadata: (api, { node, storage }, query) =>
-    api.call('storageImportMetadata', { node, storage, volume: withoutStorage(query['volume'] ?? '') }),
+    api.call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(query['volume'] ?? '') }),
   storageStatus: (api, { node, storage }) => api.call('storageStatus', { node, storage }),
   storageHistory: (api, { node, storage }, query) => api.call('storageRrd', { node, storage, ...timeframe(query) }),
   storageConfig: (api) => api.call('storageConfig', {}),
@@ -160,9 +165,9 @@ function take(params: Params, key: string, actual: string): boolean {
 const isKey = (key: string): key is keyof Params => key in segment
 
 /** Reads with the user's own ticket. */
-export async function readThrough(
+export async function forwardReadToPve(
   api: PveApi,
-  request: { path: string; query: Query; clock: Clock; onAddress: OnAddress },
+  request: { path: string; query: Query; clock: Clock; onAddress: GuestAddressListener },
 ): Promise<PassThroughReply> {
   const match = matchPassThrough(request.path)
   if (!match) throw new AppError('not-found', 'Steward does not forward this call.')
@@ -181,7 +186,7 @@ export async function readThrough(
   const extra: { total?: number; changes?: string } = 'total' in reply || 'changes' in reply ? reply : {}
   return {
     data: reply.data,
-    readAt: seconds(request.clock),
+    readAt: unixSeconds(request.clock),
     via: reply.via,
     ...(extra.total === undefined ? {} : { total: extra.total }),
     ...(extra.changes === undefined ? {} : { changes: extra.changes }),

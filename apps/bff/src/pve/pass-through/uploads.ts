@@ -1,18 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import type { Readable } from 'node:stream'
-import type { Said, Upload } from '@steward/contracts'
+import type { TranslatableMessage, Upload } from '@steward/contracts'
 import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
-import { isUploadName, uploadName, type UploadContent } from '@steward/pve-format'
+import { isValidUploadName, normalizeUploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
 import { hasPrivilege, type Actor } from '../../changes/runs/actor.ts'
 import { readUsage } from '../../changes/runs/reader/storages-now.ts'
 import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
-import { AppError, messageOf } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import { freeYoung } from './free-young.ts'
+import { AppError, errorMessageOf } from '../../http/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { runMinorGc } from './free-young.ts'
 
-export type UploadWish = {
+export type UploadRequest = {
   node: string
   storage: string
   content: UploadContent
@@ -22,13 +22,13 @@ export type UploadWish = {
 }
 
 /** Uploads from browsers to storages. The data is forwarded as it arrives and never stored here. */
-export type Uploads = {
+export type UploadService = {
   /**
    * Checks whether PVE would accept the file, before gigabytes are sent in vain.
    *
    * @throws AppError that names the field.
    */
-  announce(actor: Actor, wish: UploadWish): Promise<Upload>
+  announce(actor: Actor, wish: UploadRequest): Promise<Upload>
   /** Receives the data, and returns when PVE has all of it. */
   receive(actor: Actor, id: string, file: Readable): Promise<Upload>
   find(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
@@ -41,7 +41,7 @@ export type Uploads = {
 
 type Kept = {
   upload: Upload
-  wish: UploadWish
+  wish: UploadRequest
   cluster: string
   user: string
   touchedAt: number
@@ -56,7 +56,7 @@ const freeEvery = 2 * 1024 * 1024
 
 const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || state === 'cancelled'
 
-export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog }): Uploads {
+export function createUploadService({ clock, audit }: { clock: Clock; audit: AuditLog }): UploadService {
   const all = new Map<string, Kept>()
 
   function keptFor({ cluster, user }: Pick<Actor, 'cluster' | 'user'>, id: string): Kept {
@@ -67,7 +67,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
   }
 
   function change(kept: Kept, next: Partial<Upload>): Upload {
-    kept.touchedAt = seconds(clock)
+    kept.touchedAt = unixSeconds(clock)
     // An upload that has ended keeps its result, whatever arrives later.
     if (!isOver(kept.upload)) kept.upload = { ...kept.upload, ...next }
     return kept.upload
@@ -83,7 +83,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
       kept.upload.sent += piece.length
       if (kept.upload.sent - freedAt < freeEvery) return
       freedAt = kept.upload.sent
-      freeYoung()
+      runMinorGc()
     }
   }
 
@@ -97,7 +97,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
   async function note(actor: Actor, { upload }: Kept) {
     const { volid, state, sha256, words, upid } = upload
     await audit.append({
-      at: seconds(clock),
+      at: unixSeconds(clock),
       cluster: actor.cluster.record.id,
       user: actor.user,
       address: actor.address,
@@ -119,7 +119,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
           reason: { key: 'too-many-uploads' },
         })
       if (cluster.freeze) throw new AppError('frozen', 'All changes to this cluster are paused.')
-      const name = uploadName(wish.name)
+      const name = normalizeUploadName(wish.name)
       await checkPlace(actor, { ...wish, name })
       await checkNew(actor, { ...wish, name })
       const id = randomBytes(12).toString('hex')
@@ -137,7 +137,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
         words: null,
       }
       const ending = new AbortController()
-      const kept = { upload, user, ending, cluster: cluster.record.id, touchedAt: seconds(clock) }
+      const kept = { upload, user, ending, cluster: cluster.record.id, touchedAt: unixSeconds(clock) }
       all.set(id, { ...kept, wish: { ...wish, name } })
       return upload
     },
@@ -169,7 +169,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
           problem:
             (await hasNoRoom(actor, wish)) ??
             (isClosed ? say('upload.closed', { node: wish.node }) : say(isPve ? 'upload.refused' : 'upload.cut')),
-          words: isClosed ? null : messageOf(error),
+          words: isClosed ? null : errorMessageOf(error),
         })
         await note(actor, kept)
         // The browser's request ended cleanly but too early, which is not PVE's fault.
@@ -182,7 +182,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
       follow(actor, kept, kept.upload.upid ?? '')
         .catch((error: unknown) => {
           // The task continues without Steward, and PVE's list shows its result.
-          change(kept, { state: 'failed', problem: say('upload.unknown'), words: messageOf(error) })
+          change(kept, { state: 'failed', problem: say('upload.unknown'), words: errorMessageOf(error) })
         })
         .then(() => note(actor, kept))
         .catch(() => undefined)
@@ -199,7 +199,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     },
     sweep() {
       for (const [id, { touchedAt, upload }] of all)
-        if (upload.state !== 'sending' && upload.state !== 'storing' && touchedAt < seconds(clock) - keptSec)
+        if (upload.state !== 'sending' && upload.state !== 'storing' && touchedAt < unixSeconds(clock) - keptSec)
           all.delete(id)
     },
     stop() {
@@ -212,7 +212,10 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
  * PVE keeps a file in /var/tmp of the node until it is complete, and closes the connection when that is full, mostly
  * before it has sent the reason (pve-http-server: src/PVE/APIServer/AnyEvent.pm). By then the space is free again.
  */
-async function hasNoRoom({ cluster, auth }: Actor, { node, bytes }: UploadWish): Promise<Said | null> {
+async function hasNoRoom(
+  { cluster, auth }: Actor,
+  { node, bytes }: UploadRequest,
+): Promise<TranslatableMessage | null> {
   const status = await cluster
     .api(auth)
     .call('nodeStatus', { node })
@@ -221,17 +224,17 @@ async function hasNoRoom({ cluster, auth }: Actor, { node, bytes }: UploadWish):
   return free !== undefined && free < bytes ? say('upload.temp-full', { node }) : null
 }
 
-const whyNotStored = (words: string, { storage }: UploadWish): Said =>
+const whyNotStored = (words: string, { storage }: UploadRequest): TranslatableMessage =>
   words.includes('No space left') ? say('storage.ran-full', { storage }) : say('upload.not-stored')
 
-const refused = (field: keyof UploadWish, says: Said) =>
+const refused = (field: keyof UploadRequest, says: TranslatableMessage) =>
   new AppError('bad-input', inEnglish(says), { fields: { [field]: inEnglish(says) }, says: { [field]: says } })
 
 /** Validates the upload's destination against the known cluster state. */
-async function checkPlace(actor: Actor, { node, storage, content, name, bytes }: UploadWish) {
+async function checkPlace(actor: Actor, { node, storage, content, name, bytes }: UploadRequest) {
   const { cluster, auth, clusterView } = actor
-  if (!isUploadName(content, name)) throw refused('name', say(`upload.name-${content}`))
-  const clusterState = clusterView.poller.picture()
+  if (!isValidUploadName(content, name)) throw refused('name', say(`upload.name-${content}`))
+  const clusterState = clusterView.poller.clusterState()
   // Only PVE 9 accepts uncompressed templates (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
   if (content === 'vztmpl' && /\.tar$/i.test(name) && /^[78]\./.test(clusterState.nodes.get(node)?.version ?? ''))
     throw refused('name', say('upload.name-vztmpl'))
@@ -261,7 +264,7 @@ function connectionTo({ transport }: Actor['cluster'], node: string): string {
 }
 
 /** PVE would silently overwrite a file with the same name. */
-async function checkNew({ cluster, auth }: Actor, { node, storage, content, name }: UploadWish) {
+async function checkNew({ cluster, auth }: Actor, { node, storage, content, name }: UploadRequest) {
   const { data } = await cluster.api(auth).call('storageContent', { node, storage, content })
   if (data.some(({ volid }) => volid === `${storage}:${content}/${name}`))
     throw refused('name', say('upload.there', { name }))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readAtOnce } from './at-once.ts'
+import { readDueConcurrently } from './at-once.ts'
 
 type Item = { node: string; id: number }
 
@@ -10,7 +10,7 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   const inFlight: string[] = []
   let most = 0
   const stop = new AbortController()
-  const running = readAtOnce<Item>({
+  const running = readDueConcurrently<Item>({
     clock: { now: () => 0, monotonic: () => 0, sleep: () => new Promise((wake) => setTimeout(wake, 20)) },
     signal: stop.signal,
     due: () =>

@@ -18,7 +18,7 @@ type Deps<Item> = {
  * Reads everything that is due as fast as PVE answers: a few nodes at a time, each with a single call, so that a node
  * that hangs is asked once and delays only itself.
  */
-export async function readAtOnce<Item>({ clock, signal, due, read, mayGoOn }: Deps<Item>): Promise<void> {
+export async function readDueConcurrently<Item>({ clock, signal, due, read, mayGoOn }: Deps<Item>): Promise<void> {
   const asked = new Map<string, Promise<void>>()
   const isAllowed = () => !signal.aborted && mayGoOn()
   while (isAllowed()) {

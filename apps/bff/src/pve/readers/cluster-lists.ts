@@ -2,22 +2,22 @@ import { isDeepStrictEqual } from 'node:util'
 import type { SectionName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import type { ClusterState, Readings } from '@steward/cluster-state'
-import { AppError, codeOf, messageOf } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { ClusterState, ClusterReadings } from '@steward/cluster-state'
+import { AppError, errorCodeOf, errorMessageOf } from '../../http/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import type { createConfirmedGuests } from './confirmed-guests.ts'
-import type { createConnection } from './connection.ts'
-import { readers, type Reader } from './definitions.ts'
-import type { Gathered } from './gathered.ts'
-import { createRestingGuests } from './guest-figures.ts'
+import type { createConfirmedGuestStates } from './confirmed-guests.ts'
+import type { createConnectionTracker } from './connection.ts'
+import { sectionReaders, type SectionReader } from './definitions.ts'
+import type { RoundResults } from './gathered.ts'
+import { createUnchangedGuestTracker } from './guest-figures.ts'
 import { createLiveState } from './live-state.ts'
-import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
+import { emptyReadings, respondingNodeView, withEndpointTracking } from './main-answer.ts'
 import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
-import { noticedBeforeSec, brokenServiceOf } from './rounds/view-rounds.ts'
-import { backoffMs, noRightRetryMs, refusedRetryMs } from './scheduler/backoff.ts'
-import type { Budget } from './scheduler/budget.ts'
-import { createPace, isCalm } from './scheduler/pace.ts'
+import { nodeLossDetectionSec, brokenServiceOf } from './rounds/view-rounds.ts'
+import { backoffMs, forbiddenRetryMs, refusedTokenRetryMs } from './scheduler/backoff.ts'
+import type { RequestBudget } from './scheduler/budget.ts'
+import { createIntervalPicker, isClusterHealthy } from './scheduler/pace.ts'
 import type { SectionState, SectionStates } from './scheduler/section-states.ts'
 import { createLastBackups } from './sources/last-backups.ts'
 
@@ -30,7 +30,7 @@ export type ListDeps = {
   transport: PveTransport
   clock: Clock
   log: Log
-  budget: Budget
+  budget: RequestBudget
   /** A user has a page of this cluster open. */
   watched: () => boolean
   /**
@@ -68,24 +68,27 @@ const restFactor = 10
 type News = { of: 'clusterState' | 'rules'; canWait: boolean }
 
 type State = {
-  gathered: Gathered
+  gathered: RoundResults
   sections: SectionStates
-  connection: ReturnType<typeof createConnection>
-  confirmedGuests: ReturnType<typeof createConfirmedGuests>
+  connection: ReturnType<typeof createConnectionTracker>
+  confirmedGuests: ReturnType<typeof createConfirmedGuestStates>
   signal: AbortSignal
 }
 
 /** Polls PVE's cluster-wide lists, and builds the cluster state from them. */
-export function createClusterLists(deps: ListDeps, { gathered, sections, connection, confirmedGuests, signal }: State) {
+export function createClusterListReader(
+  deps: ListDeps,
+  { gathered, sections, connection, confirmedGuests, signal }: State,
+) {
   const { clock, api } = deps
-  const nowSec = () => seconds(clock)
+  const nowSec = () => unixSeconds(clock)
   const lastBackup = createLastBackups({
     gathered,
     clusterState: (): ClusterState => clusterState.latest(),
     restored: deps.restored?.clusterState,
     since: deps.guestSince ?? (() => 0),
   })
-  let readings: Readings = {
+  let readings: ClusterReadings = {
     ...emptyReadings(gathered),
     extras: { confirmedPage: deps.confirmedPage ?? (() => null), lastBackup },
   }
@@ -96,7 +99,7 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
   /** The updates that the rounds have read since the cluster state was last built. */
   let news: News[] = []
   let restsUntilMs = 0
-  const restingGuests = createRestingGuests()
+  const restingGuests = createUnchangedGuestTracker()
   /** When the metrics of all guests were last applied to the cluster state (Unix seconds); null: never. */
   let metricsAt: number | null = null
   let wasCorrected = false
@@ -106,7 +109,7 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
     sections,
     gathered,
     main: () =>
-      mainAnswer(readings, {
+      respondingNodeView(readings, {
         status: sections.of('status'),
         ha: sections.of('ha'),
         since: membership.since,
@@ -115,7 +118,7 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
     before: deps.restored,
     onClusterState: deps.onClusterState,
   })
-  const everyMs = createPace(deps.watched, clusterState.latest)
+  const everyMs = createIntervalPicker(deps.watched, clusterState.latest)
 
   async function readDue() {
     const due = dueReaders()
@@ -125,7 +128,7 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
       await readAll(outdatedSince(before).filter((reader) => !due.includes(reader)))
       if (readings.resources !== before) takeTurnsWithResources()
       if (hasUnlistedGuest(tasksBefore, readings))
-        await readAll(readers.filter(({ section }) => section === 'resources'))
+        await readAll(sectionReaders.filter(({ section }) => section === 'resources'))
       if (signal.aborted) return
       followMembership()
       publish(done.some(Boolean) || news.some((one) => one.of === 'clusterState'))
@@ -139,14 +142,14 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
   }
 
   /** Lists that no longer fit the resources that were just read, or that came from another node than these. */
-  function outdatedSince(before: typeof readings.resources): readonly Reader[] {
+  function outdatedSince(before: typeof readings.resources): readonly SectionReader[] {
     const outdated = outdatedLists(before, readings.resources)
     if (sections.of('resources').via !== sections.of('status').via) outdated.push('status')
-    return readers.filter(({ section }) => sections.of(section).error === null && outdated.includes(section))
+    return sectionReaders.filter(({ section }) => sections.of(section).error === null && outdated.includes(section))
   }
 
   /** Reads in parallel while a user is waiting, otherwise sequentially over a single connection. */
-  async function readAll(due: readonly Reader[]): Promise<boolean[]> {
+  async function readAll(due: readonly SectionReader[]): Promise<boolean[]> {
     if (deps.awaited()) return Promise.all(due.map(readSection))
     const done: boolean[] = []
     for (const reader of due) if (!signal.aborted) done.push(await readSection(reader))
@@ -195,18 +198,18 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
   }
 
   /** While PVE does not respond, only the resources are tried: one request instead of six. */
-  function dueReaders(): readonly Reader[] {
-    const isDueIn = (ms: number) => (reader: Reader) => {
+  function dueReaders(): readonly SectionReader[] {
+    const isDueIn = (ms: number) => (reader: SectionReader) => {
       const { nextAtMs, doneAtMs } = sections.of(reader.section)
       // The interval may have shortened since the last reading, because a user opened a page or a node left.
       return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
     }
     const isDue = isDueIn(deps.awaited() ? earlyMs.awaited : earlyMs.idle)
-    if (!connection.isUp()) return readers.filter((reader) => reader.section === 'resources' && isDue(reader))
-    const isNeeded = (reader: Reader) =>
+    if (!connection.isUp()) return sectionReaders.filter((reader) => reader.section === 'resources' && isDue(reader))
+    const isNeeded = (reader: SectionReader) =>
       isDue(reader) || needsRefresh(reader.section) || (reader.section === 'status' && awaitsLoss())
-    if (deps.awaited() || !readers.some(isNeeded)) return readers.filter(isNeeded)
-    return readers.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
+    if (deps.awaited() || !sectionReaders.some(isNeeded)) return sectionReaders.filter(isNeeded)
+    return sectionReaders.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
   }
 
   /** Whether a section must be refreshed because a problem is about to be confirmed. */
@@ -220,21 +223,21 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
   const awaitsLoss = () =>
     sections.of('status').error === null &&
     clock.monotonic() - (sections.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
-    [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= noticedBeforeSec)
+    [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= nodeLossDetectionSec)
 
   /**
    * Whether the members or tasks are unchanged in a healthy cluster. That avoids a rebuild, which is costly with many
    * guests.
    */
-  const isSameAgain = ({ status, tasks }: Partial<Readings>) =>
-    isCalm(clusterState.latest()) &&
+  const isSameAgain = ({ status, tasks }: Partial<ClusterReadings>) =>
+    isClusterHealthy(clusterState.latest()) &&
     !clusterState.isUndecided() &&
     (status ? isDeepStrictEqual(status, readings.status) : Boolean(tasks) && isDeepStrictEqual(tasks, readings.tasks))
 
   /** Reads one section, and returns whether the cluster state must be rebuilt. */
-  async function readSection(reader: Reader): Promise<boolean> {
+  async function readSection(reader: SectionReader): Promise<boolean> {
     const state = sections.of(reader.section)
-    const noting = notingVia({ ...api, call: callPreferred }, (via) => {
+    const noting = withEndpointTracking({ ...api, call: callPreferred }, (via) => {
       state.via = via
     })
     try {
@@ -289,15 +292,15 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
     state.doneAtMs = null
     const waitMs =
       kind === 'forbidden' || kind === 'not-in-this-version'
-        ? noRightRetryMs
+        ? forbiddenRetryMs
         : kind === 'unauthorized'
-          ? refusedRetryMs(state.failures)
+          ? refusedTokenRetryMs(state.failures)
           : backoffMs(state.failures)
     state.nextAtMs = clock.monotonic() + Math.max(waitMs, leastMs)
     noteError(state, error, nowSec())
     if (state.failures === 1)
       deps.log.warn(
-        { cluster: deps.cluster.id, part: state.part, kind, reason: messageOf(error) },
+        { cluster: deps.cluster.id, part: state.part, kind, reason: errorMessageOf(error) },
         'a section of the cluster state could not be read',
       )
     if (state.part === 'status') brokenService = brokenServiceOf(error)
@@ -321,5 +324,5 @@ export function createClusterLists(deps: ListDeps, { gathered, sections, connect
 }
 
 export function noteError(state: SectionState, error: unknown, nowSec: number) {
-  state.error = { code: codeOf(error), message: messageOf(error), since: state.error?.since ?? nowSec }
+  state.error = { code: errorCodeOf(error), message: errorMessageOf(error), since: state.error?.since ?? nowSec }
 }

@@ -2,7 +2,7 @@ import type { PveApi, PveTransport } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
 import { createClusterPoller } from './cluster-poller.ts'
-import { createBudget } from './scheduler/budget.ts'
+import { createRequestBudget } from './scheduler/budget.ts'
 
 /** PVE's answers about a guest, a second node, and the quorum. */
 type Said = {
@@ -78,7 +78,7 @@ async function setUp({ watched = true } = {}) {
         }),
     },
     log: { debug() {}, info() {}, warn() {}, error() {} },
-    budget: createBudget(600),
+    budget: createRequestBudget(600),
     watched: () => isWatched,
     awaited: () => isWatched,
     areMetricsRequested: () => isAsked,
@@ -144,7 +144,7 @@ test('the cluster is read once at the moment when a problem has lasted long enou
 test('a guest shows its confirmed change until PVE’s list has caught up', async () => {
   const { poller, readIn, list } = await setUp()
   await readIn(6)
-  const state = () => poller.picture().guests.get('101')?.state
+  const state = () => poller.clusterState().guests.get('101')?.state
   expect(state()).toBe('stopped')
   poller.noteGuest({ vmid: 101, status: 'running' })
   await readIn(1)
@@ -192,10 +192,10 @@ describe('while no page is open', () => {
     for (let moment = 0; moment < 60; moment += 11) {
       Object.assign(said, well)
       await readIn(60 + moment)
-      expect(isTold(poller.picture())).toBe(false)
+      expect(isTold(poller.clusterState())).toBe(false)
       Object.assign(said, change)
       await readIn(15)
-      expect(isTold(poller.picture())).toBe(true)
+      expect(isTold(poller.clusterState())).toBe(true)
     }
     await poller.stop()
   })
@@ -204,7 +204,7 @@ describe('while no page is open', () => {
     const { poller, said, readIn, ask } = await setUp({ watched: false })
     said.guest = 'running'
     await readIn(60)
-    const memory = () => poller.picture().guests.get('101')?.memory
+    const memory = () => poller.clusterState().guests.get('101')?.memory
     const seen = new Set()
     for (let second = 0; second < 120; second += 1) {
       said.memory = 10 + Math.floor(second / 2)
@@ -242,10 +242,10 @@ describe('while a page is open', () => {
     for (let moment = 0; moment < 5; moment += 1) {
       said.birch = 'online'
       await readIn(10 + moment)
-      expect(poller.picture().nodes.get('birch')?.state).not.toBe('offline')
+      expect(poller.clusterState().nodes.get('birch')?.state).not.toBe('offline')
       said.birch = 'offline'
       await readIn(3)
-      expect(poller.picture().nodes.get('birch')?.state).toBe('offline')
+      expect(poller.clusterState().nodes.get('birch')?.state).toBe('offline')
     }
     await poller.stop()
   })
@@ -279,7 +279,7 @@ describe('a start task that has ended', () => {
     await readIn(6)
     said.tasks = [task(101)]
     await readIn(4)
-    expect(poller.picture().guests.get('101')?.state).toBe('running')
+    expect(poller.clusterState().guests.get('101')?.state).toBe('running')
     expect(statesAsked(asked)).toBe(1)
     await readIn(40)
     expect(statesAsked(asked)).toBe(0)
@@ -291,12 +291,12 @@ describe('a start task that has ended', () => {
     await readIn(6)
     said.tasks = [task(101, 'start failed')]
     await readIn(6)
-    expect([poller.picture().tasks.size, statesAsked(asked)]).toEqual([1, 0])
+    expect([poller.clusterState().tasks.size, statesAsked(asked)]).toEqual([1, 0])
     said.guest = 'running'
     await readIn(6)
     said.tasks = [task(101, 'start failed'), task(101)]
     await readIn(6)
-    expect([poller.picture().tasks.size, statesAsked(asked)]).toEqual([2, 0])
+    expect([poller.clusterState().tasks.size, statesAsked(asked)]).toEqual([2, 0])
     await poller.stop()
   })
 
@@ -318,7 +318,7 @@ describe('a scrape while no page is open', () => {
     await readIn(20)
     said.birch = 'offline'
     await poller.membersNow()
-    expect(poller.picture().nodes.get('birch')?.state).toBe('offline')
+    expect(poller.clusterState().nodes.get('birch')?.state).toBe('offline')
     await poller.stop()
   })
 
@@ -326,11 +326,11 @@ describe('a scrape while no page is open', () => {
     const { poller, asked, readIn } = await setUp({ watched: false })
     await readIn(20)
     asked.length = 0
-    const before = poller.picture()
+    const before = poller.clusterState()
     await Promise.all(Array.from({ length: 50 }, () => poller.membersNow()))
     await poller.membersNow()
     expect(asked).toEqual(['clusterStatus'])
-    expect(poller.picture()).toBe(before)
+    expect(poller.clusterState()).toBe(before)
     await poller.stop()
   })
 })

@@ -1,28 +1,28 @@
 import type { ClusterStatus, NodeLoadSeries } from '@steward/contracts'
-import { releaseOf, type ClusterState, type Readings } from '@steward/cluster-state'
-import { quietMs, seconds } from '../../runtime/clock.ts'
-import { createClusterLists, noteError, type ListDeps } from './cluster-lists.ts'
-import { createConfigsNow, type GuestConfigs } from './configs-now.ts'
-import { createConfirmedGuests } from './confirmed-guests.ts'
-import { createConnection } from './connection.ts'
-import { readers } from './definitions.ts'
-import { nothingGathered, type Gathered } from './gathered.ts'
-import { localNode, reachable } from './main-answer.ts'
-import { createMembersNow } from './members-now.ts'
+import { parseManagerVersion, type ClusterState, type ClusterReadings } from '@steward/cluster-state'
+import { idleIntervalMs, unixSeconds } from '../../runtime/clock.ts'
+import { createClusterListReader, noteError, type ListDeps } from './cluster-lists.ts'
+import { createFreshConfigReader, type GuestConfigs } from './configs-now.ts'
+import { createConfirmedGuestStates } from './confirmed-guests.ts'
+import { createConnectionTracker } from './connection.ts'
+import { sectionReaders } from './definitions.ts'
+import { emptyRoundResults, type RoundResults } from './gathered.ts'
+import { respondingNodeOf, nodeReachability } from './main-answer.ts'
+import { createFreshMembersReader } from './members-now.ts'
 import { forgetGuestReadings } from './reading-store.ts'
-import { rounds } from './rounds/rounds.ts'
-import { connectionRound, lostViewRound } from './rounds/view-rounds.ts'
-import { createPace } from './scheduler/pace.ts'
+import { pollingRounds } from './rounds/rounds.ts'
+import { connectionRound, lostNodeViewRound } from './rounds/view-rounds.ts'
+import { createIntervalPicker } from './scheduler/pace.ts'
 import type { RoundContext } from './scheduler/round.ts'
 import { createRoundSchedule, type RoundSchedule } from './scheduler/round-schedule.ts'
 import { createSectionStates } from './scheduler/section-states.ts'
-import { createPowerTasks } from './sources/power-tasks.ts'
+import { createPowerTaskWatcher } from './sources/power-tasks.ts'
 
 /** Seconds between two checks for due readings. */
-const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
+const roundPauseSec = { watched: 0.4, idle: 1, calm: idleIntervalMs / 1000 }
 const hurriedPauseMs = 50
 /** How often to check for a due list, or for updates that a user is waiting for. */
-const pollSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
+const pollSec = { watched: 0.5, idle: 1, calm: idleIntervalMs / 1000 }
 /** The check interval during the initial scan, whose result users are waiting for. */
 const initialScanPollMs = 200
 /** Far longer than one turn of the reading loop takes, with all its timeouts and pauses. */
@@ -39,20 +39,20 @@ export type PollerDeps = Omit<ListDeps, 'onClusterState'> & {
   restored: {
     clusterState: ClusterState
     readAt: number
-    gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'>
+    gathered: Pick<RoundResults, 'guestConfigs' | 'reportedAddresses'>
   } | null
 }
 
 /** Polls one cluster with one account and keeps the cluster state up to date, however many browsers are open. */
 export type ClusterPoller = {
-  picture(): ClusterState
+  clusterState(): ClusterState
   readAt(): number | null
-  facts(): Omit<ClusterStatus, 'freeze' | 'judgement'>
+  status(): Omit<ClusterStatus, 'freeze' | 'judgement'>
   history(): NodeLoadSeries[]
   /** When the metrics of a node last moved (Unix seconds). */
   metricsChangedAt(node: string): number | null
-  gathered(): Gathered
-  readings(): Readings
+  gathered(): RoundResults
+  readings(): ClusterReadings
   /**
    * Whether the polling loop has not completed an iteration for minutes. An unresponsive PVE does not count as a stall.
    */
@@ -79,37 +79,37 @@ export type ClusterPoller = {
 }
 
 /** A source of readings: either a running poller or a one-off reading. */
-export type Source = Pick<ClusterPoller, 'picture' | 'readings' | 'readAt' | 'gathered'> & {
-  facts(): Pick<ClusterStatus, 'parts'>
+export type ReadingsSource = Pick<ClusterPoller, 'clusterState' | 'readings' | 'readAt' | 'gathered'> & {
+  status(): Pick<ClusterStatus, 'parts'>
 }
 
 export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const { clock, transport } = deps
-  const nowSec = () => seconds(clock)
+  const nowSec = () => unixSeconds(clock)
   const stop = new AbortController()
   let wakeUp = new AbortController()
   const endOfPause = () => AbortSignal.any([stop.signal, wakeUp.signal])
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const sections = createSectionStates([
-    ...readers.map(({ section }) => section),
-    ...rounds.flatMap(({ section }) => section ?? []),
+    ...sectionReaders.map(({ section }) => section),
+    ...pollingRounds.flatMap(({ section }) => section ?? []),
   ])
-  const connection = createConnection(transport, nowSec)
-  const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
+  const connection = createConnectionTracker(transport, nowSec)
+  const confirmedGuests = createConfirmedGuestStates(() => clock.monotonic())
   if (deps.restored) {
     sections.of('resources').readAt = deps.restored.readAt
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
     for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
   }
-  const lists = createClusterLists(
+  const lists = createClusterListReader(
     { ...deps, onClusterState: () => deps.onClusterState(poller) },
     { gathered, sections, connection, confirmedGuests, signal: stop.signal },
   )
   const { clusterState } = lists
-  const everyMs = createPace(deps.watched, clusterState.latest)
-  const configs = createConfigsNow({
+  const everyMs = createIntervalPicker(deps.watched, clusterState.latest)
+  const configs = createFreshConfigReader({
     api: deps.api,
     clock,
     budget: deps.budget,
@@ -124,7 +124,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     isConnected: connection.isUp,
     clusterState: clusterState.latest,
     hasLists: () =>
-      readers.every(({ section }) => sections.of(section).readAt !== null || sections.of(section).error !== null),
+      sectionReaders.every(
+        ({ section }) => sections.of(section).readAt !== null || sections.of(section).error !== null,
+      ),
     context: () => ({
       api: deps.api,
       backupViewerOf: deps.backupViewerOf,
@@ -136,19 +138,19 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       clusterState: clusterState.latest(),
       readAt: clusterState.resourcesReadAt() ?? nowSec(),
       gathered,
-      ...reachable(transport),
+      ...nodeReachability(transport),
       mainEndpoint: sections.of('status').via,
       showNow,
     }),
     onRead({ id, section }) {
       if (section !== null) Object.assign(sections.of(section), { readAt: nowSec(), error: null, failures: 0 })
       if (section === 'history') deps.onHistory()
-      else if (id === lostViewRound.id) showNow()
+      else if (id === lostNodeViewRound.id) showNow()
       else lists.noteNews({ of: section === 'diagnosis' ? 'rules' : 'clusterState', canWait: true })
     },
     onMostFailed: (section, error) => noteError(sections.of(section), error, nowSec()),
   })
-  const powerTasks = createPowerTasks({
+  const powerTasks = createPowerTaskWatcher({
     api: deps.api,
     clock,
     signal: stop.signal,
@@ -159,7 +161,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       showNow()
     },
   })
-  const members = createMembersNow({
+  const members = createFreshMembersReader({
     clock,
     signal: stop.signal,
     readAtMs: () => (connection.isUp() ? membersShownAtMs : null),
@@ -236,9 +238,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   }
 
   const poller: ClusterPoller = {
-    picture: clusterState.shown,
+    clusterState: clusterState.shown,
     readAt: () => sections.of('resources').readAt,
-    facts: () => ({
+    status: () => ({
       ...schedule.firstLook(),
       id: deps.cluster.id,
       at: clock.now(),
@@ -273,7 +275,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
-      forgetGuestReadings(gathered.facts, vmid)
+      forgetGuestReadings(gathered.inputs, vmid)
       gathered.reportedAddresses.delete(vmid)
       schedule.forget(vmid)
       lists.noteNews({ of: 'clusterState', canWait: false })
@@ -294,15 +296,15 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
 }
 
 function clusterOf(
-  readings: Readings,
+  readings: ClusterReadings,
   { quorum, nodes }: ClusterState,
-  { nodeDetails }: Gathered,
+  { nodeDetails }: RoundResults,
 ): Pick<ClusterStatus, 'name' | 'singleNode' | 'quorum' | 'version'> {
-  const asked = nodes.get(localNode(readings) ?? '')
+  const asked = nodes.get(respondingNodeOf(readings) ?? '')
   return {
     name: readings.status?.find((row) => row.type === 'cluster')?.name ?? null,
     singleNode: quorum.state === 'single-node' ? true : quorum.state === 'unknown' ? null : false,
     quorum,
-    version: asked?.version ?? releaseOf([...nodeDetails.values()][0]?.pveversion),
+    version: asked?.version ?? parseManagerVersion([...nodeDetails.values()][0]?.pveversion),
   }
 }

@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import { createConfigsNow } from './configs-now.ts'
+import { createFreshConfigReader } from './configs-now.ts'
 
 test('a slow response from before a change does not replace a newer one', async () => {
   const slow = Promise.withResolvers<{ data: object[] }>()
@@ -10,16 +10,16 @@ test('a slow response from before a change does not replace a newer one', async 
     if (name === 'clusterResources') return { data: [{ vmid: 101, node: 'alder', type: 'qemu' }] }
     return name === 'qemuPending' ? answers.shift() : { data: [] }
   }
-  const configs = createConfigsNow({
+  const configs = createFreshConfigReader({
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only what is asked here
     api: { call } as unknown as PveApi,
     clock: { now: () => 1_000_000, monotonic: () => 1_000_000 },
     budget: { room: () => 100 },
     signal: new AbortController().signal,
     clusterState: () => ({ nodes: new Map([['alder', { state: 'online' }]]), guests: new Map() }),
-    gathered: { facts: { guestConfigs: { read: new Map() } } },
+    gathered: { inputs: { guestConfigs: { read: new Map() } } },
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- as above
-  } as unknown as Parameters<typeof createConfigsNow>[0])
+  } as unknown as Parameters<typeof createFreshConfigReader>[0])
   const before = configs.read()
   await new Promise((done) => setImmediate(done))
   configs.noteWritten('101')

@@ -1,16 +1,16 @@
-import type { GuestConfig, Read } from '@steward/diagnostics'
+import type { GuestConfig, InputReading } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import type { Gathered } from './gathered.ts'
-import { changesConfig, configIn, isBeingMade } from './rounds/config-round.ts'
-import type { Budget } from './scheduler/budget.ts'
-import { isThere } from './sources/own-views.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { RoundResults } from './gathered.ts'
+import { configChangingTaskPattern, parsePendingConfig, isIncompleteConfigLock } from './rounds/config-round.ts'
+import type { RequestBudget } from './scheduler/budget.ts'
+import { isNodeReadable } from './sources/own-views.ts'
 
 /** The configurations of the existing guests, by VMID. */
-export type GuestConfigs = ReadonlyMap<string, Read<GuestConfig>>
+export type GuestConfigs = ReadonlyMap<string, InputReading<GuestConfig>>
 
-export type ConfigsNow = {
+export type FreshConfigReader = {
   /** The guests' configurations at this moment, for decisions that cannot be undone. */
   read(): Promise<GuestConfigs>
   /** Steward has just written to this guest. */
@@ -20,10 +20,10 @@ export type ConfigsNow = {
 type Deps = {
   api: PveApi
   clock: Clock
-  budget: Budget
+  budget: RequestBudget
   signal: AbortSignal
   clusterState: () => ClusterState
-  gathered: Gathered
+  gathered: RoundResults
 }
 
 /** How long a result is cached, so that one reading serves all checks of a plan. */
@@ -40,8 +40,15 @@ type Asked = { id: string; node: string; kind: 'qemu' | 'lxc' }
  * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
  * changed since their last reading come first, then those with the oldest reading, as far as the budget allows.
  */
-export function createConfigsNow({ api, clock, budget, signal, clusterState, gathered }: Deps): ConfigsNow {
-  const own = new Map<string, Read<GuestConfig>>()
+export function createFreshConfigReader({
+  api,
+  clock,
+  budget,
+  signal,
+  clusterState,
+  gathered,
+}: Deps): FreshConfigReader {
+  const own = new Map<string, InputReading<GuestConfig>>()
   const written = new Set<string>()
   /**
    * The number of the request that each guest's configuration came from: a slow response must not replace that of a
@@ -51,8 +58,8 @@ export function createConfigsNow({ api, clock, budget, signal, clusterState, gat
   let questions = 0
   let held: { atMs: number; value: Promise<GuestConfigs> } | null = null
 
-  const lastOf = (id: string): Read<GuestConfig> | undefined => {
-    const [swept, asked] = [gathered.facts.guestConfigs.read.get(id), own.get(id)]
+  const lastOf = (id: string): InputReading<GuestConfig> | undefined => {
+    const [swept, asked] = [gathered.inputs.guestConfigs.read.get(id), own.get(id)]
     return swept && asked ? (swept.readAt > asked.readAt ? swept : asked) : (swept ?? asked)
   }
 
@@ -63,7 +70,7 @@ export function createConfigsNow({ api, clock, budget, signal, clusterState, gat
       const last = lastOf(id)
       return !last || written.has(id) || (changed.get(id) ?? 0) >= last.readAt - skewSec
     }
-    const readable = guests.filter(({ node }) => isThere(clusterState().nodes.get(node)))
+    const readable = guests.filter(({ node }) => isNodeReadable(clusterState().nodes.get(node)))
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
     // Use half of the budget, leaving the rest for readings that become due meanwhile.
@@ -96,16 +103,16 @@ export function createConfigsNow({ api, clock, budget, signal, clusterState, gat
 
   async function changedAt(): Promise<Map<string, number>> {
     const reply = await api.call('clusterTasks', {}, { signal }).catch(() => null)
-    const ends = (reply?.data ?? []).filter(({ type }) => changesConfig.test(type))
+    const ends = (reply?.data ?? []).filter(({ type }) => configChangingTaskPattern.test(type))
     return new Map(
       ends
         .toSorted((a, b) => (a.endtime ?? 0) - (b.endtime ?? 0))
-        .map(({ id, endtime }) => [id ?? '', endtime ?? seconds(clock)]),
+        .map(({ id, endtime }) => [id ?? '', endtime ?? unixSeconds(clock)]),
     )
   }
 
   async function readOne({ id, node, kind }: Asked) {
-    const readAt = seconds(clock)
+    const readAt = unixSeconds(clock)
     const question = (questions += 1)
     written.delete(id)
     try {
@@ -113,9 +120,9 @@ export function createConfigsNow({ api, clock, budget, signal, clusterState, gat
       const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })
       if ((answered.get(id) ?? 0) > question) return
       answered.set(id, question)
-      const value = configIn(data)
+      const value = parsePendingConfig(data)
       own.set(id, { value, readAt, call: `GET /nodes/${node}/${kind}/${id}/pending` })
-      if (isBeingMade(value.values['lock'])) written.add(id)
+      if (isIncompleteConfigLock(value.values['lock'])) written.add(id)
     } catch {
       written.add(id)
     }

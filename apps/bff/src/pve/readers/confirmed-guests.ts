@@ -5,7 +5,7 @@ const lagMs = 25_000
 const confirmable = new Set(['running', 'stopped', 'paused'])
 
 /** Confirmed states of guests, which are shown until PVE's own list has caught up. */
-export function createConfirmedGuests(now: () => number) {
+export function createConfirmedGuestStates(now: () => number) {
   const confirmed = new Map<string, { status: string; until: number }>()
   return {
     note(vmid: number, status: string) {

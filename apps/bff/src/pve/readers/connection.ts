@@ -1,9 +1,9 @@
 import type { ConnectionState } from '@steward/contracts'
 import { PveError, type PveTransport } from '@steward/pve-client'
-import { messageOf } from '../../http/app-error.ts'
+import { errorMessageOf } from '../../http/app-error.ts'
 
 /** Whether the cluster answers, and if not, since when and why. */
-export function createConnection(transport: PveTransport, nowSec: () => number) {
+export function createConnectionTracker(transport: PveTransport, nowSec: () => number) {
   let connection: ConnectionState = { state: 'connecting' }
   return {
     now: () => connection,
@@ -18,8 +18,8 @@ export function createConnection(transport: PveTransport, nowSec: () => number) 
         const pinned = transport.endpoints().find(({ name }) => name === error.via)?.fingerprint ?? ''
         const seen = error.seenFingerprint ?? ''
         connection = { state: 'certificate-changed', since, endpoint: error.via ?? '', seen, pinned }
-      } else if (kind === 'unauthorized') connection = { state: 'token-refused', since, message: messageOf(error) }
-      else connection = { state: 'away', since, nextTryAt: Math.ceil(nextTryMs / 1000), message: messageOf(error) }
+      } else if (kind === 'unauthorized') connection = { state: 'token-refused', since, message: errorMessageOf(error) }
+      else connection = { state: 'away', since, nextTryAt: Math.ceil(nextTryMs / 1000), message: errorMessageOf(error) }
     },
   }
 }

@@ -1,4 +1,4 @@
-import type { Current } from '@steward/diagnostics'
+import type { GuestCurrentStatus } from '@steward/diagnostics'
 
 /** PVE gives QEMU three seconds to answer. */
 const frozenAfterMs = 2500
@@ -9,7 +9,10 @@ type RawCurrent = { status: string; qmpstatus?: string | undefined; 'running-qem
  * They are also briefly missing while a guest starts, resumes or is rolled back, but then the reply is immediate
  * (docs/pve-behaviour.md §7.7).
  */
-export function currentOf(data: RawCurrent, tookMs: number): Pick<Current, 'status' | 'qmpstatus' | 'qemuAnswers'> {
+export function interpretGuestStatus(
+  data: RawCurrent,
+  tookMs: number,
+): Pick<GuestCurrentStatus, 'status' | 'qmpstatus' | 'qemuAnswers'> {
   const told = data['running-qemu'] !== undefined || data.qmpstatus !== 'running'
   return {
     status: data.status,

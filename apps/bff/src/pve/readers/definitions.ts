@@ -1,7 +1,7 @@
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { Readings } from '@steward/cluster-state'
-import type { Intervals } from './scheduler/pace.ts'
+import type { ClusterReadings } from '@steward/cluster-state'
+import type { PollIntervals } from './scheduler/pace.ts'
 
 export type ReadContext = {
   api: PveApi
@@ -12,18 +12,18 @@ export type ReadContext = {
 }
 
 /** How one section of the cluster state is read, and how often. */
-export type Reader = {
+export type SectionReader = {
   section: SectionName
-  everySec: Intervals
+  everySec: PollIntervals
   /** Reads the section. If PVE refuses for lack of permission, the section is marked `no-right` and retried rarely. */
-  read(context: ReadContext): Promise<Partial<Readings>>
+  read(context: ReadContext): Promise<Partial<ClusterReadings>>
 }
 
 /**
  * The sections that take one call each. Sections that are read node by node are in `rounds.ts`. While no page is open,
  * all share one interval: PVE soon closes an idle connection, and a new one costs more than a call.
  */
-export const readers: readonly Reader[] = [
+export const sectionReaders: readonly SectionReader[] = [
   {
     section: 'resources',
     // Nothing under /cluster/resources is fresher than 10 s (pvestatd); 5 s halves the time until a change is seen.

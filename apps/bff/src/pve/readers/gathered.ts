@@ -1,7 +1,7 @@
 import type { GuestAddress } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
-import type { GuestConfigSummary, NodeAnswer } from '@steward/cluster-state'
+import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
 /** Lists that are read only for the settings history, by call name. */
@@ -10,11 +10,11 @@ export type VersionedLists = {
 }
 
 /** A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. */
-export type BackupRun = { upid: string; startedAt: number; at: number; results: ReadonlyMap<string, boolean> }
+export type FinishedBackupTask = { upid: string; startedAt: number; at: number; results: ReadonlyMap<string, boolean> }
 
 /** Readings that are made node by node or guest by guest. */
-export type Gathered = {
-  facts: ReadingStore
+export type RoundResults = {
+  inputs: ReadingStore
   /** How often each reading that others depend on has changed, by `name/target`. */
   readingChanges: Map<string, number>
   versioned: VersionedLists
@@ -42,13 +42,13 @@ export type Gathered = {
   /** When PVE last refused the reading account access to a VM's agent (Unix seconds). */
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
-  backupRuns: ReadingSet<readonly BackupRun[]>
+  backupRuns: ReadingSet<readonly FinishedBackupTask[]>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
   failures: Map<string, readonly PveTask[]>
   /** The nodes' own views of the cluster, where they were asked directly. */
-  answers: Map<string, NodeAnswer>
+  answers: Map<string, NodeClusterView>
   /** When a node that had answered before stopped accepting connections (Unix seconds). */
   unreached: Map<string, number>
   /** When a node accepted a connection and sent nothing: it may be frozen. */
@@ -56,8 +56,8 @@ export type Gathered = {
   history: Map<string, { from: number; step: number; cpu: (number | null)[]; memory: (number | null)[] }>
 }
 
-export const nothingGathered = (): Gathered => ({
-  facts: createReadingStore(),
+export const emptyRoundResults = (): RoundResults => ({
+  inputs: createReadingStore(),
   readingChanges: new Map(),
   versioned: {
     acl: emptyReadingSet(),

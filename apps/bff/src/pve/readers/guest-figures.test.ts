@@ -1,6 +1,6 @@
 import type { PveResource } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { createRestingGuests } from './guest-figures.ts'
+import { createUnchangedGuestTracker } from './guest-figures.ts'
 
 const guest = (more: Partial<PveResource> = {}): PveResource => ({
   id: 'lxc/101',
@@ -17,13 +17,13 @@ const guest = (more: Partial<PveResource> = {}): PveResource => ({
 })
 
 function restingAfter(change: Partial<PveResource>) {
-  const guests = createRestingGuests()
+  const guests = createUnchangedGuestTracker()
   guests.takeAll([guest()])
   return rest(guests, guest(change))
 }
 
 /** Processes this row, and returns whether its guest counts as unchanged. */
-function rest(guests: ReturnType<typeof createRestingGuests>, row: PveResource): boolean {
+function rest(guests: ReturnType<typeof createUnchangedGuestTracker>, row: PveResource): boolean {
   const kept = guests.begin()(row)
   // Safe cast: the function returns either this row or the previous one.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -49,20 +49,20 @@ test.each<[string, Partial<PveResource>]>([
 })
 
 test('a state that has ended counts as a change too', () => {
-  const guests = createRestingGuests()
+  const guests = createUnchangedGuestTracker()
   guests.takeAll([guest()])
   const rows = [{ lock: 'backup' }, { lock: 'backup' }, {}, {}]
   expect(rows.map((change) => rest(guests, guest(change)))).toEqual([false, true, false, true])
 })
 
 test('a disk that fills slowly eventually counts as a change', () => {
-  const guests = createRestingGuests()
+  const guests = createUnchangedGuestTracker()
   guests.takeAll([guest()])
   expect([55, 59, 65].map((disk) => rest(guests, guest({ disk })))).toEqual([true, true, false])
 })
 
 test('a new guest counts as changed, and so does a row that cannot be read', () => {
-  const guests = createRestingGuests()
+  const guests = createUnchangedGuestTracker()
   guests.takeAll([])
   const keep = guests.begin()
   for (const row of [guest(), null, 7, {}, { id: 7 }]) expect(keep(row)).toBe(row)

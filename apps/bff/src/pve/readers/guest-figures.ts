@@ -23,7 +23,7 @@ const counters = ['uptime', 'diskread', 'diskwrite'] as const
  * Tracks the guests for which nothing but metrics has changed, so that their rows can be reused. With thousands of
  * guests, applying new metrics costs more than everything else that Steward does while no page is open.
  */
-export function createRestingGuests() {
+export function createUnchangedGuestTracker() {
   let rows: readonly PveResource[] = []
   /** Built lazily: while a page is open, the metrics of all guests are applied each time. */
   let places: Map<string, PveResource> | null = null

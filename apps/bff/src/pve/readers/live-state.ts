@@ -1,13 +1,19 @@
 import type { PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import type { Gathered } from './gathered.ts'
-import { localNode } from './main-answer.ts'
-import { isBeingMade } from './rounds/config-round.ts'
-import { isLost } from './rounds/view-rounds.ts'
+import {
+  buildClusterState,
+  emptyClusterState,
+  type NodeClusterView,
+  type ClusterState,
+  type ClusterReadings,
+} from '@steward/cluster-state'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { RoundResults } from './gathered.ts'
+import { respondingNodeOf } from './main-answer.ts'
+import { isIncompleteConfigLock } from './rounds/config-round.ts'
+import { isNodeLost } from './rounds/view-rounds.ts'
 import type { SectionStates } from './scheduler/section-states.ts'
-import { ownViews } from './sources/own-views.ts'
+import { collectNodeViews } from './sources/own-views.ts'
 
 /** The sections for which the two sides of a network split respond differently. */
 const sidedSections = ['resources', 'status', 'ha'] as const
@@ -18,8 +24,8 @@ type Deps = {
   clock: Clock
   transport: PveTransport
   sections: SectionStates
-  gathered: Gathered
-  main: () => NodeAnswer
+  gathered: RoundResults
+  main: () => NodeClusterView
   before: { clusterState: ClusterState; readAt: number } | null
   onClusterState: () => void
 }
@@ -44,10 +50,14 @@ export function createLiveState({ clock, transport, sections, gathered, main, be
    * `resources`: the rows of PVE's list, corrected by what Steward has seen since. `rests`: whether a guest's row can
    * be reused, because only its metrics have changed.
    */
-  function rebuild(readings: Readings, resources: Readings['resources'], rests?: (row: PveResource) => boolean) {
+  function rebuild(
+    readings: ClusterReadings,
+    resources: ClusterReadings['resources'],
+    rests?: (row: PveResource) => boolean,
+  ) {
     const guestsBefore = clusterState.guests
-    const answers = ownViews(main(), { clusterState, answers: gathered.answers, known: endpoints() })
-    clusterState = assemble({ ...readings, resources, answers }, clusterState, { rests })
+    const answers = collectNodeViews(main(), { clusterState, answers: gathered.answers, known: endpoints() })
+    clusterState = buildClusterState({ ...readings, resources, answers }, clusterState, { rests })
     if (clusterState.guests !== guestsBefore) followGuests(guestsBefore)
     resourcesReadAt = sections.of('resources').readAt
     const isTurning = chooseSide(readings)
@@ -64,20 +74,20 @@ export function createLiveState({ clock, transport, sections, gathered, main, be
       const last = before.get(id)
       const isNew = before.size > 0 && !last
       const isRestarted = last !== undefined && last.startedAt !== startedAt
-      const hasApplied = isRestarted && (gathered.facts.guestConfigs.read.get(id)?.value.pending.length ?? 0) > 0
-      if (isBeingMade(lock) || isNew || hasApplied) gathered.outdatedAt.set(id, seconds(clock))
+      const hasApplied = isRestarted && (gathered.inputs.guestConfigs.read.get(id)?.value.pending.length ?? 0) > 0
+      if (isIncompleteConfigLock(lock) || isNew || hasApplied) gathered.outdatedAt.set(id, unixSeconds(clock))
     }
   }
 
   /** Switches to the other side of a network split if that side has quorum; returns whether it did. */
-  function chooseSide(readings: Readings): boolean {
+  function chooseSide(readings: ClusterReadings): boolean {
     const own = main()
     const side = decidingSide(readings)
     // The responses of the side that is left are kept as its node's own view.
     if (side === null) gathered.answers.delete(own.node)
     else gathered.answers.set(own.node, { ...own, resources: readings.resources })
     const isTurning = side !== null && side !== preferred
-    const isWhole = ![...clusterState.nodes.values()].some((node) => !node.ghost && isLost(node))
+    const isWhole = ![...clusterState.nodes.values()].some((node) => !node.ghost && isNodeLost(node))
     // Without quorum each side calls the other one lost, so the cluster state stays with one of them.
     const kept = clusterState.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
     preferred = side ?? (isWhole ? null : (preferred ?? kept))
@@ -87,9 +97,9 @@ export function createLiveState({ clock, transport, sections, gathered, main, be
   }
 
   /** A node of the quorate side, if the node that was asked is cut off from it. */
-  function decidingSide(readings: Readings): string | null {
+  function decidingSide(readings: ClusterReadings): string | null {
     if (clusterState.quorum.state !== 'split') return null
-    const own = localNode(readings)
+    const own = respondingNodeOf(readings)
     const isCutOff = clusterState.quorum.views.some((view) => view.node === own && view.quorate === false)
     const known = endpoints()
     return isCutOff

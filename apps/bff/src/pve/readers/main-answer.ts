@@ -1,12 +1,12 @@
 import type { SectionStatus } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
-import type { NodeAnswer, Readings } from '@steward/cluster-state'
-import type { Gathered } from './gathered.ts'
+import type { NodeClusterView, ClusterReadings } from '@steward/cluster-state'
+import type { RoundResults } from './gathered.ts'
 import type { brokenServiceOf } from './rounds/view-rounds.ts'
 import type { RoundContext } from './scheduler/round.ts'
-import { reacher, answeredNodes } from './sources/own-views.ts'
+import { createReachabilityProbe, nodesThatResponded } from './sources/own-views.ts'
 
-export const emptyReadings = (gathered: Gathered): Readings => ({
+export const emptyReadings = (gathered: RoundResults): ClusterReadings => ({
   now: 0,
   resources: null,
   status: null,
@@ -23,7 +23,7 @@ export const emptyReadings = (gathered: Gathered): Readings => ({
 })
 
 /** Reports through which endpoint each reply came: it shows that node's own view of the cluster. */
-export const notingVia = (api: PveApi, note: (via: string) => void): PveApi => ({
+export const withEndpointTracking = (api: PveApi, note: (via: string) => void): PveApi => ({
   ...api,
   async call(name, args, options) {
     const reply = await api.call(name, args, options)
@@ -32,7 +32,7 @@ export const notingVia = (api: PveApi, note: (via: string) => void): PveApi => (
   },
 })
 
-export const localNode = ({ status }: Readings): string | null =>
+export const respondingNodeOf = ({ status }: ClusterReadings): string | null =>
   status?.find((row) => row.type === 'node' && row.local)?.name ?? null
 
 type Section = Pick<SectionStatus, 'readAt' | 'error'> & { via: string | null }
@@ -46,11 +46,14 @@ type Asked = {
 }
 
 /** The own view of the node that answered the cluster-wide calls. */
-export function mainAnswer(readings: Readings, { status, ha, since = 0, brokenService = null }: Asked): NodeAnswer {
+export function respondingNodeView(
+  readings: ClusterReadings,
+  { status, ha, since = 0, brokenService = null }: Asked,
+): NodeClusterView {
   // One node's response must not be completed with another's: in a split they contradict each other.
   const isOwnHa = !ha?.error && ha?.via === status?.via && (ha?.readAt ?? 0) >= since
   return {
-    node: localNode(readings) ?? status?.via ?? '',
+    node: respondingNodeOf(readings) ?? status?.via ?? '',
     status: readings.status,
     ha: isOwnHa ? readings.ha : null,
     readAt: status?.readAt ?? null,
@@ -66,11 +69,11 @@ export function mainAnswer(readings: Readings, { status, ha, since = 0, brokenSe
 }
 
 /** The round context values that come from the connections to the nodes. */
-export const reachable = (
+export const nodeReachability = (
   transport: PveTransport,
 ): Pick<RoundContext, 'endpoints' | 'answeredBefore' | 'reaches' | 'removed'> => ({
   endpoints: new Set(transport.endpoints().map(({ name }) => name)),
-  answeredBefore: answeredNodes(transport),
-  reaches: reacher(transport),
+  answeredBefore: nodesThatResponded(transport),
+  reaches: createReachabilityProbe(transport),
   removed: transport.aside().map(({ name }) => name),
 })

@@ -16,7 +16,7 @@ type Deps = {
 }
 
 /** Lets a metrics scrape wait for the cluster's current members, with one call to PVE for all waiting clients. */
-export function createMembersNow({ clock, signal, readAtMs, isUndecided, requestReading }: Deps) {
+export function createFreshMembersReader({ clock, signal, readAtMs, isUndecided, requestReading }: Deps) {
   let waiting: { sinceMs: number; done: Promise<void>; end: AbortController } | null = null
   const isKnown = (atMs: number) => !isUndecided() && atMs - (readAtMs() ?? Infinity) < freshMs
 

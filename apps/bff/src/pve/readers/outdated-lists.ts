@@ -1,6 +1,6 @@
 import type { SectionName } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import type { Readings } from '@steward/cluster-state'
+import type { ClusterReadings } from '@steward/cluster-state'
 
 type Rows = readonly PveResource[] | null
 
@@ -41,7 +41,7 @@ const hasNotActed = (row: PveResource, last: PveResource) =>
  * A new task has made a guest that the resources do not list yet. They must be read first: a new guest and its tasks
  * are hidden until it is known who may see them.
  */
-export function hasUnlistedGuest(before: Readings['tasks'], { tasks, resources }: Readings): boolean {
+export function hasUnlistedGuest(before: ClusterReadings['tasks'], { tasks, resources }: ClusterReadings): boolean {
   if (before === null || tasks === null || tasks === before) return false
   const known = new Set(before.map(({ upid }) => upid))
   const isListed = (id: string | undefined) => resources?.some(({ vmid }) => String(vmid) === id) ?? true

@@ -1,6 +1,6 @@
 import type { CallName, CallReply } from '@steward/pve-client'
-import type { ByKey, OwnInput, Read, RuleInput } from '@steward/diagnostics'
-import type { Intervals } from './scheduler/pace.ts'
+import type { KeyedReadings, InternalRuleInput, InputReading, RuleInput } from '@steward/diagnostics'
+import type { PollIntervals } from './scheduler/pace.ts'
 
 /**
  * The names of the inputs that are read only for the rules. The others come from the cluster state or from Steward
@@ -18,19 +18,19 @@ export type ReadingName = Exclude<
   | 'ha'
   | 'clusterNodes'
   | 'observed'
-  | keyof OwnInput
+  | keyof InternalRuleInput
 >
 
 /** The value type of each reading, as the rules get it. */
 export type ReadingValues = {
-  [Name in ReadingName]: RuleInput[Name] extends Read<infer Value>
+  [Name in ReadingName]: RuleInput[Name] extends InputReading<infer Value>
     ? Value
-    : RuleInput[Name] extends ByKey<infer Value>
+    : RuleInput[Name] extends KeyedReadings<infer Value>
       ? Value
       : never
 }
 
-export type Base = {
+export type ReadingOptions = {
   /** `some-guests`: only guests whose configuration gives a reason to ask. */
   per: 'cluster' | 'node' | 'guest' | 'some-guests' | 'backup-server' | 'backup-storage'
   everySec: number
@@ -48,7 +48,8 @@ export type Base = {
   follows?: 'backupJobs' | 'storageConfig' | 'nodeRepositories'
 }
 /** A reading without a `call` whose reply is the value has its own implementation in reading-rounds.ts. */
-type Definition<Name extends ReadingName> = Base & ({ call: CallWithReply<ReadingValues[Name]> } | { call?: never })
+type Definition<Name extends ReadingName> = ReadingOptions &
+  ({ call: CallWithReply<ReadingValues[Name]> } | { call?: never })
 type CallWithReply<Value> = { [Call in CallName]: CallReply<Call> extends Value ? Call : never }[CallName]
 
 const hour = 3600
@@ -89,7 +90,7 @@ export const readingDefinitions = {
   agents: { per: 'some-guests', everySec: 6 * hour, slow: true, last: true },
 } as const satisfies { [Name in ReadingName]: Definition<Name> }
 
-export const intervalsOf = ({ everySec, calmSec = everySec }: Base): Intervals => ({
+export const intervalsOf = ({ everySec, calmSec = everySec }: ReadingOptions): PollIntervals => ({
   watched: everySec,
   idle: everySec,
   calm: calmSec,

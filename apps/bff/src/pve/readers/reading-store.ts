@@ -1,17 +1,17 @@
-import type { Missing, Read } from '@steward/diagnostics'
+import type { MissingInput, InputReading } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
 import { readingNames, readingDefinitions, type ReadingName, type ReadingValues } from './reading-definitions.ts'
 
 /** One kind of reading for all its targets. `version` counts changes, so that derived results can be cached. */
 export type ReadingSet<Value = unknown> = {
-  read: Map<string, Read<Value>>
-  missing: Map<string, Missing>
+  read: Map<string, InputReading<Value>>
+  missing: Map<string, MissingInput>
   version: number
 }
 export type ReadingStore = { readonly [Name in ReadingName]: ReadingSet<ReadingValues[Name]> }
 
 /** The target key of a reading that is made once for the whole cluster. */
-export const whole = '*'
+export const clusterWideKey = '*'
 
 export const emptyReadingSet = <Value>(): ReadingSet<Value> => ({ read: new Map(), missing: new Map(), version: 0 })
 
@@ -19,7 +19,7 @@ export const createReadingStore = (): ReadingStore =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- made from the table's own names
   Object.fromEntries(readingNames.map((name) => [name, emptyReadingSet()])) as ReadingStore
 
-export function noteRead<Value>(readingSet: ReadingSet<Value>, target: string, read: Read<Value>): void {
+export function recordReading<Value>(readingSet: ReadingSet<Value>, target: string, read: InputReading<Value>): void {
   readingSet.read.set(target, read)
   readingSet.missing.delete(target)
   readingSet.version += 1
@@ -29,7 +29,7 @@ export function noteRead<Value>(readingSet: ReadingSet<Value>, target: string, r
  * A target that was never read gets the reason, so that a rule can tell "not checked" from "fine". An earlier reading
  * stays, with its age.
  */
-export function noteMissing(readingSet: ReadingSet, target: string, error: unknown): void {
+export function recordMissingReading(readingSet: ReadingSet, target: string, error: unknown): void {
   if (readingSet.read.has(target)) return
   readingSet.missing.set(target, missingOf(error))
   readingSet.version += 1
@@ -51,12 +51,12 @@ export function forgetGuestReadings(store: ReadingStore, vmid: string): void {
  * Thrown when a target cannot be read yet but will be later without any action. Neither a failure nor a missing
  * permission.
  */
-export class NotYet extends Error {}
+export class NotReadableYetError extends Error {}
 /** Like its base class, but the target is retried within seconds. */
-export class TooEarly extends NotYet {}
+export class RetrySoonError extends NotReadableYetError {}
 
-function missingOf(error: unknown): Missing {
-  if (error instanceof NotYet) return { reason: 'not-read-yet', message: error.message }
+function missingOf(error: unknown): MissingInput {
+  if (error instanceof NotReadableYetError) return { reason: 'not-read-yet', message: error.message }
   const message = error instanceof Error ? (error instanceof PveError ? error.reason : error.message) : String(error)
   const kind = error instanceof PveError ? error.kind : null
   return {

@@ -1,35 +1,35 @@
 import {
-  type ClusterLine,
+  type ClusterListEntry,
   type ClusterSummary,
   type JobSummary,
   tallyBackups,
   type UpdatesSummary,
 } from '@steward/contracts'
-import { covers, storageId } from '@steward/diagnostics'
+import { jobCoversGuest, storageId } from '@steward/diagnostics'
 import { usageRatio } from '@steward/pve-format'
 import type { ClusterView } from '../clusters/views.ts'
 import { type HistoryDeps, readHistory } from '../history/read-history.ts'
-import { whole } from '../readers/reading-store.ts'
+import { clusterWideKey } from '../readers/reading-store.ts'
 
 /** As in PVE, jobs are only shown to users who may see the cluster itself. */
-export function jobsOf(clusterView: ClusterView): JobSummary[] | null {
+export function backupJobSummariesOf(clusterView: ClusterView): JobSummary[] | null {
   const { poller, view } = clusterView
-  const jobs = poller.gathered().facts.backupJobs.read.get(whole)?.value
-  if (!jobs || clusterView.facts().quorum.unknown === 'no-right') return null
+  const jobs = poller.gathered().inputs.backupJobs.read.get(clusterWideKey)?.value
+  if (!jobs || clusterView.status().quorum.unknown === 'no-right') return null
   return jobs
     .filter(({ enabled }) => enabled !== 0)
     .map((job) => ({
       id: job.id,
       comment: job.comment ?? null,
       nextRun: job['next-run'] ?? null,
-      guests: view.rows('guests').flatMap((guest) => (covers(job, guest) ? [guest.id] : [])),
+      guests: view.rows('guests').flatMap((guest) => (jobCoversGuest(job, guest) ? [guest.id] : [])),
     }))
 }
 
 /** Each forecast reads a month of history, and a large cluster has a hundred storages. */
 const forecastsAtMost = 8
 
-export async function fillsFirst(deps: HistoryDeps): Promise<ClusterSummary['fillsFirst']> {
+export async function firstStorageToFill(deps: HistoryDeps): Promise<ClusterSummary['fillsFirst']> {
   const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && usageRatio(row) !== null)
   const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
     .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
@@ -43,12 +43,16 @@ export async function fillsFirst(deps: HistoryDeps): Promise<ClusterSummary['fil
   return forecasts.flat().toSorted((a, b) => a.days - b.days)[0] ?? null
 }
 
-export function stateOf(clusterView: ClusterView, updates: UpdatesSummary, now: number): ClusterLine['state'] {
+export function summaryStateOf(
+  clusterView: ClusterView,
+  updates: UpdatesSummary,
+  now: number,
+): ClusterListEntry['state'] {
   const { view, poller } = clusterView
   const nodes = view.rows('nodes').filter(({ ghost }) => !ghost)
   const guests = view.rows('guests').filter(({ template }) => !template)
   return {
-    facts: clusterView.facts(),
+    facts: clusterView.status(),
     readAt: poller.readAt(),
     findings: view
       .rows('findings')
@@ -59,7 +63,7 @@ export function stateOf(clusterView: ClusterView, updates: UpdatesSummary, now: 
       running: guests.filter(({ state, unknown }) => state === 'running' && unknown === null).length,
       unknown: guests.filter(({ unknown }) => unknown !== null).length,
     },
-    backups: tallyBackups(guests, jobsOf(clusterView), now),
+    backups: tallyBackups(guests, backupJobSummariesOf(clusterView), now),
     updates,
   }
 }

@@ -2,23 +2,29 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
-import { type Browser, environmentOf, eventually, startSteward, type TestSteward } from '../../testing/steward.ts'
+import {
+  type TestBrowser,
+  simulatorEnvironment,
+  eventually,
+  startSteward,
+  type TestSteward,
+} from '../../testing/steward.ts'
 
 const params = { cluster: 'cluster' }
 let simulator: Simulator
 let steward: TestSteward
-let root: Browser
+let root: TestBrowser
 
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'home-lab'])
+  simulator = await acquireSimulator(['--scenario', 'home-lab'])
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-summary-'))
   const database = await openDatabase(dataDir)
-  const store = connectionStore(database, openSeal(dataDir, null))
+  const store = connectionStore(database, loadSecretCipher(dataDir, null))
   const endpoints = simulator.nodes.map(({ host, port, fingerprint }) => ({
     node: null,
     host,
@@ -32,7 +38,7 @@ beforeAll(async () => {
   }
   await database.destroy()
   writeFileSync(join(dataDir, 'token'), simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, join(dataDir, 'token')), dataDir)
+  steward = await startSteward(simulatorEnvironment(simulator, join(dataDir, 'token')), dataDir)
   root = steward.browser()
   await root.signIn('cluster')
 })

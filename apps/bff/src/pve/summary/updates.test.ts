@@ -3,7 +3,7 @@ import type { PveApi } from '@steward/pve-client'
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../runtime/clock.ts'
-import { createUpdatesWatch, type UpdatesQuestion } from './updates.ts'
+import { createUpdatesWatch, type UpdatesQuery } from './updates.ts'
 
 const changelog = (name: string) =>
   `${name} (2) stable; urgency=medium\n\n  * ${name === 'p0' ? 'CVE-2026-1234' : 'Fix'}\n`
@@ -23,7 +23,7 @@ function open(packages: number, { isOffline = false } = {}) {
   return {
     count: (name: string) => calls.filter((one) => one === name).length,
     /** Queries twice, because the first query only starts the reading. */
-    ask: async (afterSec = 0, more: Partial<UpdatesQuestion> = {}) => {
+    ask: async (afterSec = 0, more: Partial<UpdatesQuery> = {}) => {
       nowSec += afterSec
       const api = { call } as unknown as PveApi
       const question = {

@@ -1,7 +1,7 @@
 import type { NodeRow, UpdatesSummary } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { newsIn, type PackageUpdate, readFetches } from '@steward/pve-format'
-import { type Clock, seconds } from '../../runtime/clock.ts'
+import { changelogSince, type PackageUpdate, parseAptUpdateLog } from '@steward/pve-format'
+import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 
 /** PVE refreshes its package lists once a day, and a task shows other refreshes. */
 const listHoldsSec = 3600
@@ -26,7 +26,7 @@ type Known = {
   isBusy: boolean
 }
 
-export type UpdatesQuestion = {
+export type UpdatesQuery = {
   cluster: string
   nodes: readonly NodeRow[]
   /** PVE lists updates only with Sys.Modify, which the reading token lacks. null: the user has no ticket. */
@@ -38,7 +38,7 @@ export type UpdatesQuestion = {
   updatedAt: number
 }
 /** Answers at once with what is known, and reads what is due in the background. */
-export type UpdatesWatch = (question: UpdatesQuestion) => UpdatesSummary
+export type UpdatesWatch = (question: UpdatesQuery) => UpdatesSummary
 
 const versionKey = ({ Package, OldVersion, Version }: PackageUpdate) => `${Package} ${OldVersion} ${Version}`
 
@@ -59,13 +59,13 @@ async function wasRefreshed(api: PveApi, node: string): Promise<boolean> {
   const [task] = (await api.call('nodeTasks', { node, typefilter: 'aptupdate', limit: 1 })).data
   if (!task) return false
   const { data } = await api.call('taskLog', { node, upid: task.upid, start: 0, limit: 500 })
-  return readFetches(data.map(({ t }) => t)).missed === null
+  return parseAptUpdateLog(data.map(({ t }) => t)).missed === null
 }
 
 async function readIsSecurity(api: PveApi, node: string, update: PackageUpdate): Promise<boolean | null> {
   try {
     const { data } = await api.call('nodeAptChangelog', { node, name: update.Package, version: update.Version })
-    const news = newsIn(data, update.OldVersion)
+    const news = changelogSince(data, update.OldVersion)
     return news && news.fixes.length > 0
   } catch {
     return null
@@ -76,18 +76,18 @@ async function readIsSecurity(api: PveApi, node: string, update: PackageUpdate):
 export function createUpdatesWatch(clock: Clock): UpdatesWatch {
   const clusters = new Map<string, Known>()
 
-  const dueLists = ({ lists }: Known, nodes: readonly string[], { lastTask, updatedAt }: UpdatesQuestion) =>
+  const dueLists = ({ lists }: Known, nodes: readonly string[], { lastTask, updatedAt }: UpdatesQuery) =>
     nodes.filter((node) => {
       const list = lists.get(node)
       if (!list) return true
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       const holdsSec = list.why === 'read-failed' ? retryAfterSec : listHoldsSec
       const hasChanged = (lastTask(node) ?? list.task) !== list.task || (updatedAt >= list.readAt && updatedAt < now)
       return hasChanged || Math.abs(now - list.readAt) >= holdsSec
     })
 
   function dueChangelogs({ lists, changelogs, pace }: Known, nodes: readonly string[]) {
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     if (now < pace.pausedUntil) return []
     const all = nodes.flatMap((node) => (lists.get(node)?.packages ?? []).map((update) => ({ node, update })))
     return [...new Map(all.map((one) => [versionKey(one.update), one]))].flatMap(([key, one]) => {
@@ -96,16 +96,16 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
     })
   }
 
-  async function read(known: Known, api: PveApi, nodes: readonly string[], question: UpdatesQuestion) {
+  async function read(known: Known, api: PveApi, nodes: readonly string[], question: UpdatesQuery) {
     const { lists, changelogs, pace } = known
     for (const node of dueLists(known, nodes, question)) {
-      const readAt = seconds(clock)
+      const readAt = unixSeconds(clock)
       lists.set(node, { readAt, task: question.lastTask(node), ...(await readList(api, node)) })
     }
     const waiting = new Set([...lists.values()].flatMap(({ packages }) => packages.map(versionKey)))
     for (const key of changelogs.keys()) if (!waiting.has(key)) changelogs.delete(key)
     for (const { node, update } of dueChangelogs(known, nodes)) {
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       if (Math.abs(now - pace.minute) >= 60) Object.assign(pace, { minute: now, read: 0 })
       if (pace.read >= changelogsPerMinute) return
       pace.read += 1

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { settingsBefore, type SettingsVersion, type VersionSettings } from '@steward/contracts'
-import { hiddenLine, isRawKey, withoutSecretLines } from '@steward/pve-format'
+import { maskedValue, isRawLxcKey, withoutSecretSettings } from '@steward/pve-format'
 import SQLite from 'better-sqlite3'
 import { Kysely, SqliteDialect } from 'kysely'
 import type { Tables } from '../../data/store/schema.ts'
@@ -51,15 +51,15 @@ const headOf = ({ by, changes }: SettingsVersion) =>
 /** PVE's own format for guests, where the notes are comments above the settings. */
 function toFile(kept: VersionSettings): string {
   // The data may be as an earlier release has left it.
-  const { description = '', ...settings } = withoutSecretLines(kept)
+  const { description = '', ...settings } = withoutSecretSettings(kept)
   const notes = description.trimEnd() === '' ? [] : description.trimEnd().split('\n')
   const lines = Object.entries(settings).toSorted(([a], [b]) => (a < b ? -1 : 1))
   return [
     ...notes.map((line) => `#${encoded(line)}`),
     ...lines
-      .flatMap(([key, line]) => (isRawKey(key) ? line.split('\n') : [line]).map((one) => [key, one] as const))
+      .flatMap(([key, line]) => (isRawLxcKey(key) ? line.split('\n') : [line]).map((one) => [key, one] as const))
       .map(([key, line]) =>
-        line === hiddenLine ? `#Not kept, because it contains a password: ${key}` : `${key}: ${encoded(line)}`,
+        line === maskedValue ? `#Not kept, because it contains a password: ${key}` : `${key}: ${encoded(line)}`,
       ),
     '',
   ].join('\n')

@@ -1,23 +1,23 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TaskRow, VersionKind, VersionSettings } from '@steward/contracts'
-import type { FirstSettings, Versioned, VersionStore } from '../../data/store/tables/versions.ts'
+import type { InitialSettings, VersionedObject, VersionStore } from '../../data/store/tables/versions.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { whole } from '../readers/reading-store.ts'
-import { changesBetween, withRawLines, withoutSpellings } from './settings.ts'
-import { sources, type SettingsById, type Reading, type Source } from './sources.ts'
-import { runSubjectsFor, tasksOn, whoMade } from './who.ts'
+import { clusterWideKey } from '../readers/reading-store.ts'
+import { changesBetween, withRawLines, withoutSpuriousChanges } from './settings.ts'
+import { settingsSources, type SettingsById, type SettingsReading, type SettingsSource } from './sources.ts'
+import { runSubjectsFor, tasksThatMayChange, attributeChange } from './who.ts'
 
 /** One object, or without `subject` all of a kind. */
-export type Objects = { kind: VersionKind; subject?: string }
+export type VersionedObjectSelector = { kind: VersionKind; subject?: string }
 
-export type VersionKeeper = {
+export type SettingsVersionRecorder = {
   /** Stores settings that have changed since the last round. */
   round(): Promise<void>
   /** Reads these settings now, unless they were read within the given time, and stores what has changed. */
-  refresh(cluster: Cluster, objects: readonly Objects[], withinSec: number): Promise<void>
+  refresh(cluster: Cluster, objects: readonly VersionedObjectSelector[], withinSec: number): Promise<void>
   /** Saves when the current settings were last read: later changes were made after that. */
   close(): Promise<void>
   sweep(now: number): Promise<void>
@@ -29,7 +29,7 @@ type Known = {
   /** The version of each kind's readings that was compared completely. */
   comparedVersions: Map<VersionKind, number>
   /** By kind and guest or node: the reading that was compared last. */
-  compared: Map<VersionKind, Map<string, Reading>>
+  compared: Map<VersionKind, Map<string, SettingsReading>>
   /** By VMID or node: the start time of its last task at the last comparison, by PVE's clock. */
   taskAt: Map<string, number>
 }
@@ -42,7 +42,7 @@ const keptSec = 366 * 86_400
 /** A node needs seconds to list its packages. */
 const packagesWithinSec = 300
 
-export function createVersionKeeper({ clock, log, store, clusters }: Deps): VersionKeeper {
+export function createSettingsVersionRecorder({ clock, log, store, clusters }: Deps): SettingsVersionRecorder {
   const known = new Map<string, Known>()
   let inFlight: Promise<void> | null = null
   let isClosed = false
@@ -55,23 +55,23 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     return held
   }
 
-  async function compare(cluster: Cluster, poller: ClusterPoller, source: Source) {
+  async function compare(cluster: Cluster, poller: ClusterPoller, source: SettingsSource) {
     const { comparedVersions: parts, compared, taskAt } = knownOf(cluster)
     const { kind } = source
     const { version, read: readings } = source.readings(poller)
     if (parts.get(kind) === version) return
     const unconfirmed = cluster.identities.unconfirmed(poller)
-    const done = compared.get(kind) ?? new Map<string, Reading>()
+    const done = compared.get(kind) ?? new Map<string, SettingsReading>()
     compared.set(kind, done)
     const news = [...readings].filter(([target, read]) => done.get(target) !== read)
     const isDecided = (target: string) => kind !== 'guest' || !unconfirmed.has(target)
-    const taken = new Map<string, Reading>()
-    const firsts: FirstSettings[] = []
+    const taken = new Map<string, SettingsReading>()
+    const firsts: InitialSettings[] = []
     for (const [target, read] of news.slice(0, mostPerRound)) {
       const found = source.settings(read.value, target)
       if (found === null || !isDecided(target)) continue
       const last = done.get(target)
-      const tasks = tasksOn(kind, target, poller.picture().tasks)
+      const tasks = tasksThatMayChange(kind, target, poller.clusterState().tasks)
       // Most readings find what was there before.
       const since = kind === 'guest' ? cluster.identities.originOf(target).since : 0
       if (!last || last.readAt <= since || !isDeepStrictEqual(source.settings(last.value, target), found)) {
@@ -89,7 +89,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     if (news.length <= mostPerRound) parts.set(kind, version)
   }
 
-  type Seen = Omit<Versioned, 'subject'> & {
+  type Seen = Omit<VersionedObject, 'subject'> & {
     readAt: number
     /** The previous reading; null if this process has just started. */
     former: { readAt: number; taskAt: number } | null
@@ -99,11 +99,11 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
-  async function keepList(seen: Seen, found: SettingsById): Promise<FirstSettings[]> {
+  async function keepList(seen: Seen, found: SettingsById): Promise<InitialSettings[]> {
     const { cluster, kind, former } = seen
     const stored = await store.readTimes(cluster, kind)
     const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)
-    const firsts: FirstSettings[] = []
+    const firsts: InitialSettings[] = []
     for (const subject of new Set([...found.keys(), ...stored.keys()])) {
       if (knownAt !== null && !stored.has(subject)) await store.begin({ cluster, kind, subject }, {}, knownAt)
       firsts.push(...(await keep(seen, subject, found.get(subject) ?? {})))
@@ -112,7 +112,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   /** Stores a change. The first settings of an object are returned instead, to be stored with those of others. */
-  async function keep(seen: Seen, subject: string, now: VersionSettings): Promise<FirstSettings[]> {
+  async function keep(seen: Seen, subject: string, now: VersionSettings): Promise<InitialSettings[]> {
     const { cluster, kind, readAt, former } = seen
     const object = { cluster, kind, subject }
     const before = await store.find(object)
@@ -120,7 +120,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     if (!before || before.since < seen.since) return first
     const stored = before.lacksRawLines ? withRawLines(before.settings, now) : before.settings
     if (before.lacksRawLines) await store.complete(before.id, stored)
-    const changes = withoutSpellings(kind, changesBetween(stored, now))
+    const changes = withoutSpuriousChanges(kind, changesBetween(stored, now))
     if (changes.length === 0) return []
     const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
     const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
@@ -129,14 +129,14 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const runs = await store.runsOn(cluster, runSubjectsFor(object), { after, until: readAt })
     const change = { at: readAt, after, changes }
     const last = runs.length > 0 ? ((await store.versions(before.id))[0]?.by ?? null) : null
-    await store.add(before.id, now, { ...change, by: whoMade(object, change, { tasks, runs, last }) })
+    await store.add(before.id, now, { ...change, by: attributeChange(object, change, { tasks, runs, last }) })
     return []
   }
 
   async function save() {
     savedMs = clock.monotonic()
     for (const [cluster, { compared }] of known)
-      for (const source of sources) {
+      for (const source of settingsSources) {
         const times = new Map<string, number>()
         for (const [target, { value, readAt }] of compared.get(source.kind) ?? [])
           for (const subject of source.settings(value, target)?.keys() ?? []) times.set(subject, readAt)
@@ -146,13 +146,13 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
 
   const pollerOf = (cluster: Cluster) => {
     const poller = cluster.sharedPoller()
-    return poller?.facts().connection.state === 'connected' ? poller : null
+    return poller?.status().connection.state === 'connected' ? poller : null
   }
 
   async function work() {
     for (const cluster of clusters()) {
       const poller = pollerOf(cluster)
-      if (poller) for (const source of sources) await compare(cluster, poller, source)
+      if (poller) for (const source of settingsSources) await compare(cluster, poller, source)
     }
     const present = new Set(clusters().map(({ record: { id } }) => id))
     for (const id of known.keys()) if (!present.has(id)) known.delete(id)
@@ -160,7 +160,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   const settled = () => inFlight ?? Promise.resolve()
-  const keeper: VersionKeeper = {
+  const keeper: SettingsVersionRecorder = {
     round() {
       if (isClosed) return settled()
       inFlight ??= work()
@@ -173,8 +173,8 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     },
     async refresh(cluster, objects, withinSec) {
       const requests = objects.flatMap(({ kind, subject }) => {
-        const { round, isList } = sources.find((source) => source.kind === kind) ?? {}
-        const target = isList || kind === 'options' || kind === 'corosync' ? whole : subject
+        const { round, isList } = settingsSources.find((source) => source.kind === kind) ?? {}
+        const target = isList || kind === 'options' || kind === 'corosync' ? clusterWideKey : subject
         const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
         return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })

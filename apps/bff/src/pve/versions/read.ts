@@ -10,17 +10,17 @@ import {
 import type { PveApi } from '@steward/pve-client'
 import type { VersionStore } from '../../data/store/tables/versions.ts'
 import { AppError } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
+import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import type { Objects, VersionKeeper } from './keeper.ts'
-import { relatedTo } from './related.ts'
-import { withoutSpellings } from './settings.ts'
-import { afterOwnCall, whoInLog } from './who.ts'
+import type { VersionedObjectSelector, SettingsVersionRecorder } from './keeper.ts'
+import { settingsRelatedTo } from './related.ts'
+import { withoutSpuriousChanges } from './settings.ts'
+import { logEntriesAfterCall, findAuthorsInClusterLog } from './who.ts'
 
-type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 'refresh'> }
-export type Asker = {
+type Deps = { clock: Clock; store: VersionStore; keeper: Pick<SettingsVersionRecorder, 'refresh'> }
+export type VersionViewer = {
   cluster: Cluster
   clusterView: ClusterView
   /** Whether PVE shows the user all users, groups and permissions. */
@@ -44,21 +44,24 @@ const allWithinSec = 5
 const logEntries = 1000
 const logLastsSec = 7 * 86_400
 
-export function createVersionReads({ clock, store, keeper }: Deps) {
+export function createVersionQueries({ clock, store, keeper }: Deps) {
   /** The versions that were compared with the cluster's log, by their time. */
   const lookedUp = new Map<number, number>()
 
   /** Finds the authors of the latest VM changes in the cluster log, and stores them for all users. */
-  async function addNames({ logReader }: Asker, versions: readonly (readonly [vmid: string, SettingsVersion])[]) {
-    const since = seconds(clock) - logLastsSec
+  async function addNames(
+    { logReader }: VersionViewer,
+    versions: readonly (readonly [vmid: string, SettingsVersion])[],
+  ) {
+    const since = unixSeconds(clock) - logLastsSec
     for (const [id, at] of lookedUp) if (at < since) lookedUp.delete(id)
     const open = versions.filter(([, { id, at }]) => at >= since && !lookedUp.has(id))
     const log = open.length > 0 && (await logReader?.call('clusterLog', { max: logEntries }).catch(() => null))
     if (!log) return
     for (const [vmid, version] of open) {
-      const authors = whoInLog(afterOwnCall(log.data, version.by), vmid, version)
+      const authors = findAuthorsInClusterLog(logEntriesAfterCall(log.data, version.by), vmid, version)
       // A log entry from another node takes a moment to arrive.
-      if (authors !== undefined || version.at < seconds(clock) - 60) lookedUp.set(version.id, version.at)
+      if (authors !== undefined || version.at < unixSeconds(clock) - 60) lookedUp.set(version.id, version.at)
       if (authors === undefined) continue
       delete version.partlyBy
       Object.assign(version, authors)
@@ -69,7 +72,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
   return {
     /** The versions of one object. */
     async read(
-      asker: Asker,
+      asker: VersionViewer,
       request: ReadOptions & { kind: VersionKind; id: string },
     ): Promise<SettingsVersions | null> {
       const { kind, id: subject, fresh } = request
@@ -77,7 +80,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
         throw new AppError('not-found', 'There is no such object, or you may not see its settings.')
       if (fresh) await keeper.refresh(asker.cluster, [{ kind, subject }], oneWithinSec)
       const kept = await store.find({ cluster: asker.cluster.record.id, kind, subject })
-      if (!kept || !isOfPresent(asker.clusterView, { kind, subject, since: kept.since })) return null
+      if (!kept || !belongsToCurrentObject(asker.clusterView, { kind, subject, since: kept.since })) return null
       const versions = (await store.versions(kept.id)).flatMap((version) => realChange(kind, version))
       if (fresh && kind === 'guest')
         await addNames(
@@ -88,7 +91,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
     },
     /** The changes of many objects, the newest first. */
     async list(
-      asker: Asker,
+      asker: VersionViewer,
       request: ReadOptions & {
         about?: string | undefined
         group?: VersionGroup | undefined
@@ -101,12 +104,14 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
       const [of, subject] = about?.split('/') ?? []
       // The settings that a hidden guest depends on would show where it is.
       if (of === 'guest' && !sees({ kind: 'guest', subject: subject ?? '' })) return { versions: [], more: false }
-      const objects = relatedTo(about, asker.clusterView.poller).filter(({ kind }) => kinds?.includes(kind) ?? true)
+      const objects = settingsRelatedTo(about, asker.clusterView.poller).filter(
+        ({ kind }) => kinds?.includes(kind) ?? true,
+      )
       if (fresh) await keeper.refresh(asker.cluster, objects.filter(sees), about ? oneWithinSec : allWithinSec)
       const most = sees({ kind: 'acl' }) ? pageSize * 4 : mostSearched
       const stored = await store.latest(asker.cluster.record.id, objects, { before, most })
       const seen = stored
-        .filter((version) => sees(version) && isOfPresent(asker.clusterView, version))
+        .filter((version) => sees(version) && belongsToCurrentObject(asker.clusterView, version))
         .flatMap((found): ObjectVersion[] => {
           const { since: _, ...version } = found
           return realChange(version.kind, version)
@@ -121,15 +126,19 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
     },
   }
 }
-export type VersionReads = ReturnType<typeof createVersionReads>
+export type VersionQueries = ReturnType<typeof createVersionQueries>
 
 function realChange<Version extends SettingsVersion>(kind: VersionKind, version: Version): Version[] {
-  const changes = withoutSpellings(kind, version.changes)
+  const changes = withoutSpuriousChanges(kind, version.changes)
   return changes.length === 0 ? [] : [{ ...version, changes }]
 }
 
 /** Whether the user may see the settings of an object, or of all of a kind. */
-function sightOf({ cluster, clusterView: { view, poller }, seesAccess }: Asker): (objects: Objects) => boolean {
+function sightOf({
+  cluster,
+  clusterView: { view, poller },
+  seesAccess,
+}: VersionViewer): (objects: VersionedObjectSelector) => boolean {
   // A user's own reading is never filtered, but says nothing about what the token has read.
   const isShared = poller === cluster.sharedPoller()
   if (isShared && view.access.key === 'all') return ({ kind }) => seesAccess || !ofAccess.has(kind)
@@ -140,7 +149,7 @@ function sightOf({ cluster, clusterView: { view, poller }, seesAccess }: Asker):
     if (kind === 'storage') return storages.has(subject)
     // PVE lists the other kinds only to users with Sys.Audit on the whole cluster.
     if (!isShared || (kind !== 'network' && kind !== 'packages')) return false
-    const node = poller.picture().nodes.get(subject)
+    const node = poller.clusterState().nodes.get(subject)
     return node !== undefined && view.access.row.nodes(node) === node
   }
 }

@@ -1,26 +1,26 @@
 import { versionKinds, type VersionKind } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { findRunbook, knownTo, type RunRecord } from '@steward/runbooks'
+import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import type { Objects } from './keeper.ts'
-import { runSubjectOf, writes } from './who.ts'
+import type { VersionedObjectSelector } from './keeper.ts'
+import { runSubjectOf, canChangeSettings } from './who.ts'
 
-const all = (...kinds: VersionKind[]): Objects[] => kinds.map((kind) => ({ kind }))
-const ofNode = (node: string): Objects[] => [
+const all = (...kinds: VersionKind[]): VersionedObjectSelector[] => kinds.map((kind) => ({ kind }))
+const ofNode = (node: string): VersionedObjectSelector[] => [
   { kind: 'network', subject: node },
   { kind: 'packages', subject: node },
 ]
 
 /** The settings that can be the cause of a problem: `guest/101`, `node/pve1`, `storage/nas` or `cluster`. */
-export function relatedTo(about: string | undefined, poller: ClusterPoller): Objects[] {
+export function settingsRelatedTo(about: string | undefined, poller: ClusterPoller): VersionedObjectSelector[] {
   if (about === undefined) return all(...versionKinds)
   const [of, id = ''] = about.split('/')
   if (of === 'node') return [...ofNode(id), ...all('corosync')]
   if (of === 'storage') return [{ kind: 'storage', subject: id }]
   if (of !== 'guest')
     return all('corosync', 'network', 'job', 'ha', 'ha-rule', 'options', 'user', 'group', 'role', 'acl')
-  const guest = poller.picture().guests.get(id)
-  const disks = parseDisks(poller.gathered().facts.guestConfigs.read.get(id)?.value.values ?? {})
+  const guest = poller.clusterState().guests.get(id)
+  const disks = parseDisks(poller.gathered().inputs.guestConfigs.read.get(id)?.value.values ?? {})
   const storages = [...new Set(disks.flatMap(({ storage }) => storage ?? []))]
   return [
     { kind: 'guest', subject: id },
@@ -35,17 +35,18 @@ export function relatedTo(about: string | undefined, poller: ClusterPoller): Obj
  * The settings that a run writes. They are read before and after it: many calls have no task that would make Steward
  * read them, and a version should not mix the run's change with another user's.
  */
-export function changedBy(run: RunRecord): Objects[] {
+export function settingsChangedByRun(run: RunRecord): VersionedObjectSelector[] {
   const book = findRunbook(run.runbook)
   if (!book) return []
   const { kind: of, id } = book.subject(run.input)
-  const acts = book.steps(run.input, run.facts, knownTo(run)).flatMap(({ act }) => act ?? [])
-  return versionKinds.flatMap((kind): Objects[] => {
+  const acts = book.steps(run.input, run.facts, outputLookupFor(run)).flatMap(({ act }) => act ?? [])
+  return versionKinds.flatMap((kind): VersionedObjectSelector[] => {
     // A job is added by a run on its storage, and may get an id that the run has chosen.
-    if (kind === 'job') return acts.some((act) => writes(act, kind)) ? [{ kind }] : []
+    if (kind === 'job') return acts.some((act) => canChangeSettings(act, kind)) ? [{ kind }] : []
     const subject = of === 'cluster' ? id.slice(kind.length + 1) : id
     // While changes of a network are pending, the settings in use cannot be read, so the first edit counts too.
-    const isWritten = kind === 'network' ? run.runbook.startsWith('network-') : acts.some((act) => writes(act, kind))
+    const isWritten =
+      kind === 'network' ? run.runbook.startsWith('network-') : acts.some((act) => canChangeSettings(act, kind))
     return runSubjectOf(kind, subject) === `${of}/${id}` && isWritten ? [{ kind, subject }] : []
   })
 }

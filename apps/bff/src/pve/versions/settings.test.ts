@@ -1,4 +1,4 @@
-import { hiddenLine } from '@steward/pve-format'
+import { maskedValue } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { changesBetween, guestSettings } from './settings.ts'
 
@@ -21,7 +21,7 @@ test('passwords, keys and tokens are never kept, and neither is what PVE itself 
       digest: '1',
       vmgenid: '2',
     }),
-  ).toEqual({ ...kept, args: hiddenLine })
+  ).toEqual({ ...kept, args: maskedValue })
 })
 
 test('only what differs is a change', () => {

@@ -1,11 +1,11 @@
 import type { SettingChange, VersionKind, VersionSettings } from '@steward/contracts'
-import { inOneSpelling, isRawKey, keptLine, withoutSecretLines } from '@steward/pve-format'
+import { inOneSpelling, isRawLxcKey, redactSetting, withoutSecretSettings } from '@steward/pve-format'
 
 /** Lines of a guest's configuration that PVE itself changes. */
 const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
 
 export const guestSettings = (values: Readonly<Record<string, string>>): VersionSettings =>
-  withoutSecretLines(Object.fromEntries(Object.entries(values).filter(([key]) => !moving.test(key))))
+  withoutSecretSettings(Object.fromEntries(Object.entries(values).filter(([key]) => !moving.test(key))))
 
 /**
  * Adds a container's raw `lxc.*` lines to settings stored without them, so that reading them for the first time does
@@ -13,7 +13,7 @@ export const guestSettings = (values: Readonly<Record<string, string>>): Version
  */
 export const withRawLines = (before: VersionSettings, now: VersionSettings): VersionSettings => ({
   ...before,
-  ...Object.fromEntries(Object.entries(now).filter(([key]) => isRawKey(key))),
+  ...Object.fromEntries(Object.entries(now).filter(([key]) => isRawLxcKey(key))),
 })
 
 export function changesBetween(before: VersionSettings, now: VersionSettings): SettingChange[] {
@@ -28,10 +28,10 @@ export function changesBetween(before: VersionSettings, now: VersionSettings): S
  * Drops spurious changes: the first release with versions treated a different order in PVE's lists as a change, and
  * failed to redact passwords in some options.
  */
-export function withoutSpellings(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
+export function withoutSpuriousChanges(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
   return changes.flatMap(({ key, ...given }) => {
     const [from = null, to = null] = [given.from, given.to].map((line) =>
-      line === null ? null : keptLine(key, kind === 'guest' ? line : inOneSpelling(key, line)),
+      line === null ? null : redactSetting(key, kind === 'guest' ? line : inOneSpelling(key, line)),
     )
     return from === to ? [] : [{ key, from, to }]
   })

@@ -1,15 +1,15 @@
 import type { VersionKind, VersionSettings } from '@steward/contracts'
 import type { GuestConfig } from '@steward/diagnostics'
-import { aclByPath, settingsById, settingsIn } from '@steward/pve-format'
+import { aclByPath, settingsById, storableSettingsOf } from '@steward/pve-format'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { guestSettings } from './settings.ts'
 
-export type Reading<Value = unknown> = { value: Value; readAt: number }
+export type SettingsReading<Value = unknown> = { value: Value; readAt: number }
 /** `version` counts the readings. */
-type VersionedReadings<Value> = { version: number; read: ReadonlyMap<string, Reading<Value>> }
+type VersionedReadings<Value> = { version: number; read: ReadonlyMap<string, SettingsReading<Value>> }
 export type SettingsById = ReadonlyMap<string, VersionSettings>
 
-export type Source<Value = unknown> = {
+export type SettingsSource<Value = unknown> = {
   kind: VersionKind
   /** The id of the round that reads this source. */
   round: string
@@ -21,12 +21,12 @@ export type Source<Value = unknown> = {
 }
 
 /** Lets each source keep the type of its readings, while all are in one list. */
-const source = <Value>(given: Source<Value>): Source => given
+const source = <Value>(given: SettingsSource<Value>): SettingsSource => given
 const one = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
-const readingsOf = (poller: ClusterPoller) => poller.gathered().facts
+const readingsOf = (poller: ClusterPoller) => poller.gathered().inputs
 
 /** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */
-export const sources: readonly Source[] = [
+export const settingsSources: readonly SettingsSource[] = [
   source({
     kind: 'network',
     round: 'nodeNetwork',
@@ -35,7 +35,7 @@ export const sources: readonly Source[] = [
     // While changes are pending, PVE lists the settings that they would lead to.
     settings: ({ interfaces, changes }, node) =>
       changes === null
-        ? one(node, Object.assign({}, ...interfaces.map((row) => named(row.iface, settingsIn(row, ofState)))))
+        ? one(node, Object.assign({}, ...interfaces.map((row) => named(row.iface, storableSettingsOf(row, ofState)))))
         : null,
   }),
   source({
@@ -73,7 +73,7 @@ export const sources: readonly Source[] = [
     round: 'haRules',
     isList: true,
     readings: (poller) => poller.gathered().versioned.haRules,
-    settings: (rows) => new Map(rows.map((row) => [row.rule, settingsIn(row, /^(rule|digest|order|errors)$/)])),
+    settings: (rows) => new Map(rows.map((row) => [row.rule, storableSettingsOf(row, /^(rule|digest|order|errors)$/)])),
   }),
   source({
     kind: 'job',
@@ -129,7 +129,7 @@ export const sources: readonly Source[] = [
     isList: false,
     readings: (poller) => readingsOf(poller).clusterOptions,
     // PVE adds the tags that the asking account may use.
-    settings: (options) => one('datacenter.cfg', settingsIn(options, /^(digest|allowed-tags)$/)),
+    settings: (options) => one('datacenter.cfg', storableSettingsOf(options, /^(digest|allowed-tags)$/)),
   }),
   source({
     kind: 'corosync',
@@ -141,7 +141,7 @@ export const sources: readonly Source[] = [
         ? null
         : one(
             'corosync.conf',
-            Object.assign({}, ...rows.map((row) => named(row.node, settingsIn(row, /^(node|name)$/)))),
+            Object.assign({}, ...rows.map((row) => named(row.node, storableSettingsOf(row, /^(node|name)$/)))),
           ),
   }),
   source({

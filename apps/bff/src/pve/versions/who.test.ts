@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { withoutSpellings } from './settings.ts'
-import { afterOwnCall, whoInLog, whoMade } from './who.ts'
+import { withoutSpuriousChanges } from './settings.ts'
+import { logEntriesAfterCall, findAuthorsInClusterLog, attributeChange } from './who.ts'
 
 const entry = (user: string, time: number, msg: string) => ({
   uid: '1',
@@ -25,22 +25,22 @@ test('the log names the last user who has set the changed settings of this VM', 
     entry('jo@pve', 1400, 'update VM 1011: -net0 virtio'),
     entry('jo@pve', 2005, 'update VM 101: -net0 virtio'),
   ]
-  expect(whoInLog(log, '101', change('net0'))).toEqual({ by: { user: 'mia@pve', at: 1200, run: null } })
-  expect(whoInLog(log, '101', change('tags', 'memory'))).toMatchObject({ by: { user: 'root@pam' } })
-  expect(whoInLog(log, '101', change('net0', 'memory'))).toEqual({
+  expect(findAuthorsInClusterLog(log, '101', change('net0'))).toEqual({ by: { user: 'mia@pve', at: 1200, run: null } })
+  expect(findAuthorsInClusterLog(log, '101', change('tags', 'memory'))).toMatchObject({ by: { user: 'root@pam' } })
+  expect(findAuthorsInClusterLog(log, '101', change('net0', 'memory'))).toEqual({
     by: null,
     partlyBy: [
       { user: 'mia@pve', at: 1200, keys: ['net0'] },
       { user: 'root@pam', at: 1300, keys: ['memory'] },
     ],
   })
-  expect(whoInLog(log, '101', change('cores'))).toBeUndefined()
+  expect(findAuthorsInClusterLog(log, '101', change('cores'))).toBeUndefined()
 })
 
 test('a user is not named for a setting that was edited in the file', () => {
   const log = [entry('pool@pve', 1100, 'update VM 101: -onboot 1')]
   for (const key of ['net0', 'boot'])
-    expect(whoInLog(log, '101', change(key, 'onboot'))).toEqual({
+    expect(findAuthorsInClusterLog(log, '101', change(key, 'onboot'))).toEqual({
       by: null,
       partlyBy: [{ user: 'pool@pve', at: 1100, keys: ['onboot'] }],
     })
@@ -50,7 +50,7 @@ test('stored changes that were only another order of a list are not shown', () =
   const content = { key: 'content', from: 'iso,images', to: 'images,iso' }
   const disabled = { key: 'disable', from: null, to: '1' }
   expect(
-    withoutSpellings('storage', [content, disabled, { key: 'options', from: 'password=a', to: 'password=b' }]),
+    withoutSpuriousChanges('storage', [content, disabled, { key: 'options', from: 'password=a', to: 'password=b' }]),
   ).toEqual([disabled])
 })
 
@@ -58,7 +58,11 @@ test('an edit that is logged minutes after a rollback is not ascribed to the rol
   const by = { user: 'lena@pve', at: 1000, run: 15 }
   const change = { after: 990, at: 1400, changes: [{ key: 'memory', from: '512', to: '256' }] }
   const authorsAt = (time: number) =>
-    whoInLog(afterOwnCall([entry('root@pam', time, 'update VM 113: -memory 256')], by), '113', change)
+    findAuthorsInClusterLog(
+      logEntriesAfterCall([entry('root@pam', time, 'update VM 113: -memory 256')], by),
+      '113',
+      change,
+    )
   expect(authorsAt(1360)).toEqual({ by: { user: 'root@pam', at: 1360, run: null } })
   expect(authorsAt(1002)).toBeUndefined()
 })
@@ -69,5 +73,5 @@ test('a user who has removed a lock is not named for a later change by hand', ()
     JSON.stringify([{ id: 10, steps: [{ intent: { act, at: 110, user: 'root@pam' }, endedAt: 111 }] }]),
   )
   const change = { after: 100, at: 200, changes: [{ key: 'mp0', from: '/srv/bind,mp=/data', to: null }] }
-  expect(whoMade({ kind: 'guest', subject: '201' }, change, { tasks: [], runs, last: null })).toBeNull()
+  expect(attributeChange({ kind: 'guest', subject: '201' }, change, { tasks: [], runs, last: null })).toBeNull()
 })

@@ -1,9 +1,9 @@
 import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import { inOneSpelling, isDiskKey, isNetworkKey } from '@steward/pve-format'
-import type { Act, Intent, PveAct, RunRecord } from '@steward/runbooks'
-import type { Authors } from '../../data/store/tables/versions.ts'
-import { changesConfig } from '../readers/rounds/config-round.ts'
+import type { Act, WriteIntent, PveAct, RunRecord } from '@steward/runbooks'
+import type { VersionAuthors } from '../../data/store/tables/versions.ts'
+import { configChangingTaskPattern } from '../readers/rounds/config-round.ts'
 
 type By = SettingsVersion['by']
 type Target = { kind: VersionKind; subject: string }
@@ -11,11 +11,11 @@ type Target = { kind: VersionKind; subject: string }
 type Change = Pick<SettingsVersion, 'after' | 'at' | 'changes'>
 
 /** The tasks that may have changed an object's settings. */
-export function tasksOn(kind: VersionKind, id: string, tasks: ReadonlyMap<string, TaskRow>): TaskRow[] {
+export function tasksThatMayChange(kind: VersionKind, id: string, tasks: ReadonlyMap<string, TaskRow>): TaskRow[] {
   if (kind !== 'guest' && kind !== 'network') return []
   return [...tasks.values()].filter(({ type, node, subject }) =>
     kind === 'guest'
-      ? subject === id && changesConfig.test(type)
+      ? subject === id && configChangingTaskPattern.test(type)
       : node === id && type === 'srvreload' && subject === 'networking',
   )
 }
@@ -47,7 +47,7 @@ function requestedBy(act: PveAct): string | null {
 }
 
 /** Whether the call can change settings of this kind at all. */
-export function writes(act: Act, kind: VersionKind): boolean {
+export function canChangeSettings(act: Act, kind: VersionKind): boolean {
   if (act.kind === 'person') return kind === 'corosync'
   if (act.kind === 'shell') return act.command.name.startsWith(kind === 'network' ? 'interfaces-return' : kind)
   const path = endOf(act)
@@ -105,12 +105,14 @@ type Witnesses = {
 }
 
 function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Change, last: By) {
-  const sent = steps.flatMap(({ intent, back, endedAt }): Intent[] => [
+  const sent = steps.flatMap(({ intent, back, endedAt }): WriteIntent[] => [
     ...(intent && (endedAt ?? at) >= after ? [intent] : []),
     ...(back && back.intent.at >= after ? [back.intent] : []),
   ])
   return sent
-    .filter((intent) => intent.at <= at && writes(intent.act, kind) && !(last?.run === id && intent.at <= last.at))
+    .filter(
+      (intent) => intent.at <= at && canChangeSettings(intent.act, kind) && !(last?.run === id && intent.at <= last.at),
+    )
     .map((intent) => ({ ...intent, run: id }))
 }
 
@@ -118,7 +120,7 @@ function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Cha
  * Attributes a change to a user, from Steward's own calls and PVE's tasks. Null unless a single user was active and
  * accounts for all of it, because another may have left no trace.
  */
-export function whoMade(target: Target, change: Change, { tasks, runs, last }: Witnesses): By {
+export function attributeChange(target: Target, change: Change, { tasks, runs, last }: Witnesses): By {
   const calls = runs.flatMap((run) => callsOf(run, target.kind, change, last))
   const own = new Set(runs.flatMap(({ steps }) => steps.flatMap(({ upid, back }) => [upid, back?.upid])))
   const others = tasks.filter(({ id }) => !own.has(id))
@@ -144,18 +146,18 @@ const skewSec = 10
 const loggedWithinSec = 60
 
 /** A rollback or a restore may account for any setting. An edit that was logged after it takes precedence. */
-export const afterOwnCall = (log: CallReply<'clusterLog'>, by: By): CallReply<'clusterLog'> =>
+export const logEntriesAfterCall = (log: CallReply<'clusterLog'>, by: By): CallReply<'clusterLog'> =>
   by?.run ? log.filter(({ time }) => time > by.at + loggedWithinSec) : log
 
 /**
  * PVE's own page and `qm set` change a VM without a task, but the cluster's log names the user and the settings
  * (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api). undefined: the log does not mention this change.
  */
-export function whoInLog(
+export function findAuthorsInClusterLog(
   log: CallReply<'clusterLog'>,
   vmid: string,
   { after, at, changes }: Change,
-): Authors | undefined {
+): VersionAuthors | undefined {
   const entries = log
     .filter(({ msg, time }) => msg.startsWith(`update VM ${vmid}: `) && time >= after - skewSec && time <= at + skewSec)
     .toSorted((a, b) => b.time - a.time)

@@ -1,6 +1,6 @@
 import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
-import { hiddenLine } from '@steward/pve-format'
+import { maskedValue } from '@steward/pve-format'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually, guestsOf } from '../../testing/steward.ts'
@@ -107,9 +107,9 @@ test('a removed backup job is a change, and is added again as it was', async () 
 test('options with a password are never written, and never written over', async () => {
   const planOf = (options: string) =>
     world.plan('settings-put-back', { kind: 'storage', id: 'nas', lines: { options } })
-  expect(await planOf(hiddenLine)).toMatchObject({ blocked: true, steps: [] })
+  expect(await planOf(maskedValue)).toMatchObject({ blocked: true, steps: [] })
   await byHand('PUT', '/storage/nas', { options: 'vers=3,password=horse' })
-  expect((await newest('storage', 'nas')).changes).toContainEqual(expect.objectContaining({ to: hiddenLine }))
+  expect((await newest('storage', 'nas')).changes).toContainEqual(expect.objectContaining({ to: maskedValue }))
   expect(await planOf('vers=4')).toMatchObject({ blocked: true, steps: [] })
 })
 

@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto'
-import { parseIpv4, plainAddress } from '@steward/pve-format'
+import { parseIpv4, normalizeAddress } from '@steward/pve-format'
 
 /**
  * Replaces addresses so that their relations remain: hosts that shared a network still do, for any length from /16 on,
  * and duplicates remain duplicates. Gateways and the like keep their last number.
  */
-export type Addresses = {
+export type AddressAnonymizer = {
   /** Accepts an address with or without a network length. Returns null if the text is not an address. */
   address(old: string): string | null
   mac(old: string): string
@@ -15,7 +15,7 @@ export type Addresses = {
 /** These addresses have the same meaning in every network. */
 const isCommon = (text: string) => /^(0|127|169\.254|22[4-9]|23\d|24\d|25[0-5])\./.test(text) || text === '::'
 
-export function createAddresses(raw: string): Addresses {
+export function createAddressAnonymizer(raw: string): AddressAnonymizer {
   const lower = raw.toLowerCase()
   const usedBlocks = new Set([...lower.matchAll(/\b10\.(\d{1,3})\./g)].map(([, block]) => Number(block)))
   const blocks = new Map<string, { block: number; mask: number }>()
@@ -65,7 +65,7 @@ export function createAddresses(raw: string): Addresses {
   return {
     address(old) {
       const [host = '', length] = old.split('/')
-      const plain = plainAddress(host)
+      const plain = normalizeAddress(host)
       if (plain === null || /[^\d]/.test(length ?? '')) return null
       const made = isCommon(plain) ? plain : parseIpv4(plain) === null ? ipv6(plain) : ipv4(plain)
       return length === undefined ? made : `${made}/${length}`

@@ -2,19 +2,19 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { environmentOf, eventually, guestsOf, startSteward, type TestSteward } from '../../testing/steward.ts'
+import { simulatorEnvironment, eventually, guestsOf, startSteward, type TestSteward } from '../../testing/steward.ts'
 
 const params = { cluster: 'cluster' }
 let simulator: Simulator
 let steward: TestSteward
 
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy', '--quiet'])
+  simulator = await acquireSimulator(['--scenario', 'healthy', '--quiet'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
 })
 afterAll(async () => {
   await steward.end()

@@ -1,15 +1,15 @@
 import { parseProperty, parseVolume, printProperty, printVolume, type ConfigValues } from '@steward/pve-format'
-import { isPveWord } from './pve-words.ts'
-import type { Renaming } from './renaming.ts'
+import { isPveKeyword } from './pve-words.ts'
+import type { Anonymizer } from './renaming.ts'
 
-type Write = (text: string, names: Renaming) => string | null
+type Write = (text: string, names: Anonymizer) => string | null
 
 /** A placeholder SSH key with the length of a real one, so that it is accepted. */
 const madeUpKey = (count: string) =>
   `ssh-ed25519 ${Buffer.from(`\0\0\0\u000bssh-ed25519\0\0\0 ${count.padEnd(32, '.')}`, 'latin1').toString('base64')} ${count}`
 
-const keywords: Write = (text) => (isPveWord(text) ? text : null)
-const volume: Write = (text, names) => writeVolume(text, names)
+const keywords: Write = (text) => (isPveKeyword(text) ? text : null)
+const volume: Write = (text, names) => anonymizeVolume(text, names)
 const constant =
   (value: string): Write =>
   () =>
@@ -21,7 +21,7 @@ const list =
       .split(/([\s,;]+)/)
       .map((segment, index) => (index % 2 === 1 || segment === '' ? segment : (write(segment, names) ?? '')))
       .join('')
-const place: Write = (text, names) => names.address(text) ?? (isPveWord(text) ? text : names.name('domain', text))
+const place: Write = (text, names) => names.address(text) ?? (isPveKeyword(text) ? text : names.name('domain', text))
 
 /** Options that contain the owner's own data. Values of other options are kept if they are PVE's own words. */
 const options: Readonly<Record<string, Write>> = {
@@ -51,10 +51,10 @@ const macAddress = /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i
  * For example `local-lvm:vm-100-disk-0,discard=on,serial=…`: unknown options are left out, and the rest keeps its
  * order.
  */
-function property(text: string, names: Renaming, first: Write = keywords): string | null {
+function property(text: string, names: Anonymizer, first: Write = keywords): string | null {
   const parsed = parseProperty(text)
   const kept = Object.entries(parsed.options).flatMap(([name, value]) => {
-    if (!isPveWord(name) && !Object.hasOwn(options, name)) return []
+    if (!isPveKeyword(name) && !Object.hasOwn(options, name)) return []
     const written = macAddress.test(value) ? names.mac(value) : (options[name] ?? keywords)(value, names)
     return written === null ? [] : [[name, written] as const]
   })
@@ -83,9 +83,9 @@ const keys: Readonly<Record<string, Write>> = {
       line(volume),
     ]),
   ),
-  cpu: line((text) => (isPveWord(text) ? text : 'x86-64-v3')),
-  hostpci: line((text) => (isPveWord(text) ? text : null)),
-  usb: line((text) => (isPveWord(text) ? text : null)),
+  cpu: line((text) => (isPveKeyword(text) ? text : 'x86-64-v3')),
+  hostpci: line((text) => (isPveKeyword(text) ? text : null)),
+  usb: line((text) => (isPveKeyword(text) ? text : null)),
   virtiofs: line((text, names) => names.name('mapping', text)),
   dev: line((text, names) => names.name('folder', text)),
   serial: (text) => (text === 'socket' ? text : '/dev/ttyS0'),
@@ -109,15 +109,15 @@ const keys: Readonly<Record<string, Write>> = {
 }
 
 /** A guest's configuration without the owner's data. */
-export const writeConfig = (values: ConfigValues, names: Renaming): Record<string, string> =>
+export const anonymizeGuestConfig = (values: ConfigValues, names: Anonymizer): Record<string, string> =>
   Object.fromEntries(
     Object.entries(values).flatMap(([key, value]) => {
-      const written = writeValue(key, value, names)
+      const written = anonymizeConfigValue(key, value, names)
       return written === null ? [] : [[key, written] as const]
     }),
   )
 
-export function writeValue(key: string, value: string, names: Renaming): string | null {
+export function anonymizeConfigValue(key: string, value: string, names: Anonymizer): string | null {
   const write = Object.hasOwn(keys, key) ? keys[key] : isNumbered(key) ? keys[key.replace(/\d{1,3}$/, '')] : undefined
   return write?.(value, names) ?? null
 }
@@ -127,7 +127,7 @@ const known = /^(iso|img|qcow2|raw|vmdk|ova|ovf|yaml|yml|(tar|vma)(\.(gz|xz|zst|
 const directories = new Set(['iso', 'vztmpl', 'backup', 'snippets', 'import', 'images', 'vm', 'ct', 'host'])
 
 /** PVE's own volume names show the guest and the type; other names are files that users named. */
-export function writeVolume(text: string, names: Renaming): string {
+export function anonymizeVolume(text: string, names: Anonymizer): string {
   const parsed = parseVolume(text)
   if (parsed === null)
     return text === 'none' || text === 'cdrom' || /^\d+$/.test(text) ? text : names.name('folder', text)
@@ -135,7 +135,7 @@ export function writeVolume(text: string, names: Renaming): string {
   return printVolume({ storage: names.name('storage', parsed.storage), name: segments.join('/') })
 }
 
-function writeSegment(segment: string, names: Renaming): string {
+function writeSegment(segment: string, names: Anonymizer): string {
   if (directories.has(segment) || /^\d{1,9}$/.test(segment)) return segment
   const [, own, rest = ''] = /^((?:vm|base|basevol|subvol)-\d{1,9}-)(.*)$/.exec(segment) ?? []
   const [, stem = '', extension = ''] =

@@ -1,9 +1,9 @@
 import type { GuestRow, StorageRow, TaskRow } from '@steward/contracts'
-import type { Source } from '../readers/cluster-poller.ts'
-import { writeConfig, writeValue } from './guest-config.ts'
-import type { Renaming } from './renaming.ts'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { anonymizeGuestConfig, anonymizeConfigValue } from './guest-config.ts'
+import type { Anonymizer } from './renaming.ts'
 
-type Readings = ReturnType<Source['gathered']>['facts']
+type Readings = ReturnType<ReadingsSource['gathered']>['inputs']
 export type WorldEntry = Record<string, unknown>
 
 /** States that the simulator knows too. A guest with an unknown state is on a node that is off. */
@@ -21,13 +21,13 @@ const states = new Set([
 
 type Context = {
   readings: Readings
-  names: Renaming
+  names: Anonymizer
   now: number
   tasks: readonly TaskRow[]
   storages: readonly StorageRow[]
 }
 
-export function writeGuest(row: GuestRow, context: Context): WorldEntry {
+export function anonymizeGuest(row: GuestRow, context: Context): WorldEntry {
   const { readings, names, now } = context
   const { id, vmid, kind, node } = row
   const snapshots = readings.snapshots.read.get(id)?.value.filter(({ name }) => name !== 'current') ?? []
@@ -42,7 +42,7 @@ export function writeGuest(row: GuestRow, context: Context): WorldEntry {
     run: row.state === 'migrating' ? 'running' : states.has(row.state) ? row.state : 'stopped',
     ...(row.lock !== null && /^[a-z-]{1,20}$/.test(row.lock) && { lock: row.lock }),
     ...(row.startedAt !== null && { uptime: Math.max(0, now - row.startedAt) }),
-    ...given({
+    ...withoutEmptyValues({
       cpu: row.cpu ?? undefined,
       memoryUse: share(row.memory, row.memoryMax),
       diskUsed: kind === 'lxc' ? share(row.diskUsed, row.diskMax) : undefined,
@@ -67,14 +67,16 @@ function configOf(row: GuestRow, context: Context): WorldEntry {
   const config = readings.guestConfigs.read.get(row.id)?.value
   if (!config) return { config: usualConfig(row, context) }
   const waiting = config.pending.flatMap(({ key, pending }) => {
-    const value = pending === undefined ? null : writeValue(key, pending, names)
+    const value = pending === undefined ? null : anonymizeConfigValue(key, pending, names)
     return value === null ? [] : [[key, value] as const]
   })
   const going = config.pending.flatMap(({ key, delete: goes, value }) =>
-    goes !== undefined && goes > 0 && value !== undefined && writeValue(key, value, names) !== null ? [key] : [],
+    goes !== undefined && goes > 0 && value !== undefined && anonymizeConfigValue(key, value, names) !== null
+      ? [key]
+      : [],
   )
   // The lock is written separately.
-  const { lock: _, ...values } = writeConfig(config.values, names)
+  const { lock: _, ...values } = anonymizeGuestConfig(config.values, names)
   return {
     config: values,
     ...(waiting.length > 0 && { pending: Object.fromEntries(waiting) }),
@@ -93,7 +95,7 @@ function usualConfig(row: GuestRow, { names, storages }: Context): WorldEntry {
   const gibibytes = Math.max(1, Math.round((diskMax ?? 0) / 1024 ** 3))
   const disk = storage && `${names.name('storage', storage.storage)}:vm-${id}-disk-0,size=${gibibytes}G`
   const mac = names.mac(`of guest ${id}`)
-  return given({
+  return withoutEmptyValues({
     memory: String(Math.round((memoryMax ?? 512 * 1024 ** 2) / 1024 ** 2)),
     cores: cpuMax ?? 1,
     template: template ? 1 : null,
@@ -143,5 +145,5 @@ function agentOf(id: string, { readings, names }: Context): WorldEntry {
 
 const round = (value: number) => Math.round(value * 1000) / 1000
 /** Leaves out unknown values. */
-export const given = (entry: WorldEntry): WorldEntry =>
+export const withoutEmptyValues = (entry: WorldEntry): WorldEntry =>
   Object.fromEntries(Object.entries(entry).filter(([, value]) => value !== undefined && value !== null))

@@ -1,4 +1,4 @@
-import { isMissing, type RuleInputs } from '@steward/diagnostics'
+import { isMissingInput, type RuleInputs } from '@steward/diagnostics'
 
 /** Data that neither the overview nor the rules read, so it is never in the file. */
 const always = [
@@ -14,9 +14,9 @@ const reasons = {
 } as const
 
 /** The inputs that could not be read. PVE's error messages are omitted, because they name nodes and paths. */
-export function leftOutOf(inputs: RuleInputs): { part: string; why: string }[] {
+export function listOmittedData(inputs: RuleInputs): { part: string; why: string }[] {
   const found = Object.entries(inputs).flatMap(([part, value]) => {
-    if (isMissing(value)) return [{ part, why: reasons[value.reason] }]
+    if (isMissingInput(value)) return [{ part, why: reasons[value.reason] }]
     if (!('missing' in value)) return []
     const counts = new Map<string, number>()
     for (const { reason } of value.missing.values()) counts.set(reasons[reason], (counts.get(reasons[reason]) ?? 0) + 1)

@@ -1,13 +1,13 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { isDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
-import type { Source } from '../readers/cluster-poller.ts'
-import { given, type WorldEntry } from './guests.ts'
-import type { Renaming } from './renaming.ts'
+import { isServiceDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { withoutEmptyValues, type WorldEntry } from './guests.ts'
+import type { Anonymizer } from './renaming.ts'
 
 type Context = {
-  source: Source
-  readings: ReturnType<Source['gathered']>['facts']
-  names: Renaming
+  source: ReadingsSource
+  readings: ReturnType<ReadingsSource['gathered']>['inputs']
+  names: Anonymizer
   now: number
   guests: readonly GuestRow[]
   storages: readonly StorageRow[]
@@ -18,7 +18,7 @@ const someTime = 3600
 
 const zfsStates = ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']
 
-export function writeNode(row: NodeRow, context: Context): WorldEntry {
+export function anonymizeNode(row: NodeRow, context: Context): WorldEntry {
   const { source, readings, names, now } = context
   const { name } = row
   const config = source.readings().configNodes?.find(({ node }) => node === name)
@@ -33,14 +33,16 @@ export function writeNode(row: NodeRow, context: Context): WorldEntry {
   const repositories = readings.nodeRepositories.read.get(name)?.value
   const second = typeof config?.ring1_addr === 'string' ? names.address(config.ring1_addr) : null
   const isOff = row.state === 'offline' || row.ghost
-  return given({
+  return withoutEmptyValues({
     name: names.name('node', name),
     ...(row.ghost && { member: false }),
     id: row.nodeId,
     votes: row.votes,
     ip: row.address === null ? null : names.address(row.address),
     secondIp: second,
-    ...(isOff && { offFor: Math.max(1, now - (source.picture().memory.presence.get(name)?.since ?? now - someTime)) }),
+    ...(isOff && {
+      offFor: Math.max(1, now - (source.clusterState().memory.presence.get(name)?.since ?? now - someTime)),
+    }),
     uptime: row.startedAt === null ? null : Math.max(0, now - row.startedAt),
     ...(row.maintenance && { maintenanceFor: someTime }),
     cpus: row.cpuMax,
@@ -63,30 +65,30 @@ export function writeNode(row: NodeRow, context: Context): WorldEntry {
     ),
     services: servicesOf(row, context),
     disks: disks?.map(({ devpath, size = 0, type, model, serial, used, health, wearout }) =>
-      given({
+      withoutEmptyValues({
         devpath: /^\/dev\/(sd[a-z]{1,2}|nvme\d{1,2}n\d{1,2}|vd[a-z])$/.test(devpath)
           ? devpath
           : names.name('folder', devpath),
         size,
-        type: oneOf(type, ['ssd', 'hdd', 'nvme', 'usb']),
+        type: keepIfKnown(type, ['ssd', 'hdd', 'nvme', 'usb']),
         model: model === undefined ? null : names.name('disk', model),
         serial: serial === undefined || serial === 'unknown' ? null : names.name('disk', `serial ${serial}`),
-        used: oneOf(used, ['ZFS', 'LVM', 'mounted', 'partitions', 'ext4', 'xfs', 'BIOS boot', 'EFI']),
-        health: oneOf(health, ['PASSED', 'OK', 'FAILED', 'UNKNOWN']),
+        used: keepIfKnown(used, ['ZFS', 'LVM', 'mounted', 'partitions', 'ext4', 'xfs', 'BIOS boot', 'EFI']),
+        health: keepIfKnown(health, ['PASSED', 'OK', 'FAILED', 'UNKNOWN']),
         wearout: typeof wearout === 'number' ? wearout : null,
       }),
     ),
     zfs: pools?.map(({ name: pool, health, size = 0, alloc = 0, frag, errors, devices }) =>
-      given({
+      withoutEmptyValues({
         name: names.name('zfs-pool', pool),
         size,
         alloc,
         frag,
-        health: oneOf(health, zfsStates),
+        health: keepIfKnown(health, zfsStates),
         errors: /^\d+ data errors?/.exec(errors ?? '')?.[0],
         children: devices?.map(({ state, errors: cksum }, at) => ({
           name: `disk${at}`,
-          state: oneOf(state, zfsStates) ?? 'AVAIL',
+          state: keepIfKnown(state, zfsStates) ?? 'AVAIL',
           cksum,
         })),
       }),
@@ -129,13 +131,13 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Cont
     (service): [name: string, state: string][] => {
       if (!ownServices.test(service.service)) return []
       const isFailed = service.state === 'failed' || service['active-state'] === 'failed'
-      if (isDown(service)) return [[service.service, isFailed ? 'failed' : 'dead']]
+      if (isServiceDown(service)) return [[service.service, isFailed ? 'failed' : 'dead']]
       // A service that is not installed or not wanted stays as in a new installation.
       return service.state === 'running' ? [[service.service, 'running']] : []
     },
   )
   // A node without one of these two services cannot return the list.
-  const notAsked = source.picture().quorum.views.find((view) => view.node === node)?.notAsked
+  const notAsked = source.clusterState().quorum.views.find((view) => view.node === node)?.notAsked
   const gone = notAsked === 'no-file-system' ? 'pve-cluster' : notAsked === 'no-daemon' ? 'pvedaemon' : null
   const found = readings.pvestatd.read.get('*')?.value.find((one) => one.node === node)
   const silent = (found ? !found.runs : unknown === 'statistics-stalled') ? 'pvestatd' : null
@@ -146,18 +148,18 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, readings }: Cont
   return Object.keys(services).length === 0 ? null : services
 }
 
-function writeInterface(one: NetworkInterface, index: number, names: Renaming): WorldEntry {
+function writeInterface(one: NetworkInterface, index: number, names: Anonymizer): WorldEntry {
   const named = (text: string | undefined) =>
-    text?.replaceAll(/[^\s,;]+/g, (token) => (token === 'none' ? token : writeInterfaceName(token, names)))
+    text?.replaceAll(/[^\s,;]+/g, (token) => (token === 'none' ? token : anonymizeInterfaceName(token, names)))
   const address = (text: string | undefined) => (text === undefined ? null : names.address(text))
-  return given({
-    iface: writeInterfaceName(one.iface, names),
+  return withoutEmptyValues({
+    iface: anonymizeInterfaceName(one.iface, names),
     type: /^[A-Za-z]{2,12}$/.test(one.type) ? one.type : 'unknown',
     active: one.active,
     exists: one.exists,
     autostart: one.autostart,
-    method: oneOf(one.method, methods),
-    method6: oneOf(one.method6, methods),
+    method: keepIfKnown(one.method, methods),
+    method6: keepIfKnown(one.method6, methods),
     address: address(one.address),
     cidr: address(one.cidr),
     gateway: address(one.gateway),
@@ -173,16 +175,18 @@ function writeInterface(one: NetworkInterface, index: number, names: Renaming): 
 const methods = ['static', 'manual', 'dhcp', 'auto', 'loopback']
 
 /** `eno1.50` is a VLAN on `eno1`. */
-export function writeInterfaceName(text: string, names: Renaming): string {
+export function anonymizeInterfaceName(text: string, names: Anonymizer): string {
   const [, card = text, tag = ''] = /^(.+?)((?:\.\d{1,4})|(?::\d{1,3}))?$/.exec(text) ?? []
   return `${names.name('interface', card)}${tag}`
 }
 
 /** Only which interfaces have pending changes. */
-function changesOf({ interfaces, changes }: NodeNetwork, names: Renaming): string | null {
+function changesOf({ interfaces, changes }: NodeNetwork, names: Anonymizer): string | null {
   if (changes === null || changes === '') return null
   const named = new Set(changes.split(/[\s:]+/))
-  const lines = interfaces.filter(({ iface }) => named.has(iface)).map(({ iface }) => writeInterfaceName(iface, names))
+  const lines = interfaces
+    .filter(({ iface }) => named.has(iface))
+    .map(({ iface }) => anonymizeInterfaceName(iface, names))
   return [
     '--- /etc/network/interfaces',
     '+++ /etc/network/interfaces.new',
@@ -204,11 +208,19 @@ function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositor
   const debian = all.find(
     (one) => one.Enabled !== 0 && one.URIs?.some((uri) => /^https?:\/\/[\w.]*debian\.org\//.test(uri)),
   )
-  return given({
+  return withoutEmptyValues({
     enterprise: on('enterprise', /^pve-enterprise$/),
     noSubscription: on('no-subscription', /^pve-no-subscription$/),
     test: on('test', /^pve-?test$/),
-    debianSuite: oneOf(debian?.Suites?.[0], ['bullseye', 'bookworm', 'trixie', 'forky', 'stable', 'testing', 'sid']),
+    debianSuite: keepIfKnown(debian?.Suites?.[0], [
+      'bullseye',
+      'bookworm',
+      'trixie',
+      'forky',
+      'stable',
+      'testing',
+      'sid',
+    ]),
     ...(errors.length > 0 && {
       broken: errors.map((_, index) => ({
         path: `/etc/apt/sources.list.d/broken-${index + 1}.sources`,
@@ -220,11 +232,11 @@ function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositor
 
 function subscriptionOf(node: string, { readings }: Context): WorldEntry | null {
   const held = readings.nodeSubscription.read.get(node)?.value
-  const status = oneOf(held?.status, ['new', 'notfound', 'active', 'invalid', 'expired', 'suspended'])
+  const status = keepIfKnown(held?.status, ['new', 'notfound', 'active', 'invalid', 'expired', 'suspended'])
   if (!held || status === null) return null
-  return given({
+  return withoutEmptyValues({
     status,
-    level: oneOf(held.level, ['c', 'b', 's', 'p']),
+    level: keepIfKnown(held.level, ['c', 'b', 's', 'p']),
     nextduedate: held.nextduedate !== undefined && /^\d{4}-\d\d-\d\d$/.test(held.nextduedate) ? held.nextduedate : null,
   })
 }
@@ -240,5 +252,6 @@ const flags = new Set(
 )
 const isKnownFlag = (flag: string) => flags.has(flag)
 
-export const oneOf = (text: string | undefined, known: readonly string[]) => known.find((one) => one === text) ?? null
+export const keepIfKnown = (text: string | undefined, known: readonly string[]) =>
+  known.find((one) => one === text) ?? null
 const round = (value: number) => Math.round(value * 100) / 100

@@ -36,7 +36,7 @@ const numbers = [
 ]
 
 /** Whether a text reveals nothing about the cluster's owner. */
-export const isPveWord = (text: string): boolean =>
+export const isPveKeyword = (text: string): boolean =>
   text
     .split(/[;\s]+/)
     .every(

@@ -1,8 +1,8 @@
 import { isInNetwork, parseCidr } from '@steward/pve-format'
 import { assert, array, constantFrom, integer, property, stringMatching, tuple, uniqueArray } from 'fast-check'
 import { expect, test } from 'vitest'
-import { writeConfig } from './guest-config.ts'
-import { createRenaming } from './renaming.ts'
+import { anonymizeGuestConfig } from './guest-config.ts'
+import { createAnonymizer } from './renaming.ts'
 
 const seed = 20_261_223
 const own = stringMatching(/^[g-z]{9,14}$/)
@@ -34,7 +34,9 @@ test('no private text remains in a configuration', () => {
       array(tuple(constantFrom(...keys), constantFrom(...lines), own), { minLength: 1, maxLength: 20 }),
       (rows) => {
         const values = Object.fromEntries(rows.map(([key, line, text]) => [key, line(text)]))
-        const written = JSON.stringify(writeConfig({ ...values, [rows[0]?.[2] ?? '']: '1' }, createRenaming('')))
+        const written = JSON.stringify(
+          anonymizeGuestConfig({ ...values, [rows[0]?.[2] ?? '']: '1' }, createAnonymizer('')),
+        )
         for (const [, , text] of rows) expect(written).not.toContain(text)
       },
     ),
@@ -54,7 +56,7 @@ test('new addresses keep the relations of the old ones', () => {
   }
   assert(
     property(uniqueArray(address, { minLength: 2, maxLength: 12 }), integer({ min: 16, max: 32 }), (old, prefix) => {
-      const names = createRenaming(JSON.stringify(old))
+      const names = createAnonymizer(JSON.stringify(old))
       const made = old.map((one) => names.address(`${one}/${prefix}`)?.split('/')[0] ?? '')
       for (const [index, one] of made.entries()) {
         expect(one).toMatch(/^10\./)
@@ -69,7 +71,7 @@ test('new addresses keep the relations of the old ones', () => {
 })
 
 test('IPv6 networks stay together, and hosts lose the part that comes from their network card', () => {
-  const names = createRenaming('')
+  const names = createAnonymizer('')
   const [a, b, other] = ['fd00:1:2:7:dead:beff:feef:1/64', 'fd00:1:2:7::1/64', 'fd00:9:2:7::1/64'].map((one) =>
     names.address(one),
   )
@@ -80,7 +82,7 @@ test('IPv6 networks stay together, and hosts lose the part that comes from their
 })
 
 test('a new name does not exist yet, and keeps the features that rules recognise', () => {
-  const names = createRenaming('["node-1","guest-1","guest-2"]')
+  const names = createAnonymizer('["node-1","guest-1","guest-2"]')
   expect(names.name('node', 'pve')).toBe('node-2')
   expect(names.name('guest', 'web.home')).toBe('guest-3.example')
   expect(names.name('guest', 'web.home')).toBe('guest-3.example')

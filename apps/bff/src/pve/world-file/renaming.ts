@@ -1,7 +1,7 @@
-import { createAddresses, type Addresses } from './addresses.ts'
+import { createAddressAnonymizer, type AddressAnonymizer } from './addresses.ts'
 
 /** The kind of object that has the name: objects of one kind with the same name get the same new one. */
-export type Kind =
+export type AnonymizedNameKind =
   | 'cluster'
   | 'node'
   | 'guest'
@@ -25,7 +25,7 @@ export type Kind =
   | 'disk'
 
 /** Names that PVE and Linux choose themselves: they reveal nothing about the owner, and rules and users know them. */
-const usual: Partial<Record<Kind, RegExp>> = {
+const usual: Partial<Record<AnonymizedNameKind, RegExp>> = {
   storage: /^local(-lvm|-zfs|-btrfs)?$/,
   // Without enx…, which contains the network card's address.
   interface: /^(lo|(vmbr|bond|nic|eth|eno|ens|wlan)\d{1,4}|(en|wl)(o\d+|(p\d+)?s\d+)(f\d+)?(np\d+|d\d+)?)$/,
@@ -37,8 +37,8 @@ const usual: Partial<Record<Kind, RegExp>> = {
   folder: /^(\/|\/var\/lib\/vz)$/,
 }
 
-export type Renaming = Addresses & {
-  name(kind: Kind, old: string): string
+export type Anonymizer = AddressAnonymizer & {
+  name(kind: AnonymizedNameKind, old: string): string
   /** All replaced names: `kind old` and the new name. */
   table(): ReadonlyMap<string, string>
 }
@@ -48,13 +48,13 @@ export type Renaming = Addresses & {
  *
  * @param raw Everything that was read: a new name must not occur in it.
  */
-export function createRenaming(raw: string): Renaming {
+export function createAnonymizer(raw: string): Anonymizer {
   // Each new name consists of a word and a number.
   const taken = new Set(raw.toLowerCase().match(/[a-z]+-?\d+/g))
   const names = new Map<string, string>()
-  const counts = new Map<Kind, number>()
+  const counts = new Map<AnonymizedNameKind, number>()
 
-  function fresh(kind: Kind, old: string): string {
+  function fresh(kind: AnonymizedNameKind, old: string): string {
     for (;;) {
       const count = (counts.get(kind) ?? 0) + 1
       counts.set(kind, count)
@@ -63,7 +63,7 @@ export function createRenaming(raw: string): Renaming {
     }
   }
   return {
-    ...createAddresses(raw),
+    ...createAddressAnonymizer(raw),
     name(kind, old) {
       if (usual[kind]?.test(old)) return old
       const key = `${kind} ${old}`
@@ -76,7 +76,7 @@ export function createRenaming(raw: string): Renaming {
 }
 
 /** Features that rules recognise are kept: a dot in a guest's name, "wl" of a wireless card, the vendor of a processor. */
-function shape(kind: Kind, old: string, count: number): string {
+function shape(kind: AnonymizedNameKind, old: string, count: number): string {
   switch (kind) {
     case 'guest':
       return `guest-${count}${old.includes('.') ? '.example' : ''}`

@@ -1,21 +1,21 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/diagnostics'
-import type { Source } from '../readers/cluster-poller.ts'
-import { given, type WorldEntry } from './guests.ts'
-import { oneOf } from './nodes.ts'
-import type { Renaming } from './renaming.ts'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { withoutEmptyValues, type WorldEntry } from './guests.ts'
+import { keepIfKnown } from './nodes.ts'
+import type { Anonymizer } from './renaming.ts'
 
-type Context = { source: Source; names: Renaming; now: number }
+type Context = { source: ReadingsSource; names: Anonymizer; now: number }
 
 /** The simulator knows these types; any other becomes the most similar one. */
 const types = ['dir', 'nfs', 'lvmthin', 'zfspool', 'btrfs', 'pbs', 'cifs', 'lvm', 'rbd', 'cephfs', 'iscsi', 'zfs']
 const contents = ['images', 'rootdir', 'iso', 'vztmpl', 'backup', 'snippets', 'import', 'none']
 
 /** Uses `GET /storage`, or without the permission to it, each node's row of the storage. */
-export function writeStorages(context: Context): WorldEntry[] {
+export function anonymizeStorages(context: Context): WorldEntry[] {
   const { source } = context
-  const rows = Map.groupBy(source.picture().storages.values(), ({ storage }) => storage)
-  const configs = source.gathered().facts.storageConfig.read.get('*')?.value ?? []
+  const rows = Map.groupBy(source.clusterState().storages.values(), ({ storage }) => storage)
+  const configs = source.gathered().inputs.storageConfig.read.get('*')?.value ?? []
   const others = [...rows].flatMap(([storage, [row]]) =>
     configs.some((config) => config.storage === storage) ? [] : [{ storage, type: row?.kind ?? 'dir' }],
   )
@@ -33,17 +33,17 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
       : Object.fromEntries(
           known.flatMap((row) => (value(row) === null ? [] : [[names.name('node', row.node), value(row)]])),
         )
-  const waiting = (source.gathered().facts.pvestatd.read.get('*')?.value ?? []).filter(({ waitsFor }) =>
+  const waiting = (source.gathered().inputs.pvestatd.read.get('*')?.value ?? []).filter(({ waitsFor }) =>
     waitsFor.includes(storage),
   )
   const hangsOn = waiting.map(({ node }) => node)
-  const since = hangsOn.flatMap((node) => source.picture().nodes.get(node)?.stalledSince ?? [])
+  const since = hangsOn.flatMap((node) => source.clusterState().nodes.get(node)?.stalledSince ?? [])
   const offlineOn = rows
     .filter(({ node, state, unknown }) => state === 'unknown' && unknown === 'read-failed' && !hangsOn.includes(node))
     .map(({ node }) => names.name('node', node))
-  return given({
+  return withoutEmptyValues({
     id: names.name('storage', storage),
-    type: oneOf(type, types) ?? (shared ? 'nfs' : 'dir'),
+    type: keepIfKnown(type, types) ?? (shared ? 'nfs' : 'dir'),
     content: (config.content?.split(',') ?? rows[0]?.content ?? []).filter((one) => contents.includes(one)).join(','),
     shared,
     nodes: config.nodes?.split(',').map((node) => names.name('node', node)),
@@ -58,9 +58,9 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
       hangingFor: Math.max(30, now - Math.min(now, ...since)),
     }),
     ...(offlineOn.length > 0 && { offlineOn }),
-    config: given({
+    config: withoutEmptyValues({
       server: server === undefined ? null : (names.address(server) ?? names.name('domain', server)),
-      'prune-backups': keepOf(config['prune-backups']),
+      'prune-backups': formatRetention(config['prune-backups']),
     }),
     volumes: brokenOf(storage, context),
   })
@@ -68,7 +68,7 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
 
 /** Backups that the server found damaged; others are not read. */
 function brokenOf(storage: string, { source, now }: Context): WorldEntry[] | null {
-  const broken = source.gathered().facts.brokenBackups.read.get(storage)?.value ?? []
+  const broken = source.gathered().inputs.brokenBackups.read.get(storage)?.value ?? []
   const made = broken.flatMap(({ volid, vmid, takenAt }) =>
     vmid === null || takenAt === null
       ? []
@@ -91,7 +91,7 @@ function brokenOf(storage: string, { source, now }: Context): WorldEntry[] | nul
 }
 
 /** For example "keep-daily=7,keep-weekly=4", which some calls return as an object. */
-export function keepOf(value: unknown): string | null {
+export function formatRetention(value: unknown): string | null {
   const text =
     typeof value === 'string'
       ? value

@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import type { WorldEntry } from './guests.ts'
-import type { Renaming } from './renaming.ts'
+import type { Anonymizer } from './renaming.ts'
 
 /** The error message fragments that identify a kind of failure. The rest of a message may contain private names. */
 const reasons = [
@@ -27,7 +27,7 @@ const exitOf = (text: string) =>
 /** The remaining time of a running task that nothing blocks. */
 const oftenLeft = 600
 
-export function writeTask(task: TaskRow, { names, now }: { names: Renaming; now: number }): WorldEntry {
+export function anonymizeTask(task: TaskRow, { names, now }: { names: Anonymizer; now: number }): WorldEntry {
   const { type, subject, startedAt, endedAt, exit } = task
   const waits = /^(qm|vz)(shutdown|reboot)$/.test(type)
   return {

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { endWithUs } from '@steward/testing/end-with-parent'
-import { startSimulator, type Ready, type Simulator } from '@steward/testing/start-simulator'
-import { seconds, systemClock } from '../../runtime/clock.ts'
-import { play, problemsOf, readWorld, renamed } from './testing/helpers.ts'
-import { writeWorld } from './write-world.ts'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+import { startSimulator, type SimulatorInfo, type Simulator } from '@steward/testing/start-simulator'
+import { unixSeconds, systemClock } from '../../runtime/clock.ts'
+import { loadWorldIntoSimulator, problemsOf, readWorld, withAnonymizedNames } from './testing/helpers.ts'
+import { exportAnonymizedWorld } from './write-world.ts'
 
 const simulatorScript = join(import.meta.dirname, '../../../../../packages/pve-simulator/src/main.ts')
 
@@ -40,20 +40,20 @@ describe('a copy has the problems of its original', () => {
     'maintenance',
     'poor-token',
   ])('%s', async (name) => {
-    const source = await readWorld(await simulator.ask<Ready>('/scenario', { name, quiet: true }))
-    const { file, names } = writeWorld(source, seconds(systemClock))
-    const expected = renamed(problemsOf(source), names).filter((line) => !(lost[name] ?? []).includes(line))
-    const copy = await play(simulator, file.world, file.pve)
+    const source = await readWorld(await simulator.ask<SimulatorInfo>('/scenario', { name, quiet: true }))
+    const { file, names } = exportAnonymizedWorld(source, unixSeconds(systemClock))
+    const expected = withAnonymizedNames(problemsOf(source), names).filter((line) => !(lost[name] ?? []).includes(line))
+    const copy = await loadWorldIntoSimulator(simulator, file.world, file.pve)
     expect(problemsOf(await readWorld(copy))).toEqual(expected)
   })
 })
 
 test('a missing OSD of Ceph is also missing in the copy', async () => {
-  const healthy = await simulator.ask<Ready>('/scenario', { name: 'healthy', quiet: true })
+  const healthy = await simulator.ask<SimulatorInfo>('/scenario', { name: 'healthy', quiet: true })
   await simulator.event('ceph-set', { status: 'HEALTH_WARN', check: 'OSD_DOWN', message: '1 osds down', up: 5 })
-  const { file } = writeWorld(await readWorld(healthy), seconds(systemClock))
+  const { file } = exportAnonymizedWorld(await readWorld(healthy), unixSeconds(systemClock))
   expect(file.world['ceph']).toEqual({ health: 'HEALTH_WARN', checks: ['OSD_DOWN', 'PG_DEGRADED'], osds: 6, osdsUp: 5 })
-  const copy = await readWorld(await play(simulator, file.world, file.pve))
+  const copy = await readWorld(await loadWorldIntoSimulator(simulator, file.world, file.pve))
   expect(problemsOf(copy)).toEqual(['ceph-unhealthy cluster/ceph warning'])
 })
 
@@ -192,8 +192,8 @@ const hostile = {
 }
 
 test("the file contains nothing of the owner's data", async () => {
-  const source = await readWorld(await play(simulator, hostile, '9.2'))
-  const { file } = writeWorld(source, seconds(systemClock))
+  const source = await readWorld(await loadWorldIntoSimulator(simulator, hostile, '9.2'))
+  const { file } = exportAnonymizedWorld(source, unixSeconds(systemClock))
   const text = JSON.stringify(file).toLowerCase()
   const read = JSON.stringify([source.readings(), source.gathered()], (_, value: unknown) =>
     value instanceof Map ? [...value] : value,
@@ -217,12 +217,12 @@ test("the file contains nothing of the owner's data", async () => {
 })
 
 test('the simulator can load the file without a warning', async () => {
-  const source = await readWorld(await simulator.ask<Ready>('/scenario', { name: 'home-lab', quiet: true }))
+  const source = await readWorld(await simulator.ask<SimulatorInfo>('/scenario', { name: 'home-lab', quiet: true }))
   const directory = mkdtempSync(join(tmpdir(), 'steward-world-'))
   const path = join(directory, 'my-home.json')
-  writeFileSync(path, JSON.stringify(writeWorld(source, seconds(systemClock)).file))
+  writeFileSync(path, JSON.stringify(exportAnonymizedWorld(source, unixSeconds(systemClock)).file))
   const child = spawn(process.execPath, [simulatorScript, '--world', path], { stdio: ['ignore', 'pipe', 'pipe'] })
-  endWithUs(child)
+  killChildOnExit(child)
   let complaints = ''
   child.stderr.on('data', (chunk: Buffer) => (complaints += chunk.toString()))
   const [line] = await once(child.stdout, 'data')

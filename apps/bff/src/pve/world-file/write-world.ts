@@ -1,15 +1,15 @@
 import type { NodeRow, WorldFile } from '@steward/contracts'
 import type { PveHaRow } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
-import { nothingObserved } from '../diagnosis/observe.ts'
+import { emptyObservations } from '../diagnosis/observe.ts'
 import { ruleInputsOf, newInputCache } from '../diagnosis/rule-inputs.ts'
-import type { Source } from '../readers/cluster-poller.ts'
-import { given, writeGuest, type WorldEntry } from './guests.ts'
-import { leftOutOf } from './left-out.ts'
-import { oneOf, writeNode } from './nodes.ts'
-import { createRenaming, type Renaming } from './renaming.ts'
-import { keepOf, writeStorages } from './storages.ts'
-import { writeTask } from './tasks.ts'
+import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { withoutEmptyValues, anonymizeGuest, type WorldEntry } from './guests.ts'
+import { listOmittedData } from './left-out.ts'
+import { keepIfKnown, anonymizeNode } from './nodes.ts'
+import { createAnonymizer, type Anonymizer } from './renaming.ts'
+import { formatRetention, anonymizeStorages } from './storages.ts'
+import { anonymizeTask } from './tasks.ts'
 
 /**
  * Writes the cluster, as far as it was read for the overview and the rules, to a file that the demo can load
@@ -18,20 +18,23 @@ import { writeTask } from './tasks.ts'
  *
  * @param now Unix seconds.
  */
-export function writeWorld(source: Source, now: number): { file: WorldFile; names: ReadonlyMap<string, string> } {
-  const clusterState = source.picture()
+export function exportAnonymizedWorld(
+  source: ReadingsSource,
+  now: number,
+): { file: WorldFile; names: ReadonlyMap<string, string> } {
+  const clusterState = source.clusterState()
   const readings = source.readings()
-  const { facts: store } = source.gathered()
-  const names = createRenaming(allTextIn(source))
+  const { inputs: store } = source.gathered()
+  const names = createAnonymizer(allTextIn(source))
   const nodes = [...clusterState.nodes.values()].toSorted(byName)
   const guests = [...clusterState.guests.values()].toSorted((a, b) => a.vmid - b.vmid)
   const tasks = [...clusterState.tasks.values()].toSorted((a, b) => a.startedAt - b.startedAt)
   const storages = [...clusterState.storages.values()]
   const sections: WorldEntry = {
     cluster: clusterOf(source, names),
-    nodes: nodes.map((row) => writeNode(row, { source, readings: store, names, now, guests, storages })),
-    storages: writeStorages({ source, names, now }),
-    guests: guests.map((row) => writeGuest(row, { readings: store, names, now, tasks, storages })),
+    nodes: nodes.map((row) => anonymizeNode(row, { source, readings: store, names, now, guests, storages })),
+    storages: anonymizeStorages({ source, names, now }),
+    guests: guests.map((row) => anonymizeGuest(row, { readings: store, names, now, tasks, storages })),
     access: {
       pools: [...Map.groupBy(guests, ({ pool }) => pool)].flatMap(([pool, members]) =>
         pool === null ? [] : [{ poolid: names.name('pool', pool), guests: members.map(({ vmid }) => vmid) }],
@@ -52,12 +55,12 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
       storage: names.name('storage', job.storage ?? 'local'),
       enabled: job.enabled !== 0,
       ...(job.all === 1 && { all: true }),
-      ...given({ vmid: vmidsIn(job.vmid), exclude: vmidsIn(job.exclude) }),
+      ...withoutEmptyValues({ vmid: vmidsIn(job.vmid), exclude: vmidsIn(job.exclude) }),
       ...(job.mode !== undefined && /^(snapshot|suspend|stop)$/.test(job.mode) && { mode: job.mode }),
-      more: given({
+      more: withoutEmptyValues({
         node: job.node === undefined ? null : names.name('node', job.node),
         pool: job.pool === undefined ? null : names.name('pool', job.pool),
-        'prune-backups': keepOf(job['prune-backups']),
+        'prune-backups': formatRetention(job['prune-backups']),
         script: job.script === undefined ? null : '/usr/local/bin/backup-hook',
       }),
     })),
@@ -66,7 +69,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
         guest === undefined || target === undefined
           ? []
           : [
-              given({
+              withoutEmptyValues({
                 id: /^\d{3,9}-\d{1,3}$/.test(id) ? id : names.name('job', id),
                 guest,
                 source: names.name('node', node),
@@ -82,18 +85,18 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
             ],
       ),
     ),
-    tasks: tasks.map((task) => writeTask(task, { names, now })),
+    tasks: tasks.map((task) => anonymizeTask(task, { names, now })),
     cut: cutOf(source, names),
   }
-  const world = given(sections)
+  const world = withoutEmptyValues(sections)
   const release = nodes.find(({ version }) => version !== null)?.version ?? '9.2'
-  const all = ruleInputsOf(source, nothingObserved, newInputCache())
+  const all = ruleInputsOf(source, emptyObservations, newInputCache())
   return {
     file: {
       format: 'steward-world',
       version: '1.0',
       pve: /^\d+\.\d+/.exec(release)?.[0] ?? '9.2',
-      leftOut: leftOutOf(all),
+      leftOut: listOmittedData(all),
       world: { ...world, ...goneFrom(source, names, readings.ha ?? []) },
     },
     names: names.table(),
@@ -106,20 +109,20 @@ const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : 1)
 const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeServices', 'nodeStatus'])
 
 /** All text that was read, without structure, to compare new names with. */
-function allTextIn(source: Source): string {
-  const gathered = Object.entries(source.gathered().facts).flatMap(([name, { read }]) =>
+function allTextIn(source: ReadingsSource): string {
+  const gathered = Object.entries(source.gathered().inputs).flatMap(([name, { read }]) =>
     nameless.has(name) ? [] : [...read.values()].map(({ value }) => value),
   )
   const { resources, status, tasks, ha, configNodes, qdevice } = source.readings()
   return JSON.stringify([resources, status, tasks, ha, configNodes, qdevice, gathered])
 }
 
-function clusterOf(source: Source, names: Renaming): WorldEntry | null {
+function clusterOf(source: ReadingsSource, names: Anonymizer): WorldEntry | null {
   const row = source.readings().status?.find(({ type }) => type === 'cluster')
   if (!row) return null
-  const { quorum } = source.picture()
+  const { quorum } = source.clusterState()
   const host = quorum.qdevice?.host?.replace(/:\d+$/, '')
-  return given({
+  return withoutEmptyValues({
     name: names.name('cluster', row.name),
     version: row.version,
     qdevice: quorum.qdevice && {
@@ -131,16 +134,16 @@ function clusterOf(source: Source, names: Renaming): WorldEntry | null {
 }
 
 /** Groups of nodes that are on but cannot reach each other, according to their own views. */
-function cutOf(source: Source, names: Renaming): string[][] | null {
+function cutOf(source: ReadingsSource, names: Anonymizer): string[][] | null {
   const groups = new Map<string, string[]>()
-  for (const { online } of source.picture().quorum.views)
+  for (const { online } of source.clusterState().quorum.views)
     if (online !== null) groups.set(online.toSorted().join(' '), online)
   return groups.size < 2 ? null : [...groups.values()].map((group) => group.map((node) => names.name('node', node)))
 }
 
-function haOf(source: Source, now: number): WorldEntry | null {
+function haOf(source: ReadingsSource, now: number): WorldEntry | null {
   const rows = source.readings().ha ?? []
-  const resources = source.gathered().facts.haResources.read.get('*')?.value ?? []
+  const resources = source.gathered().inputs.haResources.read.get('*')?.value ?? []
   const services = rows.filter(({ type, sid }) => type === 'service' && sid !== undefined)
   const known = new Map(services.map((row) => [row.sid ?? '', row]))
   const sids = new Set(
@@ -154,7 +157,7 @@ function haOf(source: Source, now: number): WorldEntry | null {
     ...(silentFor > 60 && { masterGoneFor: silentFor }),
     resources: [...sids].map((sid) => {
       const resource = resources.find((one) => one.sid === sid)
-      return given({
+      return withoutEmptyValues({
         sid,
         state: word(resource?.state ?? known.get(sid)?.request_state),
         crm: word(known.get(sid)?.crm_state),
@@ -164,12 +167,12 @@ function haOf(source: Source, now: number): WorldEntry | null {
     }),
   }
 }
-function cephOf(source: Source): WorldEntry | null {
-  const held = source.gathered().facts.ceph.read.get('*')?.value
-  const health = oneOf(held?.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
+function cephOf(source: ReadingsSource): WorldEntry | null {
+  const held = source.gathered().inputs.ceph.read.get('*')?.value
+  const health = keepIfKnown(held?.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
   if (!held || health === null) return null
   const { checks, osds, osdsUp } = held
-  return given({
+  return withoutEmptyValues({
     health,
     checks: checks.map(({ name }) => name).filter((name) => /^[A-Z_]{3,40}$/.test(name)),
     osds,
@@ -180,9 +183,9 @@ function cephOf(source: Source): WorldEntry | null {
 const word = (text: string | undefined) => (/^[a-z_]{3,20}$/.test(text ?? '') ? text : null)
 
 /** References to missing objects: the simulator refuses such a file unless they are listed. */
-function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): WorldEntry {
-  const { guests, nodes, storages } = source.picture()
-  const { facts: readings } = source.gathered()
+function goneFrom(source: ReadingsSource, names: Anonymizer, ha: readonly PveHaRow[]): WorldEntry {
+  const { guests, nodes, storages } = source.clusterState()
+  const { inputs: readings } = source.gathered()
   const configs = readings.storageConfig.read.get('*')?.value ?? []
   const jobs = readings.backupJobs.read.get('*')?.value ?? []
   const replications = [...readings.nodeReplication.read.values()].flatMap(({ value }) => value)

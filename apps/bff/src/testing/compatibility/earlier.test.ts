@@ -4,20 +4,20 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import SQLite from 'better-sqlite3'
 import { afterEach, describe, expect, test } from 'vitest'
-import { findRunbook, knownTo, upgradeRun } from '@steward/runbooks'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { findRunbook, outputLookupFor, upgradeRun } from '@steward/runbooks'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, testClock, type TestSteward } from '../steward.ts'
-import { namesIn } from './names.ts'
-import { play, type Step } from './play.ts'
-import { lostFrom, type Shape, shapeOf } from './shape.ts'
+import { publicNamesOfRelease } from './names.ts'
+import { replayRequests, type ApiRequestStep } from './play.ts'
+import { findBreakingChanges, type ResponseShape, responseShapeOf } from './shape.ts'
 
 /** A recording by `tools/record-release.ts`: the replies to a program, and the data directory after a power failure. */
 type Release = {
   recordedAt: number
   cookies: Record<string, string>
-  answers: { step: Step; status: number; shape: Shape }[]
-  names: ReturnType<typeof namesIn>
+  answers: { step: ApiRequestStep; status: number; shape: ResponseShape }[]
+  names: ReturnType<typeof publicNamesOfRelease>
   files: Record<string, string>
 }
 const directory = join(import.meta.dirname, 'releases')
@@ -31,7 +31,7 @@ const corrected: Readonly<Record<string, string>> = {}
 const byRule = /\/findings \.rows\[\]\.params\./
 
 test.each(releases)('scripts, variables, pages and flags of release %s still exist', (name) => {
-  const now = Object.values(namesIn(join(import.meta.dirname, '../../../../..'))).flat()
+  const now = Object.values(publicNamesOfRelease(join(import.meta.dirname, '../../../../..'))).flat()
   const former = Object.values(open(name).names)
   expect(former.every((names) => names.length > 5)).toBe(true)
   expect(former.flat().filter((one) => !now.includes(one))).toEqual([])
@@ -51,7 +51,7 @@ test.each(releases)('every run stored by release %s builds the steps that it rec
     const idsOf = (steps: readonly { id: string }[]) => steps.map(({ id }) => id)
     // The steps of a batch are its child runs, which get their ids when they are planned.
     if (book.batch) expect(book.batch(run.input, run.facts).runs, run.runbook).toHaveLength(run.steps.length)
-    else expect(idsOf(book.steps(run.input, run.facts, knownTo(run))), run.runbook).toEqual(idsOf(run.steps))
+    else expect(idsOf(book.steps(run.input, run.facts, outputLookupFor(run))), run.runbook).toEqual(idsOf(run.steps))
   }
 })
 
@@ -65,7 +65,7 @@ describe.each(releases)('since release %s', (name) => {
 
   test('a program written for it still finds the fields that it uses', async () => {
     const { answers } = open(name)
-    simulator = await openSimulator(['--speed', '20'])
+    simulator = await acquireSimulator(['--speed', '20'])
     steward = await startSteward()
     const [node] = simulator.nodes
     const given = {
@@ -89,7 +89,7 @@ describe.each(releases)('since release %s', (name) => {
     const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/certificates' })
     let isSlow = steps.some(({ until }) => until === 'firstLook')
     if (isSlow) await slowDown(3000)
-    await play(
+    await replayRequests(
       steps,
       given,
       async (method, url, body) => {
@@ -111,7 +111,12 @@ describe.each(releases)('since release %s', (name) => {
         const former = recorded.get(step)
         if (!former) return
         if (status !== former.status) lost.push(`${call}: ${status} ${JSON.stringify(body)}`)
-        else lost.push(...lostFrom(former.shape, shapeOf(body), until === undefined).map((what) => `${call} ${what}`))
+        else
+          lost.push(
+            ...findBreakingChanges(former.shape, responseShapeOf(body), until === undefined).map(
+              (what) => `${call} ${what}`,
+            ),
+          )
       },
     )
     expect(lost.filter((what) => !(what in corrected) && !byRule.test(what))).toEqual([])
@@ -120,7 +125,7 @@ describe.each(releases)('since release %s', (name) => {
   test('its data directory opens completely, and unfinished runs continue or say what they wait for', async () => {
     const { files, recordedAt, cookies, answers } = open(name)
     const hadBoards = answers.some(({ step }) => step.call.startsWith('PUT /api/boards'))
-    simulator = await openSimulator(['--speed', '20'])
+    simulator = await acquireSimulator(['--speed', '20'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
     for (const [file, text] of Object.entries(files)) writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
     const stored = moved(dataDir, simulator)

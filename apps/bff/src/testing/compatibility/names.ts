@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Names that users and programs use of the release in this directory. */
-export function namesIn(directory: string): Record<'scripts' | 'variables' | 'pages' | 'flags', string[]> {
+export function publicNamesOfRelease(directory: string): Record<'scripts' | 'variables' | 'pages' | 'flags', string[]> {
   const read = (file: string) => readFileSync(join(directory, file), 'utf8')
   const all = (text: string, sought: RegExp) => [...new Set([...text.matchAll(sought)].map(([, name = '']) => name))]
   const scriptsOf = (file: string) => Object.keys(JSON.parse(read(file)).scripts).map((name) => `${file} ${name}`)

@@ -1,5 +1,5 @@
 /** The requests of a program, in order. `{name}` is replaced by a given value or one kept from an earlier reply. */
-export type Step = {
+export type ApiRequestStep = {
   /** `GET /api/session` */
   call: string
   body?: unknown
@@ -8,17 +8,17 @@ export type Step = {
   /** The request is repeated until the reply contains this; `*` in the path means every item of a list. */
   until?: string
 }
-export type Answer = { status: number; body: unknown }
-export type Send = (method: string, path: string, body: unknown) => Promise<Answer>
+export type ApiResponse = { status: number; body: unknown }
+export type ApiSender = (method: string, path: string, body: unknown) => Promise<ApiResponse>
 
 const patienceMs = 150_000
 
 /** Sends a program's requests and returns the last reply of each. */
-export async function play(
-  steps: readonly Step[],
+export async function replayRequests(
+  steps: readonly ApiRequestStep[],
   given: Readonly<Record<string, unknown>>,
-  send: Send,
-  onAnswer: (step: Step, answer: Answer) => void,
+  send: ApiSender,
+  onAnswer: (step: ApiRequestStep, answer: ApiResponse) => void,
 ): Promise<void> {
   const known = new Map(Object.entries(given))
   for (const step of steps) {

@@ -1,22 +1,22 @@
 /**
  * The structure of a reply that API clients rely on: the fields with their types, and the values of enum-like fields.
  */
-export type Shape = {
+export type ResponseShape = {
   types: string[]
   /** The values seen in a field that names a kind or a state. */
   words?: string[]
-  fields?: Record<string, Shape>
+  fields?: Record<string, ResponseShape>
   /** Fields that were sometimes missing. */
   sometimes?: string[]
   /** The items of a list, or of an object whose keys are data. */
-  items?: Shape
+  items?: ResponseShape
 }
 
 const named = new Set(
   'kind state status severity mode code outcome level verdict setup area unit purpose reading profile'.split(' '),
 )
 
-export function shapeOf(value: unknown, name = ''): Shape {
+export function responseShapeOf(value: unknown, name = ''): ResponseShape {
   if (value === null) return { types: ['null'] }
   if (Array.isArray(value)) return { types: ['list'], ...itemsOf(value, name) }
   if (typeof value !== 'object')
@@ -31,21 +31,24 @@ export function shapeOf(value: unknown, name = ''): Shape {
         name,
       ),
     }
-  return { types: ['object'], fields: Object.fromEntries(entries.map(([key, part]) => [key, shapeOf(part, key)])) }
+  return {
+    types: ['object'],
+    fields: Object.fromEntries(entries.map(([key, part]) => [key, responseShapeOf(part, key)])),
+  }
 }
 
-function itemsOf(values: readonly unknown[], name: string): Pick<Shape, 'items'> {
-  const [first, ...others] = values.map((value) => shapeOf(value, name))
-  return first ? { items: others.reduce(merge, first) } : {}
+function itemsOf(values: readonly unknown[], name: string): Pick<ResponseShape, 'items'> {
+  const [first, ...others] = values.map((value) => responseShapeOf(value, name))
+  return first ? { items: others.reduce(mergeShapes, first) } : {}
 }
 
 const union = (one: readonly string[] = [], other: readonly string[] = []) =>
   [...new Set([...one, ...other])].toSorted()
 
-export function merge(one: Shape, other: Shape): Shape {
-  const merged: Shape = { types: union(one.types, other.types) }
+export function mergeShapes(one: ResponseShape, other: ResponseShape): ResponseShape {
+  const merged: ResponseShape = { types: union(one.types, other.types) }
   if (one.words ?? other.words) merged.words = union(one.words, other.words)
-  const items = one.items && other.items ? merge(one.items, other.items) : (one.items ?? other.items)
+  const items = one.items && other.items ? mergeShapes(one.items, other.items) : (one.items ?? other.items)
   if (items) merged.items = items
   if (!one.fields || !other.fields) {
     const only = one.fields ? one : other
@@ -59,7 +62,7 @@ export function merge(one: Shape, other: Shape): Shape {
   merged.fields = {}
   for (const name of union(Object.keys(one.fields), Object.keys(other.fields))) {
     const [here, there] = [one.fields[name], other.fields[name]]
-    if (here && there) merged.fields[name] = merge(here, there)
+    if (here && there) merged.fields[name] = mergeShapes(here, there)
     else {
       const held = here ?? there
       if (held) merged.fields[name] = held
@@ -74,7 +77,12 @@ export function merge(one: Shape, other: Shape): Shape {
  * The differences that would break a client written for the former shape; new fields do not. `wordsToo`: also compare
  * enum values, except in lists that are still filling, where the kinds depend on chance.
  */
-export function lostFrom(former: Shape, now: Shape, wordsToo: boolean, place = ''): string[] {
+export function findBreakingChanges(
+  former: ResponseShape,
+  now: ResponseShape,
+  wordsToo: boolean,
+  place = '',
+): string[] {
   const lost: string[] = []
   // A list that was always empty does not show the type of its items.
   const isKnown = former.types.some((type) => type !== 'null')
@@ -86,9 +94,9 @@ export function lostFrom(former: Shape, now: Shape, wordsToo: boolean, place = '
     const present = now.fields?.[name]
     const isRarer = (now.sometimes?.includes(name) ?? false) && !(former.sometimes?.includes(name) ?? false)
     if (now.fields && (!present || isRarer)) lost.push(`${place}.${name}: ${present ? 'not always there' : 'gone'}`)
-    if (present) lost.push(...lostFrom(held, present, wordsToo, `${place}.${name}`))
+    if (present) lost.push(...findBreakingChanges(held, present, wordsToo, `${place}.${name}`))
   }
-  if (former.items && now.items) lost.push(...lostFrom(former.items, now.items, wordsToo, `${place}[]`))
+  if (former.items && now.items) lost.push(...findBreakingChanges(former.items, now.items, wordsToo, `${place}[]`))
   else if (former.items && ['', '.rows'].includes(place)) lost.push(`${place}: empty`)
   return lost
 }

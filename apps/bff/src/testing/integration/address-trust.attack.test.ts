@@ -2,15 +2,15 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import {
   callAsRoot,
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   guestsOf,
   startSteward,
-  type Browser,
+  type TestBrowser,
   type TestSteward,
 } from '../steward.ts'
 
@@ -18,7 +18,7 @@ let simulator: Simulator
 /** An attacker's PVE at another address, which must never get a password. */
 let foreign: Simulator
 let steward: TestSteward
-let root: Browser
+let root: TestBrowser
 const params = { cluster: 'cluster' }
 
 const addressOf = (of: Simulator, index = 0) => {
@@ -27,11 +27,11 @@ const addressOf = (of: Simulator, index = 0) => {
 }
 
 beforeEach(async () => {
-  simulator = await openSimulator(['--speed', '50'])
-  foreign = await openSimulator(['--speed', '50', '--scenario', 'single-node'])
+  simulator = await acquireSimulator(['--speed', '50'])
+  foreign = await acquireSimulator(['--speed', '50', '--scenario', 'single-node'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   root = steward.browser()
   await root.signIn('cluster')
   await eventually(async () => (await guestsOf(root, 'cluster')).length > 5, 'the first reading')

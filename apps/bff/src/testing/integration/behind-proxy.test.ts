@@ -8,11 +8,11 @@ import { createGunzip } from 'node:zlib'
 import { findProgram } from '@steward/testing/find-program'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { issue, makeRoot } from '../../http/certificate/authority.ts'
+import { issueServerCertificate, createRootCertificate } from '../../http/certificate/authority.ts'
 import { freePort } from '../listen.ts'
-import { environmentOf, startSteward, pollInRealTime, type TestSteward } from '../steward.ts'
+import { simulatorEnvironment, startSteward, pollInRealTime, type TestSteward } from '../steward.ts'
 
 const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',')
 const manual = readFileSync(join(import.meta.dirname, '../../../../../docs/running.md'), 'utf8')
@@ -65,13 +65,17 @@ let steward: TestSteward
 let directory: string
 let port: number
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy', '--quiet'])
+  simulator = await acquireSimulator(['--scenario', 'healthy', '--quiet'])
   directory = mkdtempSync(join(tmpdir(), 'steward-proxy-'))
   writeFileSync(join(directory, 'token'), simulator.readingToken)
   const env = { STEWARD_TRUSTED_PROXY: '127.0.0.1', STEWARD_NAMES: name }
-  steward = await startSteward({ ...environmentOf(simulator, join(directory, 'token')), ...env })
+  steward = await startSteward({ ...simulatorEnvironment(simulator, join(directory, 'token')), ...env })
   port = Number(new URL(await steward.app.listen({ port: 0, host: '127.0.0.1' })).port)
-  const { cert, key } = await issue(await makeRoot(name, [name], Date.now()), [name], Date.now())
+  const { cert, key } = await issueServerCertificate(
+    await createRootCertificate(name, [name], Date.now()),
+    [name],
+    Date.now(),
+  )
   writeFileSync(join(directory, 'cert.pem'), cert)
   writeFileSync(join(directory, 'key.pem'), key)
 })

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { createClockWatch } from '../../runtime/clock-watch.ts'
+import { createClockJumpDetector } from '../../runtime/clock-watch.ts'
 import { callAsRoot, eventually, guestsOf, passTime, testClock } from '../steward.ts'
 
 const hour = 3600
@@ -103,7 +103,7 @@ test('when the reading loop stalls, /readyz and the cluster say so until it resu
 test('retention follows the earliest clock, so that a clock far ahead deletes nothing', () => {
   const clock = testClock()
   let offsets: number[] = []
-  const watch = createClockWatch(clock, () => offsets)
+  const watch = createClockJumpDetector(clock, () => offsets)
   const lagInDays = () => Math.round((clock.now() / 1000 - watch.retentionNow()) / day)
   clock.jump(30 * day)
   expect([watch.takeJump(), lagInDays()]).toEqual([null, 0])

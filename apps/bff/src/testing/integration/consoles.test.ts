@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import type { Browser } from '../steward.ts'
+import type { TestBrowser } from '../steward.ts'
 
 let world: RunWorld
 let address: string
@@ -21,7 +21,7 @@ const socketUrl = (id: string) => `${address.replace('http', 'ws')}/api/clusters
 
 type Ending = { code: number; heard: string }
 /** Connects as a browser does, waits for the console's greeting, and disconnects. */
-function connect(id: string, browser: Browser, headers: Record<string, string> = {}): Promise<Ending> {
+function connect(id: string, browser: TestBrowser, headers: Record<string, string> = {}): Promise<Ending> {
   const socket = new WebSocket(socketUrl(id), 'binary', { headers: { cookie: browser.cookie(), ...headers } })
   return new Promise((done) => {
     let heard = ''

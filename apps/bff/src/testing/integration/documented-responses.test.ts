@@ -1,7 +1,7 @@
 import { boardKeyHeader, type LiveMessage } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, params } from '../../changes/runs/testing/world.ts'
-import { board, openBoardWorld, tile, type BoardWorld } from '../../users/boards/testing/helpers.ts'
+import { testBoardId, openBoardWorld, testTile, type BoardWorld } from '../../users/boards/testing/helpers.ts'
 import { checkResponse, schemaProblems } from '../check-response.ts'
 
 // The test browser validates every response against the OpenAPI document. No other test sends these requests through it.
@@ -13,10 +13,10 @@ afterAll(() => world.end())
 
 test('the responses for embedded boards are documented', async () => {
   const { root, steward } = world
-  await world.saveBoard({ tiles: [tile('1', 'Films', '101')] })
+  await world.saveBoard({ tiles: [testTile('1', 'Films', '101')] })
   const body = { name: 'Hall', origins: ['http://localhost:8123'] }
-  const { id, key } = await root.call('createEmbed', { params: { board }, body })
-  expect(await root.call('listEmbeds', { params: { board } })).toMatchObject([body])
+  const { id, key } = await root.call('createEmbed', { params: { board: testBoardId }, body })
+  expect(await root.call('listEmbeds', { params: { board: testBoardId } })).toMatchObject([body])
   for (const url of [`/api/embeds/${id}`, `/api/embeds/${id}/summary`]) {
     const response = await steward.app.inject({ url, headers: { [boardKeyHeader]: key } })
     expect(response.statusCode).toBe(200)

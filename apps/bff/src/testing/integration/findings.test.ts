@@ -2,22 +2,29 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { withNewNames } from '../../pve/diagnosis/earlier-names.ts'
-import { environmentOf, eventually, guestsOf, startSteward, type Browser, type TestSteward } from '../steward.ts'
+import { withCurrentThresholdNames } from '../../pve/diagnosis/earlier-names.ts'
+import {
+  simulatorEnvironment,
+  eventually,
+  guestsOf,
+  startSteward,
+  type TestBrowser,
+  type TestSteward,
+} from '../steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 let env: Record<string, string>
-let root: Browser
+let root: TestBrowser
 const cluster = 'cluster'
 
 beforeEach(async () => {
-  simulator = await openSimulator(['--speed', '50', '--scenario', 'two-nodes-one-down'])
+  simulator = await acquireSimulator(['--speed', '50', '--scenario', 'two-nodes-one-down'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  env = environmentOf(simulator, tokenFile)
+  env = simulatorEnvironment(simulator, tokenFile)
   steward = await startSteward(env)
   root = steward.browser()
   await root.signIn(cluster)
@@ -28,7 +35,7 @@ afterEach(async () => {
   await simulator.stop()
 })
 
-const findings = async (browser: Browser) => (await browser.call('listFindings', { params: { cluster } })).rows
+const findings = async (browser: TestBrowser) => (await browser.call('listFindings', { params: { cluster } })).rows
 const lost = () =>
   eventually(async () => {
     steward.clock.jump(10)
@@ -124,7 +131,7 @@ test('a threshold can still be set under its name from an earlier release', asyn
   const { rules } = await root.call('listRules', { params: { cluster } })
   const soon = rules.find(({ id }) => id === 'certificate-expiring')?.settings.find(({ name }) => name === 'soon')
   expect(soon).toMatchObject({ value: 9 })
-  expect(withNewNames({ 'certificate-expiring.soon': 3, 'certificate-expiring.late': 9 })).toEqual({
+  expect(withCurrentThresholdNames({ 'certificate-expiring.soon': 3, 'certificate-expiring.late': 9 })).toEqual({
     'certificate-expiring.soon': 3,
   })
 })

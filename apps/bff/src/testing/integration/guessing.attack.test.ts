@@ -1,23 +1,23 @@
 import { mkdtempSync, readdirSync, readFileSync, statSync, chmodSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { byItself } from '@steward/contracts'
+import { backgroundRequestMarker } from '@steward/contracts'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { ownNames } from '../../http/plugins/own-names.ts'
-import { createGuessing } from '../../users/sessions/guessing.ts'
-import { environmentOf, startSteward, type TestSteward } from '../steward.ts'
+import { createOwnHostCheck } from '../../http/plugins/own-names.ts'
+import { createAccountLockout } from '../../users/sessions/guessing.ts'
+import { simulatorEnvironment, startSteward, type TestSteward } from '../steward.ts'
 
 const cluster = 'cluster'
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator(['--speed', '50'])
+  simulator = await acquireSimulator(['--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
 })
 afterAll(async () => {
   await steward.end()
@@ -85,7 +85,7 @@ test('one address is locked out, and that is reported once', async () => {
 
 test('an account is protected against many addresses, and its owner is not locked out at known ones', () => {
   let now = 0
-  const guessing = createGuessing({ monotonic: () => now })
+  const guessing = createAccountLockout({ monotonic: () => now })
   guessing.accepted('lena', 'home')
   for (let tries = 0; tries < 20; tries += 1) {
     guessing.check('lena', `address-${tries}`)
@@ -122,7 +122,7 @@ describe('a foreign name that resolves to this server (DNS rebinding)', () => {
   })
 
   test("is not one of Steward's own names", () => {
-    const isOwn = ownNames(['set.example'], (host) => host === 'in-the-certificate.example')
+    const isOwn = createOwnHostCheck(['set.example'], (host) => host === 'in-the-certificate.example')
     for (const host of [
       '192.0.2.1',
       '[fd00::1]:8088',
@@ -151,7 +151,7 @@ test('a program that only reads stays signed in, because each of its calls count
 test('requests that a page sends by itself do not extend a session', async () => {
   const mia = steward.browser()
   await mia.signIn(cluster, 'mia@pve')
-  const headers = { cookie: mia.cookie(), 'x-steward': byItself }
+  const headers = { cookie: mia.cookie(), 'x-steward': backgroundRequestMarker }
   const polls = () => steward.app.inject({ url: '/api/clusters/cluster/guests', headers })
   for (let hours = 0; hours < 11; hours += 1) {
     steward.clock.jump(3600)

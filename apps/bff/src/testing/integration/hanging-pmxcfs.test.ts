@@ -2,21 +2,27 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import {
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   clusterStatusOf,
   guestsOf,
-  idle,
+  waitUntilIdle,
   startSteward,
-  type Browser,
+  type TestBrowser,
   type TestSteward,
 } from '../steward.ts'
-import { step } from '../time.ts'
+import { advanceOneTick } from '../time.ts'
 
-type World = { simulator: Simulator; steward: TestSteward; cluster: string; node: string; browsers: readonly Browser[] }
+type World = {
+  simulator: Simulator
+  steward: TestSteward
+  cluster: string
+  node: string
+  browsers: readonly TestBrowser[]
+}
 
 const blockedOn = async ({ simulator }: World): Promise<Record<string, number>> => {
   const { nodes } = await simulator.ask<{ nodes: { name: string; blockedWorkers: number }[] }>('/world')
@@ -32,7 +38,7 @@ async function browsePages(world: World, vmid: number) {
     // Requests of a page that was left are cancelled.
     for (const browser of browsers)
       for (const path of paths) void browser.get(`/api/clusters/${cluster}/pve/nodes/${node}/${path}`)
-    for (let steps = 0; steps < 10; steps += 1) await step()
+    for (let steps = 0; steps < 10; steps += 1) await advanceOneTick()
     steward.clock.jump(4.5)
     for (const [name, count] of Object.entries(await blockedOn(world))) most[name] = Math.max(most[name] ?? 0, count)
   }
@@ -47,11 +53,11 @@ test.each([
 ])(
   'pmxcfs hangs on a node $name: Steward blocks one of its workers, and all the others answer',
   async ({ at, everywhere }) => {
-    const simulator = await openSimulator(['--scenario', 'healthy', '--speed', '10'])
+    const simulator = await acquireSimulator(['--scenario', 'healthy', '--speed', '10'])
     const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
     writeFileSync(tokenFile, simulator.readingToken)
     const steward = await startSteward(
-      everywhere ? { STEWARD_DEMO_CONTROL_URL: simulator.control } : environmentOf(simulator, tokenFile),
+      everywhere ? { STEWARD_DEMO_CONTROL_URL: simulator.control } : simulatorEnvironment(simulator, tokenFile),
     )
     const cluster = everywhere ? 'healthy' : 'cluster'
     const [root, auditor] = [steward.browser(), steward.browser()]
@@ -71,7 +77,7 @@ test.each([
     const { hash } = await root.call('planRun', { params, body: { runbook: 'guest-power', input } })
 
     // Cluster-wide readings are sent together, a moment after one of them was answered.
-    await idle()
+    await waitUntilIdle()
     // Users are using their pages.
     for (const browser of [root, auditor])
       for (const path of ['status', 'services', 'storage'])

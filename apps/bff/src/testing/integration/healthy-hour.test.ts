@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import {
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   clusterStatusOf,
   guestsOf,
   startSteward,
-  type Browser,
+  type TestBrowser,
   type TestSteward,
 } from '../steward.ts'
 
@@ -20,15 +20,15 @@ import {
 const cluster = 'cluster'
 let simulator: Simulator
 let steward: TestSteward
-let root: Browser
+let root: TestBrowser
 let pve: PveApi
 let closeTransport: () => Promise<void>
 
 async function begin(scenario: string) {
-  simulator = await openSimulator(['--scenario', scenario])
+  simulator = await acquireSimulator(['--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   root = steward.browser()
   await root.signIn(cluster)
   // Before that, a node's clock might be read between a step of PVE's time and one of Steward's.

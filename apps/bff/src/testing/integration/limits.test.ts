@@ -2,17 +2,17 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
-import { environmentOf, eventually, guestsOf, startSteward } from '../steward.ts'
+import { simulatorEnvironment, eventually, guestsOf, startSteward } from '../steward.ts'
 
 test('beyond 50 clusters, none is added, and the connected ones work with a warning', async () => {
-  const simulator = await openSimulator([])
+  const simulator = await acquireSimulator([])
   onTestFinished(() => simulator.stop())
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-limits-'))
-  const seal = openSeal(dataDir, null)
+  const seal = loadSecretCipher(dataDir, null)
   const database = await openDatabase(dataDir)
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
@@ -27,7 +27,7 @@ test('beyond 50 clusters, none is added, and the connected ones work with a warn
     await connectionStore(database, seal).save({ ...record, reading: 'sign-in' })
   }
   await database.destroy()
-  const steward = await startSteward(environmentOf(simulator, tokenFile), dataDir)
+  const steward = await startSteward(simulatorEnvironment(simulator, tokenFile), dataDir)
   onTestFinished(() => steward.end())
   const root = steward.browser()
   await root.call('signIn', { body: { cluster: 'cluster', username: 'root', realm: 'pam', password: 'steward-demo' } })

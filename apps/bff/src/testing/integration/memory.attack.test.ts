@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
-import { environmentOf } from '../steward.ts'
+import { simulatorEnvironment } from '../steward.ts'
 
 /** The memory limits of the container and of `start`. */
 const memoryFlags = ['--max-semi-space-size=4', '--max-old-space-size=256']
@@ -23,7 +23,7 @@ beforeEach(async () => {
       PATH: process.env['PATH'] ?? '',
       STEWARD_DATA_DIR: directory,
       STEWARD_PORT: '0',
-      ...environmentOf(simulator, tokenFile),
+      ...simulatorEnvironment(simulator, tokenFile),
     },
   })
   origin = await new Promise<string>((done, fail) => {

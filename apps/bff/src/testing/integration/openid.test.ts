@@ -2,7 +2,7 @@ import { openIdReturnPath } from '@steward/contracts'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { OpenIdProvider } from '../../../../../packages/pve-simulator/src/access/openid-provider.ts'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { eventually, startSteward, type Browser } from '../steward.ts'
+import { eventually, startSteward, type TestBrowser } from '../steward.ts'
 
 let world: RunWorld
 let provider: OpenIdProvider
@@ -31,7 +31,7 @@ const asked = async (end: string) =>
     path.endsWith(end),
   )
 
-const begin = (browser: Browser, from?: string) =>
+const begin = (browser: TestBrowser, from?: string) =>
   browser.call('startOpenId', { body: { cluster, realm: 'keycloak', ...(from !== undefined && { from }) } })
 
 /** Signs in at the provider's page, and returns the parameter for Steward's sign-in page. */

@@ -11,9 +11,9 @@ import { expect, test } from 'vitest'
 import { readConfig } from '../../config.ts'
 import { openDatabase } from '../../data/store/database.ts'
 import { migrations } from '../../data/store/migrations/migrations.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { auditLog } from '../../data/store/tables/audit.ts'
-import { listen } from '../listen.ts'
+import { listenOnFreePort } from '../listen.ts'
 
 const directory = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
 
@@ -73,7 +73,7 @@ test('with its own TLS, the certificate is created once and kept', async () => {
 
 test('a port in use is reported with a solution', async () => {
   const server = createServer()
-  const port = await listen(server)
+  const port = await listenOnFreePort(server)
   const ended = await run({ STEWARD_DATA_DIR: directory(), STEWARD_PORT: String(port) })
   server.close()
   expect(ended.code).toBe(1)
@@ -152,7 +152,7 @@ test('invalid settings are refused with their name', () => {
 })
 
 test('a sealed text opens only for its own purpose', () => {
-  const seal = openSeal(directory(), null)
+  const seal = loadSecretCipher(directory(), null)
   const sealed = seal.seal('secret', 'a')
   expect(sealed).not.toContain(createHash('sha256').update('secret').digest('base64'))
   expect(seal.open(sealed, 'a')).toBe('secret')

@@ -2,7 +2,7 @@ import { routes } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { callAsRoot, eventually, guestsOf, type Browser } from '../steward.ts'
+import { callAsRoot, eventually, guestsOf, type TestBrowser } from '../steward.ts'
 
 const vmid = 204
 const guestPath = `/nodes/attic/qemu/${vmid}`
@@ -23,11 +23,11 @@ const until = <Found>(what: string, check: () => Promise<Found | null | undefine
     return check()
   }, what)
 const aboutGuest = { params: { cluster, kind: 'guest' }, query: { id: String(vmid) } } as const
-const pastOf = (browser: Browser) =>
+const pastOf = (browser: TestBrowser) =>
   browser.call('readHistory', { ...aboutGuest, query: { ...aboutGuest.query, days: 7 } })
 
 /** The replies of all reading routes, and the start of the live stream. */
-async function readEverything(browser: Browser): Promise<Map<string, string>> {
+async function readEverything(browser: TestBrowser): Promise<Map<string, string>> {
   const replies = new Map<string, string>()
   const query = `id=${vmid}&vmid=${vmid}&days=7&guide=ask-why-stuck&of=me`
   const paths = Object.entries(routes).flatMap(([name, { method, path }]) =>
@@ -43,7 +43,7 @@ async function readEverything(browser: Browser): Promise<Map<string, string>> {
   replies.set('plan', await browser.call('planRun', { params, body }).then(JSON.stringify, String))
   return replies
 }
-const leaksTo = async (browser: Browser) =>
+const leaksTo = async (browser: TestBrowser) =>
   [...(await readEverything(browser))].flatMap(([url, text]) =>
     former.test(text) ? [url.split('/').slice(4).join('/')] : [],
   )

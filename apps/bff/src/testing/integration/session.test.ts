@@ -3,12 +3,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { inOrder } from '../../users/sessions/sign-in.ts'
+import { sortRealms } from '../../users/sessions/sign-in.ts'
 import {
   callAsRoot,
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   clusterStatusOf,
   guestsOf,
@@ -22,10 +22,10 @@ let steward: TestSteward
 const cluster = 'cluster'
 
 beforeAll(async () => {
-  simulator = await openSimulator(['--speed', '50'])
+  simulator = await acquireSimulator(['--speed', '50'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, `${simulator.readingToken}\n`)
-  env = environmentOf(simulator, tokenFile)
+  env = simulatorEnvironment(simulator, tokenFile)
   steward = await startSteward(env)
   const root = steward.browser()
   await root.signIn(cluster)
@@ -64,10 +64,10 @@ describe('sign-in', () => {
       isDefault,
       usable,
     })
-    const names = (list: ReturnType<typeof inOrder>) => list.map((row) => `${row.realm}${row.isDefault ? '*' : ''}`)
-    expect(names(inOrder([realm('pve'), realm('ldap'), realm('pam')]))).toEqual(['pam*', 'ldap', 'pve'])
-    expect(names(inOrder([realm('pam'), realm('pve', true)]))).toEqual(['pve*', 'pam'])
-    expect(names(inOrder([realm('sso', true, false), realm('pve'), realm('pam')]))).toEqual(['pam*', 'pve', 'sso'])
+    const names = (list: ReturnType<typeof sortRealms>) => list.map((row) => `${row.realm}${row.isDefault ? '*' : ''}`)
+    expect(names(sortRealms([realm('pve'), realm('ldap'), realm('pam')]))).toEqual(['pam*', 'ldap', 'pve'])
+    expect(names(sortRealms([realm('pam'), realm('pve', true)]))).toEqual(['pve*', 'pam'])
+    expect(names(sortRealms([realm('sso', true, false), realm('pve'), realm('pam')]))).toEqual(['pam*', 'pve', 'sso'])
   })
 
   test('a wrong password shows PVE’s own text and opens no session', async () => {
@@ -319,10 +319,10 @@ describe('the live stream of an open page', () => {
 
 describe('after a restart', () => {
   test('a session without a ticket sees the last known state read-only, with its own permissions, while signing in to PVE is impossible', async () => {
-    const lost = await openSimulator(['--speed', '50'])
+    const lost = await acquireSimulator(['--speed', '50'])
     const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
     writeFileSync(tokenFile, lost.readingToken)
-    const lostEnv = environmentOf(lost, tokenFile)
+    const lostEnv = simulatorEnvironment(lost, tokenFile)
     const first = await startSteward(lostEnv)
     const mia = first.browser()
     await mia.signIn(cluster, 'mia@pve')

@@ -2,22 +2,22 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import {
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   clusterStatusOf,
   guestsOf,
   passTime,
   startSteward,
-  type Browser,
+  type TestBrowser,
   type TestSteward,
 } from '../steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
-let root: Browser
+let root: TestBrowser
 const cluster = 'cluster'
 
 const pass = (seconds: number) => passTime({ simulator, steward }, seconds)
@@ -37,10 +37,10 @@ beforeEach(() => setUp('50'))
 
 /** `speed` shortens PVE's own waits: timeouts, and the five minutes until its metrics expire. */
 async function setUp(speed: string, scenario = 'home-lab') {
-  simulator = await openSimulator(['--speed', speed, '--scenario', scenario])
+  simulator = await acquireSimulator(['--speed', speed, '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   root = steward.browser()
   await root.signIn(cluster)
   await eventually(async () => (await guestsOf(root, cluster)).length > 3, 'the first reading')

@@ -5,7 +5,7 @@ import type { Upload } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { expectEventually } from '../expect-eventually.ts'
-import type { Browser } from '../steward.ts'
+import type { TestBrowser } from '../steward.ts'
 
 let world: RunWorld
 let port: number
@@ -36,7 +36,7 @@ const wish = (name: string, mib: number, more: object = {}) => ({
 })
 
 /** Sends a file like a browser, with a known length and read piece by piece. */
-function send(id: string, length: number, file: AsyncIterable<Buffer>, browser: Browser = world.root) {
+function send(id: string, length: number, file: AsyncIterable<Buffer>, browser: TestBrowser = world.root) {
   const answer = Promise.withResolvers<{ status: number; body: string }>()
   const call = request(
     {

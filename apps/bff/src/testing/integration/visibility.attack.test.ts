@@ -4,7 +4,7 @@ import { rules } from '@steward/diagnostics'
 import { runbooks } from '@steward/runbooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { eventually, guestsOf, type Browser } from '../steward.ts'
+import { eventually, guestsOf, type TestBrowser } from '../steward.ts'
 
 let world: RunWorld
 let transport: PveTransport
@@ -29,7 +29,7 @@ const grant = (path: string, users: string, roles: string, more = {}) =>
   pve.callRaw({ method: 'PUT', path: '/access/acl', args: { path, users, roles, ...more } })
 
 /** Reads a live stream; `said` is its content so far. */
-async function listen(browser: Browser) {
+async function listen(browser: TestBrowser) {
   const stream = await fetch(`${url}/api/clusters/${cluster}/live`, { headers: { cookie: browser.cookie() } })
   const reader = stream.body?.getReader()
   const heard = { said: '', ended: false, leave: () => reader?.cancel() }
@@ -48,7 +48,7 @@ describe('a user with few permissions', () => {
   /** Each guest has a finding that names another guest, a disk on a hidden storage, or both. */
   const own = [102, 114, 122, 125, 132]
   const vocabulary = JSON.stringify(rules)
-  let mia: Browser
+  let mia: TestBrowser
   let secrets: string[]
 
   beforeAll(async () => {

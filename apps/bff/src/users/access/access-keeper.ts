@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import { PveError, type PveApi, type PveAuth } from '@steward/pve-client'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import { createUserAccess, type UserAccess } from '../../pve/clusters/user-access.ts'
-import type { Hub } from '../../pve/live/hub.ts'
+import type { EventStreamHub } from '../../pve/live/hub.ts'
 import { ageMs, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Sessions } from '../sessions/sessions.ts'
-import { isOutdatedKey, may, outdatedKey } from './visibility.ts'
+import { isOutdatedGuestDenyKey, hasPrivilegeAt, outdatedGuestDenyKey } from './visibility.ts'
 import type { GuestRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
 
@@ -28,8 +28,13 @@ const sharedLifeMs = 3_000
 const retryMs = 10_000
 const answerMs = 8_000
 
-export async function readOwnAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
-  const viewer = await readAccess(cluster, user, api, clock)
+export async function refreshUserAccess(
+  cluster: Cluster,
+  user: string,
+  api: PveApi,
+  clock: Clock,
+): Promise<UserAccess> {
+  const viewer = await readUserAccess(cluster, user, api, clock)
   await cluster.setUserAccess(viewer, true)
   return viewer
 }
@@ -39,23 +44,23 @@ export async function readOwnAccess(cluster: Cluster, user: string, api: PveApi,
  * to allow them (docs/pve-behaviour.md §3.6: NoAccess paths are not listed). Stores nothing, so it also serves scripts'
  * tokens.
  */
-export async function readAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
-  return withOwnList({ cluster, user, api, clock, rights: await readPermissions(api) })
+export async function readUserAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
+  return withOwnList({ cluster, user, api, clock, permissions: await readPermissions(api) })
 }
 
-type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; rights: UserAccess['rights'] }
+type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; permissions: UserAccess['permissions'] }
 
-async function withOwnList({ cluster, user, api, clock, rights: permissions }: Asked): Promise<UserAccess> {
+async function withOwnList({ cluster, user, api, clock, permissions }: Asked): Promise<UserAccess> {
   const poller = cluster.sharedPoller()
   const denied: string[] = []
   // Without a shared poller users see only their own readings, so nothing must be hidden.
   if (poller) {
     const own = new Map((await api.call('clusterResources', {}, { answerMs })).data.map((row) => [row.id, row]))
-    const known = poller.picture()
+    const known = poller.clusterState()
     for (const guest of known.guests.values()) {
       const listed = own.get(`${guest.kind}/${guest.vmid}`)
       if (!listed) denied.push(`guest/${guest.id}`)
-      else if (mayBeAnother(guest, listed)) denied.push(outdatedKey(guest))
+      else if (mayBeAnother(guest, listed)) denied.push(outdatedGuestDenyKey(guest))
     }
     for (const storage of known.storages.values())
       if (!own.has(`storage/${storage.id}`)) denied.push(`storage/${storage.id}`)
@@ -73,7 +78,7 @@ const readPermissions = async (api: PveApi) => withRoots((await api.call('access
  * PVE always checks these paths and lists them unless the user has no permission there at all (pve-access-control:
  * RPCEnvironment.pm, get_effective_permissions). So a missing path cancels the permissions inherited from above it.
  */
-const withRoots = (permissions: UserAccess['rights']): UserAccess['rights'] => ({
+const withRoots = (permissions: UserAccess['permissions']): UserAccess['permissions'] => ({
   '/nodes': {},
   '/storage': {},
   '/vms': {},
@@ -81,13 +86,13 @@ const withRoots = (permissions: UserAccess['rights']): UserAccess['rights'] => (
 })
 
 /** Objects that the permissions deny anyway are left out, so that users with equal permissions share a view. */
-function onlyUnexpected(denied: readonly string[], permissions: UserAccess['rights']): string[] {
+function onlyUnexpected(denied: readonly string[], permissions: UserAccess['permissions']): string[] {
   return denied.filter((id) => {
-    if (isOutdatedKey(id)) return true
+    if (isOutdatedGuestDenyKey(id)) return true
     const [kind, ...rest] = id.split('/')
     return kind === 'guest'
-      ? may(permissions, `/vms/${rest[0]}`, 'VM.Audit')
-      : may(permissions, `/storage/${rest[1]}`, 'Datastore.Audit')
+      ? hasPrivilegeAt(permissions, `/vms/${rest[0]}`, 'VM.Audit')
+      : hasPrivilegeAt(permissions, `/storage/${rest[1]}`, 'Datastore.Audit')
   })
 }
 
@@ -95,7 +100,7 @@ function onlyUnexpected(denied: readonly string[], permissions: UserAccess['righ
  * Keeps users' permissions in sync with PVE: about one small call a minute for each user with a page open and one for
  * all of them together, none for others.
  */
-export type AccessKeeper = {
+export type PermissionRefresher = {
   /** Refreshes the user's permissions if they are stale. Called before each response to this user. */
   freshen(cluster: Cluster, user: string): Promise<void>
   /** Called every second or so for users with a page open, whose view may change without a request. */
@@ -105,8 +110,8 @@ export type AccessKeeper = {
 type Deps = {
   clock: Clock
   log: Log
-  registry: Registry
-  hub: Pick<Hub, 'users'>
+  registry: ClusterRegistry
+  hub: Pick<EventStreamHub, 'users'>
   sessions: Pick<Sessions, 'ticketOf' | 'dropTicket'>
 }
 type Judged = {
@@ -118,7 +123,7 @@ type Judged = {
   busy: Promise<void> | null
 }
 
-export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps): AccessKeeper {
+export function createPermissionRefresher({ clock, log, registry, hub, sessions }: Deps): PermissionRefresher {
   const known = new WeakMap<Cluster, Map<string, Judged>>()
   const shared = new WeakMap<Cluster, { atMs: number; paths: Promise<string | null> }>()
 
@@ -152,7 +157,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     const judged = judgedOf(cluster, user)
     const viewer = cluster.userAccess.get(user)
     // Without PVE nothing new can appear, so the last known permissions stay with the last known state.
-    if (cluster.sharedPoller()?.facts().connection.state !== 'connected') return false
+    if (cluster.sharedPoller()?.status().connection.state !== 'connected') return false
     if (clock.monotonic() - judged.failedAtMs < retryMs) return false
     // Root may do everything, whatever the access list contains.
     if (viewer && user === 'root@pam') return false
@@ -169,9 +174,9 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     const viewer = cluster.userAccess.get(user)
     const isSame = paths !== null && paths === judged.paths && count === judged.count
     const next =
-      viewer && isSame && isDeepStrictEqual(permissions, viewer.rights)
+      viewer && isSame && isDeepStrictEqual(permissions, viewer.permissions)
         ? { ...viewer, readAtMs: clock.now() }
-        : await withOwnList({ cluster, user, api, clock, rights: permissions })
+        : await withOwnList({ cluster, user, api, clock, permissions })
     await cluster.setUserAccess(next, true)
     judged.paths = paths
   }
@@ -202,14 +207,19 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     if (data) await hideNewObjects(cluster, user, judged, withRoots(data))
   }
 
-  async function hideNewObjects(cluster: Cluster, user: string, judged: Judged, permissions?: UserAccess['rights']) {
+  async function hideNewObjects(
+    cluster: Cluster,
+    user: string,
+    judged: Judged,
+    permissions?: UserAccess['permissions'],
+  ) {
     judged.paths = null
     const viewer = cluster.userAccess.get(user)
     const denied = new Set([...(viewer?.denied ?? []), ...cluster.newObjects.since(judged.count)])
-    const held = permissions ?? viewer?.rights ?? {}
+    const held = permissions ?? viewer?.permissions ?? {}
     // Without the user's own list, a guest that they have just been given may be the successor of the known one.
-    for (const guest of viewer && permissions ? (cluster.sharedPoller()?.picture().guests.values() ?? []) : [])
-      if (`/vms/${guest.id}` in held && !viewer?.access.row.guests(guest)) denied.add(outdatedKey(guest))
+    for (const guest of viewer && permissions ? (cluster.sharedPoller()?.clusterState().guests.values() ?? []) : [])
+      if (`/vms/${guest.id}` in held && !viewer?.access.row.guests(guest)) denied.add(outdatedGuestDenyKey(guest))
     const readAtMs = permissions ? clock.now() : (viewer?.readAtMs ?? 0)
     await cluster.setUserAccess(createUserAccess(user, held, onlyUnexpected([...denied], held), readAtMs), false)
   }
@@ -225,7 +235,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
 
   /** How old the permissions of a user with an open page may be. `isTurn`: the permissions of another user are due. */
   function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
-    const permissions = cluster.userAccess.get(user)?.rights
+    const permissions = cluster.userAccess.get(user)?.permissions
     const isEmpty = permissions && Object.values(permissions).every((one) => Object.keys(one).length === 0)
     // Refresh a little early, together with other users, to avoid a separate request later.
     if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs

@@ -1,6 +1,6 @@
 import type { FeatureCheck, FeatureId, PermissionCheck } from '@steward/contracts'
-import { grantLines, heldAt, type Roles } from './grants.ts'
-import { may, type Rights } from './visibility.ts'
+import { grantCommands, privilegesAtPath, type RolePrivileges } from './grants.ts'
+import { hasPrivilegeAt, type PermissionMap } from './visibility.ts'
 
 type Need = { path: string; privilege: string }
 
@@ -24,37 +24,38 @@ const needs: Readonly<Record<FeatureId, readonly Need[]>> = {
 const featureIds = Object.keys(needs).filter((id): id is FeatureId => id in needs)
 
 /** Input of the check. `major` is PVE's major version: 8 has VM.Monitor where 9 has VM.GuestAgent.Audit. */
-export type Judged = {
+export type FeatureCheckInput = {
   identity: string
-  rights: Rights
+  permissions: PermissionMap
   /** The permissions of the token's user; null if the token may not read them. */
-  owner: Rights | null
-  roles: Roles
+  owner: PermissionMap | null
+  roles: RolePrivileges
   major: number | null
 }
 
-export function checkFeatures(input: Judged & { now: number }): PermissionCheck {
+export function checkFeaturePermissions(input: FeatureCheckInput & { now: number }): PermissionCheck {
   const isToken = input.identity.includes('!')
   return {
     identity: input.identity,
     checkedAt: input.now,
-    separatedWithoutAcl: isToken && Object.keys(input.rights).length === 0,
+    separatedWithoutAcl: isToken && Object.keys(input.permissions).length === 0,
     features: featureIds.map((feature) => checkFeature(feature, input)),
   }
 }
 
-function checkFeature(feature: FeatureId, judged: Judged): FeatureCheck {
-  const { rights: permissions, major } = judged
+function checkFeature(feature: FeatureId, judged: FeatureCheckInput): FeatureCheck {
+  const { permissions, major } = judged
   const asked = needs[feature].map((need) =>
     need.privilege === 'VM.GuestAgent.Audit' && major !== null && major < 9
       ? { ...need, privilege: 'VM.Monitor' }
       : need,
   )
-  const checked = asked.map((need) => ({ ...need, granted: may(permissions, need.path, need.privilege) }))
+  const checked = asked.map((need) => ({ ...need, granted: hasPrivilegeAt(permissions, need.path, need.privilege) }))
   const missing = checked.filter((need) => !need.granted)
   const partly = missing.some((need) =>
     Object.keys(permissions).some(
-      (path) => path.startsWith(`${need.path === '/' ? '' : need.path}/`) && may(permissions, path, need.privilege),
+      (path) =>
+        path.startsWith(`${need.path === '/' ? '' : need.path}/`) && hasPrivilegeAt(permissions, path, need.privilege),
     ),
   )
   return {
@@ -69,20 +70,27 @@ function checkFeature(feature: FeatureId, judged: Judged): FeatureCheck {
 }
 
 /** Permissions of PVEAuditor are granted on `/`, for everything at once, unless a deeper entry would hide them. */
-function linesFor({ identity, roles }: Pick<Judged, 'identity' | 'roles'>, permissions: Rights, need: Need): string[] {
+function linesFor(
+  { identity, roles }: Pick<FeatureCheckInput, 'identity' | 'roles'>,
+  permissions: PermissionMap,
+  need: Need,
+): string[] {
   const { privilege } = need
-  const nothingNearer = [...heldAt(permissions, need.path)].every((name) => may(permissions, '/', name))
+  const nothingNearer = [...privilegesAtPath(permissions, need.path)].every((name) =>
+    hasPrivilegeAt(permissions, '/', name),
+  )
   const path = roles.get('PVEAuditor')?.has(privilege) && nothingNearer ? '/' : need.path
-  return grantLines({ identity, path, privilege, held: heldAt(permissions, path), roles })
+  return grantCommands({ identity, path, privilege, held: privilegesAtPath(permissions, path), roles })
 }
 
 /**
  * A privilege-separated token may do only what both it and its user may. If the user's permissions cannot be read, only
  * a line for `/` is safe: a deeper one might replace permissions that are not known.
  */
-function ownersLines({ identity, owner, roles }: Judged, need: Need): string[] {
+function ownersLines({ identity, owner, roles }: FeatureCheckInput, need: Need): string[] {
   const [user = identity] = identity.split('!')
   if (user === identity || user === 'root@pam') return []
-  if (owner) return may(owner, need.path, need.privilege) ? [] : linesFor({ identity: user, roles }, owner, need)
+  if (owner)
+    return hasPrivilegeAt(owner, need.path, need.privilege) ? [] : linesFor({ identity: user, roles }, owner, need)
   return roles.get('PVEAuditor')?.has(need.privilege) ? linesFor({ identity: user, roles }, {}, need) : []
 }

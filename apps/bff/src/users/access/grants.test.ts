@@ -1,10 +1,10 @@
 import { createApi, createTransport, signIn, type PveApi, type PveTransport } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { systemClock } from '../../runtime/clock.ts'
-import { checkFeatures } from './features.ts'
-import { grantFor, readRoles } from './grants.ts'
+import { checkFeaturePermissions } from './features.ts'
+import { readGrantCommands, readRoles } from './grants.ts'
 
 let simulator: Simulator
 let transport: PveTransport
@@ -15,7 +15,7 @@ const as = async (username: string, realm: string) => {
   return createApi(transport, ticket.auth)
 }
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'home-lab'])
+  simulator = await acquireSimulator(['--scenario', 'home-lab'])
   transport = createTransport({ endpoints: simulator.nodes, now: () => systemClock.now() })
   root = await as('root', 'pam')
 })
@@ -57,7 +57,7 @@ test.each([
 ])('the lines for %s grant %s on %s and remove no permission', async (name, privilege, path) => {
   const api = await as(name, 'pve')
   const before = await all(api)
-  const lines = await grantFor(api, { identity: `${name}@pve`, path, privilege })
+  const lines = await readGrantCommands(api, { identity: `${name}@pve`, path, privilege })
   for (const line of lines) await run(line)
   await losesNothing(api, before)
   expect((await api.call('accessPermissions', { path })).data[path]).toHaveProperty([privilege])
@@ -67,9 +67,9 @@ test('the lines on the permissions page turn on each feature and remove no permi
   for (const name of ['mia', 'auditor']) {
     const api = await as(name, 'pve')
     const judge = async () =>
-      checkFeatures({
+      checkFeaturePermissions({
         identity: `${name}@pve`,
-        rights: await all(api),
+        permissions: await all(api),
         owner: null,
         roles: await readRoles(api),
         major: 9,

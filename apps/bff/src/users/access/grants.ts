@@ -1,18 +1,18 @@
 import type { PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
-import { may, type Rights } from './visibility.ts'
+import { hasPrivilegeAt, type PermissionMap } from './visibility.ts'
 
 /** The privileges of each role in this cluster. */
-export type Roles = ReadonlyMap<string, ReadonlySet<string>>
+export type RolePrivileges = ReadonlyMap<string, ReadonlySet<string>>
 
-export type Grant = {
+export type PrivilegeGrant = {
   /** `user@realm`, or one of that user's tokens. */
   identity: string
   path: string
   privilege: string
   /** The privileges that the identity already has on that path, from any source. */
   held: ReadonlySet<string>
-  roles: Roles
+  roles: RolePrivileges
 }
 
 /**
@@ -20,7 +20,7 @@ export type Grant = {
  * above, and a user's entry replaces everything that groups grant there (pve-access-control: src/PVE/AccessControl.pm,
  * roles), so existing privileges are granted again.
  */
-export function grantLines({ identity, path, privilege, held, roles }: Grant): string[] {
+export function grantCommands({ identity, path, privilege, held, roles }: PrivilegeGrant): string[] {
   const auditor = roles.get('PVEAuditor')
   const required = auditor?.has(privilege) ? auditor : new Set([privilege])
   const made: string[] = []
@@ -41,7 +41,7 @@ export function grantLines({ identity, path, privilege, held, roles }: Grant): s
 }
 
 /** The fewest roles that together grant only permissions that are already held. */
-function rolesWithin(held: ReadonlySet<string>, roles: Roles): string[] {
+function rolesWithin(held: ReadonlySet<string>, roles: RolePrivileges): string[] {
   const chosen: string[] = []
   const left = new Set(held)
   const within = [...roles].filter(([, all]) => all.size > 0 && [...all].every((name) => held.has(name)))
@@ -55,24 +55,24 @@ function rolesWithin(held: ReadonlySet<string>, roles: Roles): string[] {
 }
 
 /** The permissions on a path according to a listing: those listed there or inherited. */
-export function heldAt(permissions: Rights, path: string): Set<string> {
+export function privilegesAtPath(permissions: PermissionMap, path: string): Set<string> {
   const names = new Set(Object.values(permissions).flatMap((privileges) => Object.keys(privileges)))
-  return new Set([...names].filter((name) => may(permissions, path, name)))
+  return new Set([...names].filter((name) => hasPrivilegeAt(permissions, path, name)))
 }
 
-export async function readRoles(api: PveApi): Promise<Roles> {
+export async function readRoles(api: PveApi): Promise<RolePrivileges> {
   const { data } = await api.call('roles', {})
   return new Map(data.map(({ roleid, privs }) => [roleid, new Set((privs ?? '').split(',').filter(Boolean))]))
 }
 
 /** The shell commands that add a privilege, based on the permissions and roles that PVE has now. */
-export async function grantFor(
+export async function readGrantCommands(
   api: PveApi,
-  required: Pick<Grant, 'identity' | 'path' | 'privilege'>,
+  required: Pick<PrivilegeGrant, 'identity' | 'path' | 'privilege'>,
 ): Promise<string[]> {
   const [roles, permissions] = await Promise.all([
     readRoles(api),
     api.call('accessPermissions', { path: required.path }),
   ])
-  return grantLines({ ...required, roles, held: new Set(Object.keys(permissions.data[required.path] ?? {})) })
+  return grantCommands({ ...required, roles, held: new Set(Object.keys(permissions.data[required.path] ?? {})) })
 }

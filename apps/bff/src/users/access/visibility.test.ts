@@ -1,25 +1,25 @@
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 import { describe, expect, test } from 'vitest'
-import { checkFeatures } from './features.ts'
-import { fullAccess, accessFilterOf, may, type Rights } from './visibility.ts'
+import { checkFeaturePermissions } from './features.ts'
+import { fullAccess, accessFilterOf, hasPrivilegeAt, type PermissionMap } from './visibility.ts'
 
 const guest = (id: string, pool: string | null = null) =>
   ({ id, vmid: Number(id), pool, node: 'a', address: null, addresses: [] as GuestRow['addresses'] }) as GuestRow
-const auditor: Rights = Object.fromEntries(
+const auditor: PermissionMap = Object.fromEntries(
   ['/', '/vms', '/nodes', '/storage'].map((path) => [path, { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }]),
 )
 
 describe('permissions', () => {
   test('the nearest listed path decides, and only propagating permissions are inherited', () => {
-    const permissions: Rights = {
+    const permissions: PermissionMap = {
       '/': { 'Sys.Audit': 0 },
       '/vms': { 'VM.Audit': 1 },
       '/vms/100': { 'VM.PowerMgmt': 1 },
     }
-    expect(may(permissions, '/', 'Sys.Audit')).toBe(true)
-    expect(may(permissions, '/nodes/a', 'Sys.Audit')).toBe(false)
-    expect(may(permissions, '/vms/101', 'VM.Audit')).toBe(true)
-    expect(may(permissions, '/vms/100', 'VM.Audit')).toBe(false)
+    expect(hasPrivilegeAt(permissions, '/', 'Sys.Audit')).toBe(true)
+    expect(hasPrivilegeAt(permissions, '/nodes/a', 'Sys.Audit')).toBe(false)
+    expect(hasPrivilegeAt(permissions, '/vms/101', 'VM.Audit')).toBe(true)
+    expect(hasPrivilegeAt(permissions, '/vms/100', 'VM.Audit')).toBe(false)
   })
 
   test('without permissions nothing is visible', () => {
@@ -37,7 +37,7 @@ describe('permissions', () => {
   test('users who may see everything share a view, and so do users with equal permissions', () => {
     expect(accessFilterOf('a@pve', auditor, new Set())).toBe(fullAccess)
     expect(accessFilterOf('b@pve', auditor, new Set())).toBe(fullAccess)
-    const some: Rights = { '/vms/100': { 'VM.Audit': 1 } }
+    const some: PermissionMap = { '/vms/100': { 'VM.Audit': 1 } }
     expect(accessFilterOf('a@pve', some, new Set()).key).toBe(accessFilterOf('a@pve', { ...some }, new Set()).key)
     // Users see their own tasks, so those without Sys.Audit never share a view.
     expect(accessFilterOf('a@pve', some, new Set()).key).not.toBe(accessFilterOf('b@pve', some, new Set()).key)
@@ -52,7 +52,7 @@ describe('permissions', () => {
   test('data from a guest agent is visible only with the permission to ask the agent', () => {
     const address = { text: '192.0.2.7', toldAt: 5 }
     const told = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
-    const seenBy = (permissions: Rights['']) =>
+    const seenBy = (permissions: PermissionMap['']) =>
       accessFilterOf('a@pve', { '/vms': permissions ?? {} }, new Set()).row.guests(told)
     expect(seenBy({ 'VM.Audit': 1 })).toMatchObject({ address: null, addresses: [], proposedWebPage: null })
     const auditor = accessFilterOf('a@pve', { '/vms': { 'VM.Audit': 1 } }, new Set())
@@ -83,12 +83,20 @@ describe('features', () => {
   const roles = new Map([['PVEAuditor', new Set(['VM.Audit', 'Sys.Audit'])]])
 
   test('each role that a token and its user need is named once', () => {
-    const judged = { identity: 'reader@pve!steward', rights: {}, owner: {}, roles, major: 9, now: 1 }
-    for (const { commands } of checkFeatures(judged).features) expect(commands).toEqual([...new Set(commands)])
+    const judged = { identity: 'reader@pve!steward', permissions: {}, owner: {}, roles, major: 9, now: 1 }
+    for (const { commands } of checkFeaturePermissions(judged).features)
+      expect(commands).toEqual([...new Set(commands)])
   })
 
   test('a privilege-separated token without an ACL is recognised, and both it and its user get the permission', () => {
-    const check = checkFeatures({ identity: 'steward@pve!reading', rights: {}, owner: null, roles, major: 9, now: 1 })
+    const check = checkFeaturePermissions({
+      identity: 'steward@pve!reading',
+      permissions: {},
+      owner: null,
+      roles,
+      major: 9,
+      now: 1,
+    })
     expect(check.separatedWithoutAcl).toBe(true)
     expect(check.features.find((item) => item.feature === 'guests')?.commands).toEqual([
       'pveum acl modify / --users steward@pve --roles PVEAuditor',
@@ -98,7 +106,7 @@ describe('features', () => {
 
   test('the permission to ask the agent has another name before PVE 9', () => {
     const agent = (major: number) =>
-      checkFeatures({ identity: 'a@pam', rights: {}, owner: null, roles, major, now: 1 }).features.find(
+      checkFeaturePermissions({ identity: 'a@pam', permissions: {}, owner: null, roles, major, now: 1 }).features.find(
         (item) => item.feature === 'agent',
       )?.needs[0]?.privilege
     expect([agent(8), agent(9)]).toEqual(['VM.Monitor', 'VM.GuestAgent.Audit'])

@@ -11,7 +11,7 @@ import type {
 } from '@steward/contracts'
 
 /** `/access/permissions`: path → privilege → propagate (0 or 1). The key's presence is the grant. */
-export type Rights = Record<string, Record<string, number>>
+export type PermissionMap = Record<string, Record<string, number>>
 
 /**
  * The filter for a user's view of a cluster. Users with equal access share a view and its messages. Rows are dropped or
@@ -29,8 +29,8 @@ const outdated = 'outdated '
  * A deny key that only matches a guest while it has this name and pool. A user's permissions may be newer than
  * Steward's list, in which the VMID still belongs to a removed guest.
  */
-export const outdatedKey = ({ id, name, pool }: GuestRow): string => `${outdated}${id} ${name} ${pool}`
-export const isOutdatedKey = (key: string): boolean => key.startsWith(outdated)
+export const outdatedGuestDenyKey = ({ id, name, pool }: GuestRow): string => `${outdated}${id} ${name} ${pool}`
+export const isOutdatedGuestDenyKey = (key: string): boolean => key.startsWith(outdated)
 
 /** Shows everything: for the command line, and for readings made with the user's own ticket. */
 export const fullAccess: AccessFilter = {
@@ -50,14 +50,14 @@ export const fullAccess: AccessFilter = {
  * `/cluster/resources`: `/access/permissions` leaves out paths without any permission, so a NoAccess below a wide grant
  * shows only there.
  */
-export function accessFilterOf(user: string, permissions: Rights, denied: ReadonlySet<string>): AccessFilter {
-  const audit = may(permissions, '/', 'Sys.Audit')
+export function accessFilterOf(user: string, permissions: PermissionMap, denied: ReadonlySet<string>): AccessFilter {
+  const audit = hasPrivilegeAt(permissions, '/', 'Sys.Audit')
   const everything =
     audit &&
     granted(permissions, '/vms', 'VM.Audit') &&
     granted(permissions, '/storage', 'Datastore.Audit') &&
     granted(permissions, '/nodes', 'Sys.Audit') &&
-    [...denied].every(isOutdatedKey)
+    [...denied].every(isOutdatedGuestDenyKey)
   if (everything && !hasOverrides(permissions)) return fullAccess
   return {
     key: createHash('sha256')
@@ -66,7 +66,7 @@ export function accessFilterOf(user: string, permissions: Rights, denied: Readon
       .slice(0, 16),
     row: {
       guests: (row) => (seesGuest(permissions, denied, row) ? withoutAgent(permissions, row) : null),
-      nodes: (row) => (may(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
+      nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
       storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
       findings: (row) => (seesSubject(permissions, denied, row) ? row : null),
@@ -113,14 +113,18 @@ const withoutErrorMessages = (clusterStatus: ClusterStatus): ClusterStatus => ({
 })
 
 /** Whether a path has fewer permissions than the default path above it, because of a narrower role. */
-function hasOverrides(permissions: Rights): boolean {
+function hasOverrides(permissions: PermissionMap): boolean {
   return (
-    Object.keys(permissions).some((path) => path.startsWith('/vms/') && !may(permissions, path, 'VM.Audit')) ||
-    Object.keys(permissions).some((path) => path.startsWith('/storage/') && !may(permissions, path, 'Datastore.Audit'))
+    Object.keys(permissions).some(
+      (path) => path.startsWith('/vms/') && !hasPrivilegeAt(permissions, path, 'VM.Audit'),
+    ) ||
+    Object.keys(permissions).some(
+      (path) => path.startsWith('/storage/') && !hasPrivilegeAt(permissions, path, 'Datastore.Audit'),
+    )
   )
 }
 
-const canonical = (permissions: Rights) =>
+const canonical = (permissions: PermissionMap) =>
   Object.entries(permissions)
     .map(([path, privileges]) => [path, Object.entries(privileges).toSorted(([a], [b]) => (a < b ? -1 : 1))] as const)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -129,14 +133,14 @@ const canonical = (permissions: Rights) =>
  * PVE's rule: the nearest listed path decides, and only propagating permissions are inherited (pve-access-control:
  * src/PVE/AccessControl.pm).
  */
-export function may(permissions: Rights, path: string, privilege: string): boolean {
+export function hasPrivilegeAt(permissions: PermissionMap, path: string, privilege: string): boolean {
   // The permission to run commands in a guest includes the lesser agent permissions (qemu-server:
   // src/PVE/API2/Qemu/Agent.pm).
   const isAgents = privilege.startsWith('VM.GuestAgent.') && privilege !== 'VM.GuestAgent.Unrestricted'
   return grants(permissions, path, privilege) || (isAgents && grants(permissions, path, 'VM.GuestAgent.Unrestricted'))
 }
 
-function grants(permissions: Rights, path: string, privilege: string): boolean {
+function grants(permissions: PermissionMap, path: string, privilege: string): boolean {
   const exact = permissions[path]
   if (exact) return privilege in exact
   for (let at = parentOf(path); at !== null; at = parentOf(at)) {
@@ -146,8 +150,9 @@ function grants(permissions: Rights, path: string, privilege: string): boolean {
   return false
 }
 
-const granted = (permissions: Rights, path: string, privilege: string) =>
-  permissions[path]?.[privilege] === 1 || (permissions[path] === undefined && may(permissions, path, privilege))
+const granted = (permissions: PermissionMap, path: string, privilege: string) =>
+  permissions[path]?.[privilege] === 1 ||
+  (permissions[path] === undefined && hasPrivilegeAt(permissions, path, privilege))
 
 function parentOf(path: string): string | null {
   if (path === '/') return null
@@ -155,29 +160,31 @@ function parentOf(path: string): string | null {
   return cut <= 0 ? '/' : path.slice(0, cut)
 }
 
-function seesGuest(permissions: Rights, denied: ReadonlySet<string>, row: GuestRow): boolean {
-  if (denied.has(`guest/${row.id}`) || (denied.size > 0 && denied.has(outdatedKey(row)))) return false
-  if (may(permissions, `/vms/${row.id}`, 'VM.Audit')) return true
-  return row.pool !== null && may(permissions, `/pool/${row.pool}`, 'VM.Audit')
+function seesGuest(permissions: PermissionMap, denied: ReadonlySet<string>, row: GuestRow): boolean {
+  if (denied.has(`guest/${row.id}`) || (denied.size > 0 && denied.has(outdatedGuestDenyKey(row)))) return false
+  if (hasPrivilegeAt(permissions, `/vms/${row.id}`, 'VM.Audit')) return true
+  return row.pool !== null && hasPrivilegeAt(permissions, `/pool/${row.pool}`, 'VM.Audit')
 }
 
 /** PVE has a separate permission for data from the agent; before 9 it was VM.Monitor. */
-export const agentRights = ['VM.GuestAgent.Audit', 'VM.Monitor']
+export const guestAgentPrivileges = ['VM.GuestAgent.Audit', 'VM.Monitor']
 
 /** The addresses of a container need no more than VM.Audit. */
-function withoutAgent(permissions: Rights, row: GuestRow): GuestRow {
+function withoutAgent(permissions: PermissionMap, row: GuestRow): GuestRow {
   if (row.kind === 'lxc' || row.addresses.every(({ toldAt }) => toldAt === null)) return row
-  if (agentRights.some((privilege) => may(permissions, `/vms/${row.id}`, privilege))) return row
+  if (guestAgentPrivileges.some((privilege) => hasPrivilegeAt(permissions, `/vms/${row.id}`, privilege))) return row
   const addresses = row.addresses.filter(({ toldAt }) => toldAt === null)
   // A suggested web page link may be derived from the address, and would reveal it.
   const isRevealing = row.addresses.some(({ text, toldAt }) => toldAt !== null && row.proposedWebPage?.includes(text))
   return { ...row, addresses, address: addresses[0] ?? null, proposedWebPage: isRevealing ? null : row.proposedWebPage }
 }
 
-function seesStorage(permissions: Rights, denied: ReadonlySet<string>, row: StorageRow): boolean {
+function seesStorage(permissions: PermissionMap, denied: ReadonlySet<string>, row: StorageRow): boolean {
   if (denied.has(`storage/${row.id}`)) return false
   const path = `/storage/${row.storage}`
-  return may(permissions, path, 'Datastore.Audit') || may(permissions, path, 'Datastore.AllocateSpace')
+  return (
+    hasPrivilegeAt(permissions, path, 'Datastore.Audit') || hasPrivilegeAt(permissions, path, 'Datastore.AllocateSpace')
+  )
 }
 
 /** Node names and states are shown to everybody; metrics need Sys.Audit on the node. */
@@ -210,16 +217,18 @@ function bareNode(row: NodeRow, audit: boolean): NodeRow {
 
 /** A finding is visible to users who may see its subject. */
 function seesSubject(
-  permissions: Rights,
+  permissions: PermissionMap,
   denied: ReadonlySet<string>,
   { subject: { kind, id }, params }: FindingRow,
 ): boolean {
   const [first = ''] = id.split('/')
-  if (kind === 'guest') return !denied.has(`guest/${first}`) && may(permissions, `/vms/${first}`, 'VM.Audit')
-  if (kind === 'node') return may(permissions, `/nodes/${first}`, 'Sys.Audit')
+  if (kind === 'guest') return !denied.has(`guest/${first}`) && hasPrivilegeAt(permissions, `/vms/${first}`, 'VM.Audit')
+  if (kind === 'node') return hasPrivilegeAt(permissions, `/nodes/${first}`, 'Sys.Audit')
   if (kind === 'storage')
-    return !denied.has(`storage/${id}`) && may(permissions, `/storage/${params['storage']}`, 'Datastore.Audit')
-  return may(permissions, '/', 'Sys.Audit')
+    return (
+      !denied.has(`storage/${id}`) && hasPrivilegeAt(permissions, `/storage/${params['storage']}`, 'Datastore.Audit')
+    )
+  return hasPrivilegeAt(permissions, '/', 'Sys.Audit')
 }
 
 const ownsTask = (user: string, task: TaskRow) => task.user === user

@@ -1,7 +1,12 @@
 import type { PveApi } from '@steward/pve-client'
-import { shellWord, toWire, type Act } from '@steward/runbooks'
-import { createUser, plan, quiet, type AccountStep } from '../../pve/connections/reader-account.ts'
-import type { Rights } from '../access/visibility.ts'
+import { shellWord, toWireRequest, type Act } from '@steward/runbooks'
+import {
+  createUserStep,
+  describeAccountCall,
+  withoutResultMessage,
+  type AccountStep,
+} from '../../pve/connections/reader-account.ts'
+import type { PermissionMap } from '../access/visibility.ts'
 
 /** The owner of all boards' tokens. It has no password, and each token has only its own permissions. */
 const user = 'steward-board@pve'
@@ -12,23 +17,23 @@ const comment = 'household boards of Steward'
 export const isBoardToken = (identity: string): boolean => identity.startsWith(`${user}!`)
 
 /** The calls that create a token which may only start and shut down these guests. */
-export function tokenSteps(tokenId: string, guests: readonly string[]): AccountStep[] {
+export function boardTokenCreationSteps(tokenId: string, guests: readonly string[]): AccountStep[] {
   const token = `${user}!${tokenId}`
   const privs = privileges.join(',')
   return [
     {
-      planned: plan(
+      planned: describeAccountCall(
         'create-power-role',
         'POST',
         '/access/roles',
         { roleid: role, privs },
         `pveum role add ${role} --privs ${privs}`,
       ),
-      run: async (api) => quiet(api.call('roleCreate', { roleid: role, privs: privileges })),
+      run: async (api) => withoutResultMessage(api.call('roleCreate', { roleid: role, privs: privileges })),
     },
-    createUser(user, comment),
+    createUserStep(user, comment),
     {
-      planned: plan(
+      planned: describeAccountCall(
         'create-token',
         'POST',
         `/access/users/${user}/token/${tokenId}`,
@@ -44,24 +49,28 @@ export function tokenSteps(tokenId: string, guests: readonly string[]): AccountS
       const path = `/vms/${guest}`
       return {
         // A token has only permissions that its user has too.
-        planned: plan(
+        planned: describeAccountCall(
           'grant-guest',
           'PUT',
           '/access/acl',
           { path, users: user, tokens: token, roles: role },
           `pveum acl modify ${path} --users ${user} --tokens ${shellWord(token)} --roles ${role}`,
         ),
-        run: async (api) => quiet(api.call('aclUpdate', { path, users: [user], tokens: [token], roles: [role] })),
+        run: async (api) =>
+          withoutResultMessage(api.call('aclUpdate', { path, users: [user], tokens: [token], roles: [role] })),
       }
     }),
   ]
 }
 
-export const removeToken = (api: PveApi, identity: string) =>
+export const removeBoardToken = (api: PveApi, identity: string) =>
   api.call('tokenDelete', { userid: user, tokenid: identity.slice(user.length + 1) })
 
 /** The permissions that the token lacks on these guests, and those it has beyond them. */
-export function compare(permissions: Rights, guests: readonly string[]): { missing: string[]; excess: string[] } {
+export function compareBoardTokenPermissions(
+  permissions: PermissionMap,
+  guests: readonly string[],
+): { missing: string[]; excess: string[] } {
   const required = new Set(guests.map((guest) => `/vms/${guest}`))
   const missing = guests.filter((guest) => !privileges.every((name) => name in (permissions[`/vms/${guest}`] ?? {})))
   const excess = Object.entries(permissions).flatMap(([path, held]) =>
@@ -76,7 +85,7 @@ export function compare(permissions: Rights, guests: readonly string[]): { missi
  */
 export function mayBoardSend(act: Act): boolean {
   if (act.kind !== 'pve' || act.method !== 'POST') return false
-  const { path, parameters } = toWire(act, () => '')
+  const { path, parameters } = toWireRequest(act, () => '')
   // Shutdown with `forceStop` ends in a stop.
   return (
     /^\/nodes\/[^/]+\/(qemu|lxc)\/\d+\/status\/(start|shutdown|reboot)$/.test(path) &&

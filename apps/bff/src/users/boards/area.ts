@@ -1,18 +1,18 @@
 import type { Runs } from '../../changes/runs/area.ts'
-import { readRenumbered } from '../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { Config } from '../../config.ts'
 import type { BoardStore } from '../../data/store/tables/boards.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from './access.ts'
 import { createBackupWatch } from './backups.ts'
-import type { Devices } from './devices.ts'
-import { createEmbeds } from './embeds.ts'
-import { createPresses } from './presses.ts'
-import type { Seen } from './seen.ts'
-import { createBoards } from './service.ts'
+import type { BoardDeviceService } from './devices.ts'
+import { createBoardEmbedService } from './embeds.ts'
+import { createTileActionService } from './presses.ts'
+import type { BoardClusterState } from './seen.ts'
+import { createBoardService } from './service.ts'
 import { createUrlChecks } from './url-checks.ts'
 
 type Deps = {
@@ -22,25 +22,25 @@ type Deps = {
   /** Identifies this build to tablets that stay open during an upgrade. */
   build: string
   store: BoardStore
-  note: SettingsNotes
-  registry: Registry
+  note: SettingsAuditor
+  registry: ClusterRegistry
   runs: Runs
-  devices: Devices
+  devices: BoardDeviceService
   tokens: BoardTokens
 }
 
 /** Creates the services for household boards: their content, and the actions on their tiles. */
-export function createHousehold(deps: Deps) {
+export function createBoardServices(deps: Deps) {
   const { clock, log, config, build, store, note, registry, runs, devices, tokens } = deps
-  const seen = (id: string): Seen | null => {
+  const seen = (id: string): BoardClusterState | null => {
     const cluster = registry.find(id)
     const poller = cluster?.sharedPoller()
     if (!cluster || !poller) return null
     const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
-    return { ...poller.picture(), readAt: poller.readAt(), isSuspect }
+    return { ...poller.clusterState(), readAt: poller.readAt(), isSuspect }
   }
-  const embeds = createEmbeds({ clock, note, store })
-  const boards = createBoards({
+  const embeds = createBoardEmbedService({ clock, note, store })
+  const boards = createBoardService({
     clock,
     note,
     build,
@@ -56,9 +56,9 @@ export function createHousehold(deps: Deps) {
       log,
       seen,
       reader: (id) => registry.find(id)?.reader() ?? null,
-      renumbered: (id) => readRenumbered(runs.store, id),
+      renumbered: (id) => readRenumberedGuests(runs.store, id),
     }),
-    presses: createPresses({
+    presses: createTileActionService({
       clock,
       log,
       seen,

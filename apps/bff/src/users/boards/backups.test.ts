@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { openBoardWorld, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
+import { openBoardWorld, boardViewOf, testTile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 const job = 'backup-of-two'
@@ -29,17 +29,19 @@ test('a tile shows the last backup, and a job is broken after a failure or a mis
     args: { id: job, schedule: '02:00', storage: 'nas', vmid: `${one.vmid},${two.vmid}` },
   })
   const backup = { cluster: 'cluster', kind: 'backup' as const, id: job }
-  await world.saveBoard({ tiles: [tile('1', 'Films', one.id), tile('2', 'Backups', '', { watches: [backup] })] })
+  await world.saveBoard({
+    tiles: [testTile('1', 'Films', one.id), testTile('2', 'Backups', '', { watches: [backup] })],
+  })
   const tablet = await world.paired('Kitchen')
   const until = (expected: string) =>
     eventually(async () => {
       await world.simulator.advance(10)
       world.steward.clock.jump(10)
-      const [films, backups] = shownOn(await tablet.call('readBoard')).tiles
+      const [films, backups] = boardViewOf(await tablet.call('readBoard')).tiles
       return `${backups?.state} ${films?.backupAt !== null}` === expected && films?.backupAt
     }, expected)
 
-  expect(shownOn(await tablet.call('readBoard')).tiles.map(({ state, backupAt }) => [state, backupAt])).toEqual([
+  expect(boardViewOf(await tablet.call('readBoard')).tiles.map(({ state, backupAt }) => [state, backupAt])).toEqual([
     ['works', null],
     ['unknown', null],
   ])

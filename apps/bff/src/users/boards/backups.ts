@@ -1,20 +1,23 @@
 import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import type { PveApi } from '@steward/pve-client'
-import type { Renumbered } from '../../changes/runs/renumbered.ts'
-import type { BackupRun } from '../../pve/readers/gathered.ts'
-import { readBackupRuns } from '../../pve/readers/rounds/backup-runs.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { FinishedBackupTask } from '../../pve/readers/gathered.ts'
+import { readFinishedBackupTasks } from '../../pve/readers/rounds/backup-runs.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import type { Seen } from './seen.ts'
+import type { BoardClusterState } from './seen.ts'
 
 /** `okAt`: end of the last successful backup; `isOk`: whether the newest one succeeded. */
-export type LastBackup = { okAt: number | null; isOk: boolean }
-export type BackupJobNow = { state: 'works' | 'broken' | 'off' | 'unknown'; okAt: number | null }
-export type Backups = { guests: ReadonlyMap<string, LastBackup>; jobs: ReadonlyMap<string, BackupJobNow> }
+export type TileBackupStatus = { okAt: number | null; isOk: boolean }
+export type BackupJobStatus = { state: 'works' | 'broken' | 'off' | 'unknown'; okAt: number | null }
+export type ClusterBackupStatus = {
+  guests: ReadonlyMap<string, TileBackupStatus>
+  jobs: ReadonlyMap<string, BackupJobStatus>
+}
 
 /** A cluster's backups, as far as they are known; null: not yet. PVE is asked only while a board is open. */
-export type BackupWatch = (cluster: string) => Backups | null
+export type BackupWatch = (cluster: string) => ClusterBackupStatus | null
 
 const everySec = 300
 /** Readings older than this could hide a missed nightly backup. */
@@ -26,14 +29,14 @@ type Deps = {
   clock: Clock
   log: Log
   reader: (cluster: string) => PveApi | null
-  seen: (cluster: string) => Seen | null
-  renumbered?: (cluster: string) => Promise<readonly Renumbered[]>
+  seen: (cluster: string) => BoardClusterState | null
+  renumbered?: (cluster: string) => Promise<readonly RenumberedGuest[]>
 }
 type Known = {
-  backups: Backups | null
+  backups: ClusterBackupStatus | null
   readAt: number
   askedAt: number
-  runs: readonly BackupRun[]
+  runs: readonly FinishedBackupTask[]
 }
 
 /** The reading token does not see the archives, so the tasks are read. */
@@ -43,21 +46,24 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
   async function read(cluster: string, one: Known) {
     const [api, clusterState] = [reader(cluster), seen(cluster)]
     if (!api || !clusterState) return
-    const guests = new Map<string, LastBackup>()
+    const guests = new Map<string, TileBackupStatus>()
     const nodes = [...clusterState.nodes.values()].filter(({ state }) => state === 'online')
-    const runs: BackupRun[] = []
+    const runs: FinishedBackupTask[] = []
     const moved = (await renumbered?.(cluster)) ?? []
     for (const { name } of nodes)
-      runs.push(...(await readBackupRuns(api, name, { known: one.runs, renumbered: moved })))
+      runs.push(...(await readFinishedBackupTasks(api, name, { known: one.runs, renumbered: moved })))
     for (const run of runs) note(guests, run.results, run.at)
-    const jobs = new Map<string, BackupJobNow>()
+    const jobs = new Map<string, BackupJobStatus>()
     for (const job of (await api.call('clusterBackup', {})).data)
-      jobs.set(job.id, await jobNow(api, job, { guests, all: [...clusterState.guests.values()], now: seconds(clock) }))
-    Object.assign(one, { backups: { guests, jobs }, readAt: seconds(clock), runs })
+      jobs.set(
+        job.id,
+        await jobNow(api, job, { guests, all: [...clusterState.guests.values()], now: unixSeconds(clock) }),
+      )
+    Object.assign(one, { backups: { guests, jobs }, readAt: unixSeconds(clock), runs })
   }
 
   return (cluster) => {
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     const one = known.get(cluster) ?? { backups: null, readAt: 0, askedAt: 0, runs: [] }
     known.set(cluster, one)
     if (Math.abs(now - one.askedAt) >= everySec) {
@@ -69,7 +75,11 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
 }
 
 /** Runs of several nodes come in any order, and a guest may have moved. */
-function note(guests: Map<string, LastBackup & { at?: number }>, results: BackupRun['results'], at: number) {
+function note(
+  guests: Map<string, TileBackupStatus & { at?: number }>,
+  results: FinishedBackupTask['results'],
+  at: number,
+) {
   for (const [vmid, isOk] of results) {
     const before = guests.get(vmid)
     const isNewest = at >= (before?.at ?? 0)
@@ -78,11 +88,11 @@ function note(guests: Map<string, LastBackup & { at?: number }>, results: Backup
   }
 }
 
-type Around = { guests: ReadonlyMap<string, LastBackup>; all: readonly GuestRow[]; now: number }
+type Around = { guests: ReadonlyMap<string, TileBackupStatus>; all: readonly GuestRow[]; now: number }
 
-async function jobNow(api: PveApi, job: BackupJob, { guests, all, now }: Around): Promise<BackupJobNow> {
+async function jobNow(api: PveApi, job: BackupJob, { guests, all, now }: Around): Promise<BackupJobStatus> {
   const backups = all.flatMap((guest) => (isIn(job, guest) ? (guests.get(guest.id) ?? []) : []))
-  const okAt = oldestOf(backups)
+  const okAt = oldestLastBackupAt(backups)
   if (job.enabled === 0) return { state: 'off', okAt }
   if (okAt === null) return { state: backups.length > 0 ? 'broken' : 'unknown', okAt }
   if (backups.some(({ isOk }) => !isOk)) return { state: 'broken', okAt }
@@ -100,7 +110,7 @@ function isIn({ all, vmid, exclude, pool, node }: BackupJob, guest: GuestRow): b
 }
 
 /** The time of the oldest last backup of several objects; null if one of them has none. */
-export function oldestOf(backups: readonly { okAt: number | null }[]): number | null {
+export function oldestLastBackupAt(backups: readonly { okAt: number | null }[]): number | null {
   const times = backups.map(({ okAt }) => okAt ?? 0)
   return times.length === 0 || times.includes(0) ? null : Math.min(...times)
 }

@@ -1,7 +1,7 @@
 import type { BoardReply } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eventually } from '../../testing/steward.ts'
-import { board, openBoardWorld, leaksIn, tile, type BoardWorld } from './testing/helpers.ts'
+import { testBoardId, openBoardWorld, findLeakedDetails, testTile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 beforeAll(async () => {
@@ -18,7 +18,11 @@ test("a paired tablet shows the tiles' states and learns nothing else", async ()
   await world.simulator.event('guest-power-off-inside', { vmid: photos?.vmid })
   await world.saveBoard({
     notices: [{ text: 'Maintenance tonight', from: null, until: null }],
-    tiles: [tile('1', 'Films', films?.id ?? ''), tile('2', 'Photos', photos?.id ?? ''), tile('3', 'Gone', '99999')],
+    tiles: [
+      testTile('1', 'Films', films?.id ?? ''),
+      testTile('2', 'Photos', photos?.id ?? ''),
+      testTile('3', 'Gone', '99999'),
+    ],
   })
   const tablet = await world.paired('Kitchen')
   const reply = await eventually(async () => {
@@ -28,7 +32,7 @@ test("a paired tablet shows the tiles' states and learns nothing else", async ()
   }, 'the news of the stopped guest')
   expect(tilesOf(reply)).toEqual(['Films: works', 'Photos: broken', 'Gone: unknown'])
 
-  expect(await leaksIn(world, [reply])).toEqual([])
+  expect(await findLeakedDetails(world, [reply])).toEqual([])
   for (const name of ['listBoards', 'listConnections', 'listNotifications'] as const)
     expect((await tablet.refusal(name)).status).toBeGreaterThanOrEqual(401)
   expect((await tablet.refusal('listGuests', { params: { cluster: 'cluster' } })).code).toBe('signed-out')
@@ -69,7 +73,7 @@ test('a copied key locks both devices, while a lost answer does no harm', async 
 test('a code is valid for fifteen minutes, and only users who may change settings can use it', async () => {
   const tablet = world.steward.browser()
   const reply = await tablet.call('openBoard')
-  const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Garage', board }
+  const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Garage', board: testBoardId }
   const auditor = world.steward.browser()
   await auditor.signIn('cluster', 'auditor@pve')
   expect((await auditor.refusal('approveBoardDevice', { body })).code).toBe('forbidden')
@@ -80,7 +84,7 @@ test('a code is valid for fifteen minutes, and only users who may change setting
 test('reads at the same time as a visit or the pairing change nothing', async () => {
   const tablet = world.steward.browser()
   const reply = await tablet.call('openBoard')
-  const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Attic', board }
+  const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Attic', board: testBoardId }
   const readBoard = () => world.steward.browser(tablet.cookie()).call('readBoard')
   await Promise.all([readBoard(), world.root.call('approveBoardDevice', { body }), readBoard(), readBoard()])
   expect((await readBoard()).state).toBe('shown')

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { newKey, sealWith } from '../../data/store/seal.ts'
+import { generateEncryptionKey, createSecretCipher } from '../../data/store/seal.ts'
 import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { testClock } from '../../testing/steward.ts'
-import { createDevices } from './devices.ts'
+import { createBoardDeviceService } from './devices.ts'
 
 test('a stolen tablet that is removed during a PIN check stays removed', async () => {
   const held = new Map<string, StoredDevice>()
@@ -11,10 +11,10 @@ test('a stolen tablet that is removed during a PIN check stays removed', async (
     saveDevice: async (device) => void held.set(device.id, device),
     removeDevice: async (id) => void held.delete(id),
   }
-  const devices = createDevices({
+  const devices = createBoardDeviceService({
     store: store as BoardStore,
     clock: testClock(),
-    seal: sealWith(newKey()),
+    seal: createSecretCipher(generateEncryptionKey()),
     onRollback: async () => {},
   })
   const { device } = await devices.open(undefined, '192.0.2.1')

@@ -1,12 +1,12 @@
 import { createHash, randomBytes, randomInt } from 'node:crypto'
 import PQueue from 'p-queue'
 import { AppError, TooManyAttempts } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import { isWriteFailure } from '../../data/store/deferred-writes.ts'
-import type { Seal } from '../../data/store/seal.ts'
+import type { SecretCipher } from '../../data/store/seal.ts'
 import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
-import { generationOf, newDeviceKey } from './device-keys.ts'
+import { deviceKeyGenerationOf, newDeviceKey } from './device-keys.ts'
 
 /** The alphabet of pairing codes, without characters that look alike from three metres away. */
 const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
@@ -16,21 +16,21 @@ const waitingAtMost = { each: 5, all: 200 }
 /** The grace period for a device's old key: a response may still be in flight when the next key is already in use. */
 const graceSec = 60
 
-export type Devices = {
+export type BoardDeviceService = {
   /** Called at each visit; returns the device and its new key. */
   open(key: string | undefined, address: string): Promise<{ device: StoredDevice; key: string }>
   /** Called between visits; null if the device no longer exists. */
   find(key: string | undefined): Promise<StoredDevice | null>
   approve(code: string, name: string, board: string): Promise<StoredDevice>
   /** Checks a PIN that was typed on a device, one at a time however many arrive at once. */
-  tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer>
+  tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinCheckResult>
   remove(id: string): Promise<void>
   /** Unpairs all devices after Steward's data was rolled back, and returns their names. */
   unpairAll(): Promise<string[]>
   /** Devices whose key was copied, as rule input: the same object while nothing has changed. */
-  locked(): OwnInput['lockedDevices']
+  locked(): InternalRuleInput['lockedDevices']
 }
-export type PinAnswer =
+export type PinCheckResult =
   | { isRight: true }
   | { isRight: false; triesLeft: number }
   /** `isNew`: this attempt has locked the device. */
@@ -47,7 +47,7 @@ const newCode = () => Array.from({ length: 6 }, () => signs[randomInt(signs.leng
 type Deps = {
   store: BoardStore
   clock: Clock
-  seal: Seal
+  seal: SecretCipher
   /** A device has shown a key that is newer than the stored one, and all devices were unpaired. */
   onRollback: (unpaired: string[]) => Promise<void>
 }
@@ -57,12 +57,12 @@ type Deps = {
  * copied, and both devices are locked until an administrator has checked. A key newer than the stored one means that
  * Steward's data was rolled back.
  */
-export function createDevices({ store, clock, seal, onRollback }: Deps): Devices {
-  let locked: OwnInput['lockedDevices'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+export function createBoardDeviceService({ store, clock, seal, onRollback }: Deps): BoardDeviceService {
+  let locked: InternalRuleInput['lockedDevices'] = { value: [], readAt: unixSeconds(clock), call: 'seen by Steward' }
   async function noteLocked() {
     const value = (await store.devices()).flatMap(({ id, name, isLocked }) => (isLocked ? [{ id, name }] : []))
     if (value.map(({ id }) => id).join() !== locked.value.map(({ id }) => id).join())
-      locked = { ...locked, value, readAt: seconds(clock) }
+      locked = { ...locked, value, readAt: unixSeconds(clock) }
   }
   // One at a time: a read that began before the key changed, or before an administrator unlocked the device, would
   // write the old state back.
@@ -70,11 +70,11 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
 
   async function known(key: string | undefined): Promise<StoredDevice | null> {
     if (key === undefined) return null
-    const [now, hashed] = [seconds(clock), hash(key)]
+    const [now, hashed] = [unixSeconds(clock), hash(key)]
     const all = await store.devices()
     const device = all.find(({ id }) => key.startsWith(`${id}.`))
     if (!device || (device.board === null && now - device.createdAt > waitsSec)) return null
-    if (generationOf(seal, key) > device.keyGeneration) {
+    if (deviceKeyGenerationOf(seal, key) > device.keyGeneration) {
       await onRollback(await unpairAll())
       return null
     }
@@ -124,10 +124,10 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
     }
   }
 
-  async function tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer> {
+  async function tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinCheckResult> {
     const device = (await store.devices()).find((one) => one.id === id)
     if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     // A clock that was set back must not lock a device forever.
     if (device.pinLockedUntil > now && device.pinLockedUntil <= now + longestLockSec)
       return { isRight: false, until: device.pinLockedUntil, isNew: false }
@@ -146,7 +146,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
 
   async function open(key: string | undefined, address: string) {
     const before = await known(key)
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     const id = before?.id ?? randomBytes(12).toString('hex')
     const keyGeneration = (before?.keyGeneration ?? 0) + 1
     const next = newDeviceKey(seal, id, keyGeneration)
@@ -194,7 +194,7 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
 
   async function approve(code: string, name: string, board: string) {
     const typed = code.toUpperCase().replaceAll(/[^A-Z0-9]/g, '')
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     const device = (await store.devices()).find((one) => one.board === null && one.code === typed)
     if (!device || now - device.createdAt > waitsSec)
       throw new AppError('not-found', 'No device shows this code. Open /board there again.', {

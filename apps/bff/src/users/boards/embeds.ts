@@ -1,13 +1,13 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { BoardEmbed } from '@steward/contracts'
 import type { BoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /** Boards inside other pages, each at an address with its own key. */
-export type Embeds = {
+export type BoardEmbedService = {
   list(board: string): Promise<BoardEmbed[]>
   /** Creates an embed. Its key is only ever returned here. */
   create(
@@ -33,9 +33,9 @@ const shown = ({ id, name, origins, createdAt, lastSeenAt }: StoredEmbed): Board
   lastSeenAt,
 })
 
-type Deps = { clock: Clock; note: SettingsNotes; store: BoardStore }
+type Deps = { clock: Clock; note: SettingsAuditor; store: BoardStore }
 
-export function createEmbeds({ clock, note, store }: Deps): Embeds {
+export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbedService {
   const find = async (id: string) => (await store.embeds()).find((one) => one.id === id) ?? null
   return {
     list: async (board) => (await store.embeds()).filter((one) => one.board === board).map(shown),
@@ -48,7 +48,7 @@ export function createEmbeds({ clock, note, store }: Deps): Embeds {
         })
       const key = randomBytes(24).toString('base64url')
       const id = randomBytes(12).toString('hex')
-      const embed = { id, board, name, origins, keyHash: hash(key), createdAt: seconds(clock), lastSeenAt: null }
+      const embed = { id, board, name, origins, keyHash: hash(key), createdAt: unixSeconds(clock), lastSeenAt: null }
       await store.saveEmbed(embed)
       await note('board-embed-created', actor, `${name}: ${origins.join(', ')}`)
       return { ...shown(embed), key }
@@ -63,7 +63,7 @@ export function createEmbeds({ clock, note, store }: Deps): Embeds {
       const embed = await find(id)
       if (!embed || !timingSafeEqual(Buffer.from(hash(key)), Buffer.from(embed.keyHash)))
         throw new AppError('signed-out', 'This address no longer shows a board.')
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       if (Math.abs(now - (embed.lastSeenAt ?? 0)) > seenEverySec) await store.saveEmbed({ ...embed, lastSeenAt: now })
       return embed.board
     },

@@ -10,7 +10,7 @@ export async function hashPin(pin: string): Promise<string> {
   return `${salt.toString('hex')}.${(await derive(pin, salt, bytes)).toString('hex')}`
 }
 
-export async function isPin(pin: string, hash: string): Promise<boolean> {
+export async function verifyPin(pin: string, hash: string): Promise<boolean> {
   const [salt = '', expected = ''] = hash.split('.')
   return timingSafeEqual(await derive(pin, Buffer.from(salt, 'hex'), bytes), Buffer.from(expected, 'hex'))
 }

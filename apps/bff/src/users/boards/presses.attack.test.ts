@@ -1,24 +1,32 @@
 import type { PressReply, TileAction } from '@steward/contracts'
-import { newStep } from '@steward/runbooks'
+import { newStepRecord } from '@steward/runbooks'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase } from '../../data/store/database.ts'
 import { runStore } from '../../data/store/tables/runs.ts'
-import { eventually, type Browser } from '../../testing/steward.ts'
-import { board, openBoardWorld, leaksIn, pin, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
+import { eventually, type TestBrowser } from '../../testing/steward.ts'
+import {
+  testBoardId,
+  openBoardWorld,
+  findLeakedDetails,
+  testPin,
+  boardViewOf,
+  testTile,
+  type BoardWorld,
+} from './testing/helpers.ts'
 
 let world: BoardWorld
 let films: { id: string; vmid: number }
-let tablet: Browser
-const params = { board, cluster: 'cluster' }
+let tablet: TestBrowser
+const params = { board: testBoardId, cluster: 'cluster' }
 let pressed = 0
-const press = (action: TileAction, typed = pin, on = tablet, name = '1') => {
+const press = (action: TileAction, typed = testPin, on = tablet, name = '1') => {
   pressed += 1
   const key = `press${String(pressed).padStart(16, '0')}`
   return on.call('pressTile', { body: { tile: `tile${name}00000000000`, action, pin: typed, key } })
 }
 const filmsNow = async () => {
   world.steward.clock.jump(1)
-  const [first] = shownOn(await tablet.call('readBoard')).tiles
+  const [first] = boardViewOf(await tablet.call('readBoard')).tiles
   if (!first) throw new Error('no tile')
   return first
 }
@@ -37,10 +45,10 @@ beforeAll(async () => {
   if (!first || !second) throw new Error('too few guests run')
   films = first
   await world.saveBoard({
-    pin,
+    pin: testPin,
     tiles: [
-      tile('1', 'Films', first.id, { actions: ['start', 'restart', 'shutdown'] }),
-      tile('2', 'Photos', second.id, { actions: [] }),
+      testTile('1', 'Films', first.id, { actions: ['start', 'restart', 'shutdown'] }),
+      testTile('2', 'Photos', second.id, { actions: [] }),
     ],
   })
   tablet = await world.paired('Kitchen')
@@ -53,14 +61,14 @@ test('a board without its own token can do nothing, even with the right PIN', as
 })
 
 test("a board's token may start and shut down exactly its guests", async () => {
-  const [before] = await world.root.call('listBoardAccess', { params: { board } })
+  const [before] = await world.root.call('listBoardAccess', { params: { board: testBoardId } })
   expect(before?.state).toBe('missing')
   const { ok, results } = await world.root.call('makeBoardAccess', { params })
   expect({ ok, outcomes: results.map(({ outcome }) => outcome) }).toEqual({
     ok: true,
     outcomes: ['done', 'done', 'done', 'done'],
   })
-  const [after] = await world.root.call('listBoardAccess', { params: { board } })
+  const [after] = await world.root.call('listBoardAccess', { params: { board: testBoardId } })
   expect(after).toMatchObject({ state: 'ready', identity: expect.stringMatching(/^steward-board@pve!/) })
   // Neither the reading token nor one of root's is used instead.
   const token = 'root@pam!all=01234567-89ab-cdef-0123-456789abcdef'
@@ -80,16 +88,16 @@ test('a press starts a run, and the tile shows it without any details from PVE',
   expect(trail).toContain('Home · Films · shutdown · R-')
 
   const answers = [await tablet.call('openBoard'), await tablet.call('readBoard'), await press('start')]
-  expect(await leaksIn(world, answers)).toEqual([])
+  expect(await findLeakedDetails(world, answers)).toEqual([])
 })
 
 test('an action that the tile does not allow is refused, and stop and reset do not exist for boards', async () => {
-  expect(await press('restart', pin, tablet, '2')).toEqual({ result: 'not-now' })
+  expect(await press('restart', testPin, tablet, '2')).toEqual({ result: 'not-now' })
   for (const action of ['stop', 'reset', 'hibernate'])
     expect(
       (
         await tablet.refusal('pressTile', {
-          body: { tile: 'tile100000000000', action: action as TileAction, pin, key: 'press00000000000x' },
+          body: { tile: 'tile100000000000', action: action as TileAction, pin: testPin, key: 'press00000000000x' },
         })
       ).code,
     ).toBe('bad-input')
@@ -116,7 +124,7 @@ test("a board's run that would stop a guest is not sent, whatever its origin", a
     state: 'running' as const,
     endedAt: null,
     problem: null,
-    steps: [newStep('stop')],
+    steps: [newStepRecord('stop')],
   }
   await store.save(record)
   await database.destroy()
@@ -135,14 +143,14 @@ test('five wrong PINs lock the device, however many arrive at once, and it opens
   const answers = await Promise.all(Array.from({ length: 12 }, (_, at) => press('restart', String(1000 + at), hall)))
   const of = (result: PressReply['result']) => answers.filter((answer) => answer.result === result).length
   expect({ wrong: of('wrong-pin'), locked: of('pin-locked') }).toEqual({ wrong: 4, locked: 8 })
-  expect((await press('restart', pin, hall)).result).toBe('pin-locked')
+  expect((await press('restart', testPin, hall)).result).toBe('pin-locked')
   world.steward.clock.jump(5 * 60 + 1)
   // One more wrong PIN locks it for twice as long.
   expect((await press('restart', '1111', hall)).result).toBe('pin-locked')
   world.steward.clock.jump(5 * 60 + 1)
-  expect((await press('restart', pin, hall)).result).toBe('pin-locked')
+  expect((await press('restart', testPin, hall)).result).toBe('pin-locked')
   world.steward.clock.jump(5 * 60)
-  expect((await press('restart', pin, hall)).result).not.toBe('pin-locked')
+  expect((await press('restart', testPin, hall)).result).not.toBe('pin-locked')
 })
 
 test('further PINs at a locked device write one line in the audit log, not one each', async () => {

@@ -2,12 +2,12 @@ import type { BoardTile, GuestRow, TileAction, TileView } from '@steward/contrac
 import type { RunRecord } from '@steward/runbooks'
 import type { RunService } from '../../changes/runs/service.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
-import { AppError, codeOf } from '../../http/app-error.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { AppError, errorCodeOf } from '../../http/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from './access.ts'
-import { isReplaced } from './replaced-guests.ts'
-import type { Seen } from './seen.ts'
+import { isReplacedGuest } from './replaced-guests.ts'
+import type { BoardClusterState } from './seen.ts'
 
 /** A failure is shown for this long; after that the tile's own state says enough. */
 const reportedSec = 10 * 60
@@ -21,7 +21,7 @@ const stateLagSec = 20
 type Asked = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
 type Press = Pick<Asked, 'board' | 'action'> & { at: number; runs: { cluster: string; id: number }[] }
 
-export type Presses = {
+export type TileActionService = {
   /** Starts a run for each affected guest, and returns their numbers. */
   press(asked: Asked): Promise<{ result: 'started' | 'paused' | 'not-now'; runs: number[] }>
   /** The last action on a tile, while it is worth showing. */
@@ -37,7 +37,7 @@ type Deps = {
   service: Pick<RunService, 'plan' | 'start' | 'decide'>
   runs: Pick<RunStore, 'find'>
   live: (id: number) => RunRecord | null
-  seen: (cluster: string) => Seen | null
+  seen: (cluster: string) => BoardClusterState | null
 }
 
 const isOn = ({ state }: GuestRow) => state === 'running' || state === 'paused'
@@ -51,13 +51,13 @@ function powerFor(action: TileAction, guest: GuestRow): 'start' | 'reboot' | 'sh
   return action === 'start' ? null : action === 'restart' ? 'reboot' : 'shutdown'
 }
 
-export function createPresses({ clock, log, tokens, service, runs, live, seen }: Deps): Presses {
+export function createTileActionService({ clock, log, tokens, service, runs, live, seen }: Deps): TileActionService {
   const presses = new Map<string, Press>()
 
   const guestsOf = (tile: BoardTile) =>
     tile.watches.flatMap((subject) => {
       const { cluster, kind, id } = subject
-      const known = kind === 'guest' && !isReplaced(subject) ? seen(cluster) : null
+      const known = kind === 'guest' && !isReplacedGuest(subject) ? seen(cluster) : null
       const row = known?.guests.get(id)
       return row && !known?.isSuspect?.(id) ? [{ cluster, row }] : []
     })
@@ -94,17 +94,17 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
           started.push({ cluster, id })
         } catch (error) {
           log.info({ err: error, board, tile: tile.id }, 'a board action was not carried out')
-          if (codeOf(error) === 'frozen') result = 'paused'
+          if (errorCodeOf(error) === 'frozen') result = 'paused'
         }
       }
       if (started.length === 0) return { result, runs: [] }
-      presses.set(tile.id, { board, action, at: seconds(clock), runs: started })
+      presses.set(tile.id, { board, action, at: unixSeconds(clock), runs: started })
       return { result: 'started', runs: started.map(({ id }) => id) }
     },
     async shown(tile) {
       const press = presses.get(tile)
       if (!press) return null
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       const { action, at } = press
       const records = (await Promise.all(press.runs.map(recordOf))).filter((record) => record !== null)
       for (const record of records)

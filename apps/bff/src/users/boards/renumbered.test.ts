@@ -1,8 +1,8 @@
 import type { NodeRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { newStep, type RunRecord } from '@steward/runbooks'
+import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { readRenumbered } from '../../changes/runs/renumbered.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { eventually } from '../../testing/steward.ts'
@@ -12,7 +12,7 @@ const joining = { name: 'birch', luggage: { passengers: [{ vmid: 152, guest: { v
 const join: Partial<RunRecord> = {
   cluster: 'home',
   facts: { joining, others: [] },
-  steps: [{ ...newStep('join-birch'), proven: true, endedAt: 2000 }],
+  steps: [{ ...newStepRecord('join-birch'), proven: true, endedAt: 2000 }],
 }
 const backupAt = (endtime: number) => ({ upid: `UPID:${endtime}`, id: '150', status: 'OK', endtime })
 
@@ -24,7 +24,7 @@ async function backupsWith(tasks: object[]) {
     log: createLog('error'),
     reader: () => api as PveApi,
     seen: () => ({ nodes, guests: new Map(), storages: new Map(), readAt: 0 }),
-    renumbered: (cluster) => readRenumbered({ ofRunbooks: async () => [join as RunRecord] }, cluster),
+    renumbered: (cluster) => readRenumberedGuests({ ofRunbooks: async () => [join as RunRecord] }, cluster),
   })
   const { guests } = await eventually(() => watch('home'), 'the backups')
   return Object.fromEntries([...guests].map(([vmid, { okAt }]) => [vmid, okAt]))

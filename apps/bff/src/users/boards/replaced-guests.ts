@@ -15,15 +15,16 @@ const mapGuests = <Board extends Tiled>(board: Board, change: (guest: Watched) =
 })
 
 /** Ties newly chosen VMIDs to the guests that have them now. */
-export const bindGuests = <Board extends Tiled>(board: Board, sinceOf: GuestSince): Board =>
+export const bindTilesToCurrentGuests = <Board extends Tiled>(board: Board, sinceOf: GuestSince): Board =>
   mapGuests(board, (guest) => ({ ...guest, guestSince: guest.guestSince ?? sinceOf(guest.cluster, guest.id) }))
 
 /** Marks the guests whose VMID has passed to another one. Boards of earlier releases mean the first guest. */
-export const markReplaced = <Board extends Tiled>(board: Board, sinceOf: GuestSince): Board =>
+export const markReplacedGuests = <Board extends Tiled>(board: Board, sinceOf: GuestSince): Board =>
   mapGuests(board, ({ guestSince = 0, ...guest }) => {
     const since = sinceOf(guest.cluster, guest.id)
     // A cluster that was connected again knows no former guests.
     return { ...guest, guestSince, ...(since !== 0 && since !== guestSince && { isReplaced: true }) }
   })
 
-export const isReplaced = (subject: TileSubject): boolean => subject.kind === 'guest' && subject.isReplaced === true
+export const isReplacedGuest = (subject: TileSubject): boolean =>
+  subject.kind === 'guest' && subject.isReplaced === true

@@ -2,10 +2,10 @@ import type { BoardTile } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { board, openBoardWorld, pin, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
+import { testBoardId, openBoardWorld, testPin, boardViewOf, testTile, type BoardWorld } from './testing/helpers.ts'
 
 const vmid = 900
-const params = { board, cluster: 'cluster' }
+const params = { board: testBoardId, cluster: 'cluster' }
 let world: BoardWorld
 beforeAll(async () => void (world = await openBoardWorld()))
 afterAll(() => world.end())
@@ -26,12 +26,12 @@ const until = (what: string, check: () => Promise<boolean>) =>
 const savedTiles = async (): Promise<BoardTile[]> => (await world.root.call('listBoards'))[0]?.tiles ?? []
 
 test('a tile neither shows nor controls the successor of its guest, until an administrator chooses that one', async () => {
-  const films = tile('1', 'Films', String(vmid), { actions: ['restart', 'shutdown'] })
+  const films = testTile('1', 'Films', String(vmid), { actions: ['restart', 'shutdown'] })
   await create('films')
-  await world.saveBoard({ pin, tiles: [films] })
+  await world.saveBoard({ pin: testPin, tiles: [films] })
   await world.root.call('makeBoardAccess', { params })
   const tablet = await world.paired('Kitchen')
-  const shown = async () => shownOn(await tablet.call('readBoard')).tiles[0]
+  const shown = async () => boardViewOf(await tablet.call('readBoard')).tiles[0]
   await until('the first guest', async () => (await shown())?.state === 'works')
   expect((await shown())?.actions).toEqual(['restart', 'shutdown'])
   const inOpenEditor = await savedTiles()
@@ -47,7 +47,7 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
   await world.saveBoard({ tiles: inOpenEditor })
   expect(await shown()).toMatchObject({ state: 'unknown', actions: [], backupAt: null })
   // A new token would get no permissions on it.
-  expect(await world.root.call('listBoardAccess', { params: { board } })).toEqual([])
+  expect(await world.root.call('listBoardAccess', { params: { board: testBoardId } })).toEqual([])
 
   await world.saveBoard({ tiles: [films] })
   await world.root.call('makeBoardAccess', { params })
@@ -56,6 +56,6 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
 
   // Even a token with permissions on the VMID does nothing for the former guest's tile.
   await world.saveBoard({ tiles: inOpenEditor })
-  const body = { tile: films.id, action: 'shutdown', pin, key: 'press0000000000000001' } as const
+  const body = { tile: films.id, action: 'shutdown', pin: testPin, key: 'press0000000000000001' } as const
   expect(await tablet.call('pressTile', { body })).toEqual({ result: 'not-now' })
 })

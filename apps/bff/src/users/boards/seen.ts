@@ -1,7 +1,7 @@
 import type { GuestRow, NodeRow, QuorumStatus, StorageRow } from '@steward/contracts'
 
 /** A cluster as it was last read. */
-export type Seen = {
+export type BoardClusterState = {
   guests: ReadonlyMap<string, GuestRow>
   nodes: ReadonlyMap<string, NodeRow>
   storages: ReadonlyMap<string, StorageRow>

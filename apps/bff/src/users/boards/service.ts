@@ -7,7 +7,7 @@ import type {
   BoardTile,
   BoardView,
   EmbedReply,
-  MadeAccess,
+  CreateBoardTokenReply,
   PressReply,
   RunImpact,
   TileAction,
@@ -16,25 +16,25 @@ import type {
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { BoardStore, StoredBoard, StoredDevice } from '../../data/store/tables/boards.ts'
-import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { auditCalls } from '../../pve/connections/reading.ts'
+import { toAuditCalls } from '../../pve/connections/reading.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BoardTokens } from './access.ts'
 import type { BackupWatch } from './backups.ts'
-import type { Devices } from './devices.ts'
-import type { Embeds } from './embeds.ts'
-import { hashPin, isPin } from './pin.ts'
-import type { Presses } from './presses.ts'
-import { bindGuests, markReplaced, type GuestSince } from './replaced-guests.ts'
-import type { Seen } from './seen.ts'
-import { backupOf, stateOf } from './tiles.ts'
+import type { BoardDeviceService } from './devices.ts'
+import type { BoardEmbedService } from './embeds.ts'
+import { hashPin, verifyPin } from './pin.ts'
+import type { TileActionService } from './presses.ts'
+import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from './replaced-guests.ts'
+import type { BoardClusterState } from './seen.ts'
+import { tileBackupTimeOf, tileStateOf } from './tiles.ts'
 import type { UrlChecks } from './url-checks.ts'
 
-export type TypedBoard = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
-type Saved = TypedBoard & { id: string; version: number; pin?: string | undefined }
+export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
+type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
 type Pressed = { tile: string; action: TileAction; pin: string; key: string }
 
 export type BoardService = {
@@ -47,10 +47,10 @@ export type BoardService = {
   save(board: Saved, actor: Requester): Promise<Board>
   remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
   /** A preview of a board that is being edited, without actions. */
-  view(board: TypedBoard): Promise<BoardView>
+  view(board: BoardInput): Promise<BoardView>
   tryUrl: UrlChecks['tryNow']
   access(id: string): Promise<BoardAccess[]>
-  makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<MadeAccess>
+  makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<CreateBoardTokenReply>
   pasteToken(id: string, at: { cluster: Cluster; token: string }, actor: Requester): Promise<void>
   /** For a board inside another page, without actions. */
   readEmbed(id: string, key: string | undefined, photos?: number): Promise<EmbedReply>
@@ -62,11 +62,11 @@ export type BoardService = {
 
 type Deps = {
   clock: Clock
-  note: SettingsNotes
+  note: SettingsAuditor
   store: BoardStore
-  devices: Devices
+  devices: BoardDeviceService
   build: string
-  seen: (cluster: string) => Seen | null
+  seen: (cluster: string) => BoardClusterState | null
   guestSince: GuestSince
   urls: UrlChecks
   backups: BackupWatch
@@ -79,8 +79,8 @@ type Deps = {
     id: string
   }) => Promise<RunImpact['downtime'] | null>
   tokens: BoardTokens
-  presses: Presses
-  embeds: Embeds
+  presses: TileActionService
+  embeds: BoardEmbedService
 }
 
 const most = 30
@@ -89,24 +89,24 @@ const most = 30
 const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) =>
   actions.includes(action) || (action === 'start' && actions.includes('restart'))
 
-export function createBoards(deps: Deps): BoardService {
+export function createBoardService(deps: Deps): BoardService {
   const { clock, note, store, devices, build, seen, urls, backups, downtimeOf, tokens, presses, embeds } = deps
   /** Since when each tile has its state; null if it had it at the first reading. */
   const since = new Map<string, { state: TileState; at: number | null }>()
 
   const { guestSince } = deps
-  const readBoards = async () => (await store.list()).map((board) => markReplaced(board, guestSince))
+  const readBoards = async () => (await store.list()).map((board) => markReplacedGuests(board, guestSince))
 
   function sinceOf(tile: string, state: TileState): number | null {
     const before = since.get(tile)
     if (before?.state === state) return before.at
-    const at = before ? seconds(clock) : null
+    const at = before ? unixSeconds(clock) : null
     since.set(tile, { state, at })
     return at
   }
 
   /** The effects of running changes on the tiles' objects and their nodes. */
-  async function workOn(tiles: TypedBoard['tiles']) {
+  async function workOn(tiles: BoardInput['tiles']) {
     const found = new Map<TileSubject, RunImpact['downtime']>()
     const nodes = new Map<string, RunImpact['downtime'] | null>()
     const stopped = new Set<TileSubject>()
@@ -125,12 +125,12 @@ export function createBoards(deps: Deps): BoardService {
 
   /** Builds what a tablet shows. Only the board's own labels leave the server: no names, ids or addresses from PVE. */
   async function view(
-    { name, locale, notices, tiles }: TypedBoard,
+    { name, locale, notices, tiles }: BoardInput,
     board: StoredBoard | null,
     photos?: number,
   ): Promise<BoardView> {
     const { found, stopped, isMaintained } = await workOn(tiles)
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     const workNow = (subject: TileSubject) => found.get(subject) ?? null
     const question = {
       seen,
@@ -150,11 +150,11 @@ export function createBoards(deps: Deps): BoardService {
       notices: notices.filter(({ until }) => until === null || until > now),
       tiles: await Promise.all(
         tiles.map(async (tile) => {
-          const state = stateOf(tile, question)
+          const state = tileStateOf(tile, question)
           const { id, picture, help } = tile
           const pressed = board && (await presses.shown(id))
           const actions = mayAct && pressed?.state !== 'running' ? presses.possible(board.id, tile) : []
-          const backupAt = backupOf(tile, backups)
+          const backupAt = tileBackupTimeOf(tile, backups)
           return { id, name: tile.name, picture, help, state, since: sinceOf(id, state), backupAt, actions, pressed }
         }),
       ),
@@ -191,7 +191,7 @@ export function createBoards(deps: Deps): BoardService {
   })
 
   return {
-    view: (board) => view(markReplaced(bindGuests(board, guestSince), guestSince), null),
+    view: (board) => view(markReplacedGuests(bindTilesToCurrentGuests(board, guestSince), guestSince), null),
     async open(key, address) {
       const opened = await devices.open(key, address)
       return { key: opened.key, reply: await replyTo(opened.device) }
@@ -205,7 +205,7 @@ export function createBoards(deps: Deps): BoardService {
       const tile = board.tiles.find((one) => one.id === id)
       if (pinHash === null || !tile || !isAllowed(tile, action)) return { result: 'not-now' }
       const by = { user: device.name, address }
-      const answer = await devices.tryPin(device.id, () => isPin(pin, pinHash))
+      const answer = await devices.tryPin(device.id, () => verifyPin(pin, pinHash))
       if (!answer.isRight) {
         if ('triesLeft' in answer) return { result: 'wrong-pin', triesLeft: answer.triesLeft }
         // Repeated attempts must not fill the audit log.
@@ -229,7 +229,7 @@ export function createBoards(deps: Deps): BoardService {
       // Saving an open editor must not bring back a board that was removed meanwhile.
       const isSaved =
         (before !== undefined || board.version === 0) &&
-        (await store.save({ ...bindGuests(board, guestSince), pinHash }))
+        (await store.save({ ...bindTilesToCurrentGuests(board, guestSince), pinHash }))
       if (!isSaved) throw new AppError('board-changed', 'Somebody else has changed this board in the meantime.')
       await note('board-saved', actor, board.name)
       return shown(await find(board.id))
@@ -245,7 +245,7 @@ export function createBoards(deps: Deps): BoardService {
     async makeAccess(id, { cluster, admin }, actor) {
       const board = await find(id)
       const made = await tokens.make(board, cluster, admin)
-      const more = { cluster: cluster.record.id, calls: auditCalls(made.results) }
+      const more = { cluster: cluster.record.id, calls: toAuditCalls(made.results) }
       await note('board-token-made', actor, board.name, { ...more, outcome: made.ok ? 'done' : 'failed' })
       return made
     },

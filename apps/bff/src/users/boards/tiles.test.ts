@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, RunImpact, StorageRow, TileSubject } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { stateOf } from './tiles.ts'
+import { tileStateOf } from './tiles.ts'
 
 const now = 1_800_000_000
 const guest = (id: string, more: Partial<GuestRow> = {}) =>
@@ -28,7 +28,7 @@ function state(
     storages: new Map([['ash/nas', { state: 'unknown' } as StorageRow]]),
     readAt,
   }
-  return stateOf(
+  return tileStateOf(
     { watches, isCaredFor },
     {
       seen: (cluster) => (cluster === 'home' ? seen : null),

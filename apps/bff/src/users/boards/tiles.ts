@@ -1,10 +1,10 @@
 import type { BoardTile, GuestRow, RunImpact, TileState, TileSubject } from '@steward/contracts'
-import { oldestOf, type BackupWatch } from './backups.ts'
-import { isReplaced } from './replaced-guests.ts'
-import type { Seen } from './seen.ts'
+import { oldestLastBackupAt, type BackupWatch } from './backups.ts'
+import { isReplacedGuest } from './replaced-guests.ts'
+import type { BoardClusterState } from './seen.ts'
 
 type Question = {
-  seen: (cluster: string) => Seen | null
+  seen: (cluster: string) => BoardClusterState | null
   /** The effect of a running change on this object; null if there is none. */
   workOn: (subject: TileSubject) => RunImpact['downtime'] | null
   /** Whether a running change has rebooted or shut down the object's node. */
@@ -21,19 +21,19 @@ const freshSec = 90
 const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
 /** A tile has the worst state of its objects. A broken object that is being repaired counts as under maintenance. */
-export function stateOf({ watches, isCaredFor }: Pick<BoardTile, 'watches' | 'isCaredFor'>, question: Question) {
+export function tileStateOf({ watches, isCaredFor }: Pick<BoardTile, 'watches' | 'isCaredFor'>, question: Question) {
   const states = watches.map((subject) => stateOfOne(subject, question))
   const state: TileState = worst.find((one) => states.includes(one)) ?? 'unknown'
   return isCaredFor && state !== 'works' ? 'cared-for' : state
 }
 
 /** The time of the oldest last backup of its objects; null if one of them has none, as far as is known. */
-export function backupOf({ watches }: Pick<BoardTile, 'watches'>, backups: BackupWatch): number | null {
+export function tileBackupTimeOf({ watches }: Pick<BoardTile, 'watches'>, backups: BackupWatch): number | null {
   const saved = watches.filter(({ kind }) => kind === 'guest' || kind === 'backup')
-  return oldestOf(
+  return oldestLastBackupAt(
     saved.map((subject) => {
       const { cluster, kind, id } = subject
-      const known = isReplaced(subject) ? null : backups(cluster)
+      const known = isReplacedGuest(subject) ? null : backups(cluster)
       return (kind === 'guest' ? known?.guests.get(id) : known?.jobs.get(id)) ?? { okAt: null }
     }),
   )
@@ -49,7 +49,8 @@ function stateOfOne(subject: TileSubject, question: Question): TileState {
   }
   if (subject.kind === 'backup') return backups(subject.cluster)?.jobs.get(subject.id)?.state ?? 'unknown'
   const cluster = seen(subject.cluster)
-  if (!cluster || isReplaced(subject) || cluster.readAt === null || now - cluster.readAt > freshSec) return 'unknown'
+  if (!cluster || isReplacedGuest(subject) || cluster.readAt === null || now - cluster.readAt > freshSec)
+    return 'unknown'
   const works = worksOf(subject, cluster)
   const work = workOn(subject)
   // An object that failed with its node is down, not under maintenance, unless a run switched that node off.
@@ -64,17 +65,17 @@ function stateOfOne(subject: TileSubject, question: Question): TileState {
     : 'broken'
 }
 
-const isLost = ({ kind, id }: TileSubject, { guests, nodes }: Seen): boolean =>
+const isLost = ({ kind, id }: TileSubject, { guests, nodes }: BoardClusterState): boolean =>
   kind === 'guest' ? guests.get(id)?.unknown === 'node-offline' : kind === 'node' && nodes.get(id)?.state === 'offline'
 
 /** While a split begins or heals, the cluster misses a node that answers Steward, or has not been asked again yet. */
-const mayRun = ({ node, unknown }: GuestRow, { quorum }: Seen): boolean =>
+const mayRun = ({ node, unknown }: GuestRow, { quorum }: BoardClusterState): boolean =>
   unknown === 'starting' ||
   (unknown === 'node-offline' &&
     (quorum?.views ?? []).some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null)))
 
 /** Whether a tile's object is up; null if unknown. */
-function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: Seen): boolean | null {
+function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: BoardClusterState): boolean | null {
   const { guests, nodes, storages } = cluster
   if (kind === 'guest') {
     const guest = guests.get(id)

@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { listen } from '../../testing/listen.ts'
+import { listenOnFreePort } from '../../testing/listen.ts'
 import { eventually, testClock } from '../../testing/steward.ts'
 import { createUrlChecks } from './url-checks.ts'
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
     if (status === 302) reply.setHeader('location', 'http://0.0.0.0/')
     reply.writeHead(status).end()
   })
-  url = `http://127.0.0.1:${await listen(service)}`
+  url = `http://127.0.0.1:${await listenOnFreePort(service)}`
 })
 afterAll(() => void service.close())
 

@@ -1,7 +1,7 @@
-import type { UrlReply } from '@steward/contracts'
-import { OutsideError } from '@steward/runbooks'
-import { createOutside } from '../../outbound/internet/outside.ts'
-import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { UrlTestReply } from '@steward/contracts'
+import { ExternalError } from '@steward/runbooks'
+import { createWebClient } from '../../outbound/internet/outside.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /** How long a check's result is cached. URLs are checked only while a board is open. */
 const everySec = 20
@@ -14,7 +14,7 @@ export type UrlChecks = {
   /** Whether a web address answers; null while not known. */
   answers: (url: string, isOpened: boolean) => boolean | null
   /** Checks an address at once, and returns the obstacle if there is one. */
-  tryNow: (url: string, isOpened: boolean) => Promise<UrlReply>
+  tryNow: (url: string, isOpened: boolean) => Promise<UrlTestReply>
 }
 
 type Known = { works: boolean | null; failures: number; checkedAt: number; requestedAt: number; isBusy: boolean }
@@ -27,7 +27,7 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
 
   const statusOf = (url: string, isOpened: boolean) => {
     const host = URL.parse(url)?.hostname ?? ''
-    return createOutside({ hosts: isOpened ? [host] : [], proxy: isOpened ? null : proxy, timeoutMs }).status(url)
+    return createWebClient({ hosts: isOpened ? [host] : [], proxy: isOpened ? null : proxy, timeoutMs }).status(url)
   }
 
   async function check(url: string, isOpened: boolean, one: Known) {
@@ -36,13 +36,13 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
     // A single lost packet is not an outage.
     one.failures = works ? 0 : one.failures + 1
     if (works || one.failures > 1) one.works = works
-    one.checkedAt = seconds(clock)
+    one.checkedAt = unixSeconds(clock)
     one.isBusy = false
   }
 
   return {
     answers(url, isOpened) {
-      const now = seconds(clock)
+      const now = unixSeconds(clock)
       for (const [key, { requestedAt }] of known) if (now - requestedAt > forgetSec) known.delete(key)
       const key = `${isOpened} ${url}`
       const one = known.get(key) ?? { works: null, failures: 0, checkedAt: 0, requestedAt: now, isBusy: false }
@@ -58,7 +58,7 @@ export function createUrlChecks({ clock, proxy }: { clock: Clock; proxy: string 
         const status = await statusOf(url, isOpened)
         return { result: isAnswer(status) ? 'answers' : 'silent', told: String(status) }
       } catch (error) {
-        if (!(error instanceof OutsideError)) throw error
+        if (!(error instanceof ExternalError)) throw error
         const isClosed = error.trouble === 'private' || error.trouble === 'address'
         return { result: isClosed ? 'closed' : 'silent', told: error.message }
       }

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, startSteward, type TestSteward } from '../../testing/steward.ts'
-import { board, shownOn, tile } from './testing/helpers.ts'
+import { testBoardId, boardViewOf, testTile } from './testing/helpers.ts'
 
 /** The true state, which only the simulator knows. */
 type World = {
@@ -13,7 +13,7 @@ type World = {
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator(['--quiet', '--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--quiet', '--scenario', 'healthy'])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })
 afterAll(async () => {
@@ -32,12 +32,12 @@ async function signedIn(cluster: string) {
 test('in a week with every kind of trouble, a board never shows a broken service as working, and shows no state without a recent reading', async () => {
   let root = await signedIn('healthy')
   const body = { name: 'Home', locale: 'en' as const, notices: [], tiles: [] }
-  await root.call('saveBoard', { params: { board }, body: { ...body, version: 0 } })
+  await root.call('saveBoard', { params: { board: testBoardId }, body: { ...body, version: 0 } })
   const tablet = steward.browser()
   const waiting = await tablet.call('openBoard')
   const code = waiting.state === 'waiting' ? waiting.code : ''
-  await root.call('approveBoardDevice', { body: { code, name: 'Kitchen', board } })
-  const states = async () => shownOn(await tablet.call('readBoard')).tiles.map(({ state }) => state)
+  await root.call('approveBoardDevice', { body: { code, name: 'Kitchen', board: testBoardId } })
+  const states = async () => boardViewOf(await tablet.call('readBoard')).tiles.map(({ state }) => state)
 
   const { demo } = await root.call('readSession')
   // Its thousands of guests are copies of those in "healthy".
@@ -49,10 +49,10 @@ test('in a week with every kind of trouble, a board never shows a broken service
     const world = await simulator.ask<World>('/world')
     const guests = world.guests.slice(0, 12).map(({ vmid }) => ({ id: String(vmid) }))
     const tiles = guests.map(({ id }, place) => ({
-      ...tile(String(place + 10), `Tile ${id}`, id),
+      ...testTile(String(place + 10), `Tile ${id}`, id),
       watches: [{ cluster, kind: 'guest' as const, id }],
     }))
-    await root.call('saveBoard', { params: { board }, body: { ...body, tiles, version: at + 1 } })
+    await root.call('saveBoard', { params: { board: testBoardId }, body: { ...body, tiles, version: at + 1 } })
     // Its token does not see any guest.
     if (scenario !== 'poor-token')
       await eventually(async () => (await states()).some((state) => state !== 'unknown'), `news of ${scenario}`)

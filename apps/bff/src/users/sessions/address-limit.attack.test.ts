@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { createAddressLimit } from './address-limit.ts'
+import { createSignInRateLimiter } from './address-limit.ts'
 
 const times = <Result>(count: number, make: () => Promise<Result>) =>
   Promise.allSettled(Array.from({ length: count }, make))
 
 test('fifty users behind one router sign in at the same time', async () => {
-  const limit = createAddressLimit({ monotonic: () => 0 })
+  const limit = createSignInRateLimiter({ monotonic: () => 0 })
   const results = await times(50, () => limit('office', async () => 'ticket'))
   expect(results.filter(({ status }) => status === 'fulfilled')).toHaveLength(50)
 })
@@ -13,7 +13,7 @@ test('fifty users behind one router sign in at the same time', async () => {
 test('an address gets twelve guesses a minute, also in parallel or between successful sign-ins', async () => {
   let now = 0
   let guesses = 0
-  const limit = createAddressLimit({ monotonic: () => now })
+  const limit = createSignInRateLimiter({ monotonic: () => now })
   const guess = () =>
     limit('guesser', async () => {
       guesses += 1
@@ -31,7 +31,7 @@ test('an address gets twelve guesses a minute, also in parallel or between succe
 })
 
 test('the addresses of one IPv6 network share their guesses', async () => {
-  const limit = createAddressLimit({ monotonic: () => 0 })
+  const limit = createSignInRateLimiter({ monotonic: () => 0 })
   const guess = (address: string) => limit(address, () => Promise.reject(new Error('refused')))
   for (let host = 1; host <= 12; host += 1) await expect(guess(`2001:db8:0:1::${host}`)).rejects.toThrow('refused')
   await expect(guess('2001:db8:0:1::99')).rejects.toMatchObject({ code: 'too-many-requests' })

@@ -6,13 +6,13 @@ const windowMs = 60_000
 const maxFailures = 12
 
 /** Runs one attempt to sign in, unless too many from this address have failed. */
-export type AddressLimit = <Result>(address: string, attempt: () => Promise<Result>) => Promise<Result>
+export type SignInRateLimiter = <Result>(address: string, attempt: () => Promise<Result>) => Promise<Result>
 
 /**
  * Only failures count, because a whole office may share one address. Attempts that could exceed the limit wait for
  * those before them, so that guessing in parallel gains nothing.
  */
-export function createAddressLimit(clock: Pick<Clock, 'monotonic'>): AddressLimit {
+export function createSignInRateLimiter(clock: Pick<Clock, 'monotonic'>): SignInRateLimiter {
   const addresses = new Map<string, { failures: number[]; pending: Set<Promise<unknown>> }>()
   const recent = (failures: readonly number[]) => failures.filter((at) => clock.monotonic() - at < windowMs)
   let sweptAt = clock.monotonic()

@@ -6,13 +6,13 @@ const alphabet = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 /**
  * A code that users read from a terminal and type: about 59 bits, enough against guessing through a rate-limited page.
  */
-export const newCode = () =>
+export const generateAccessCode = () =>
   Array.from({ length: 3 }, () => Array.from({ length: 4 }, () => alphabet[randomInt(alphabet.length)]).join('')).join(
     '-',
   )
 
 /** Compares in constant time, ignoring case and dashes. */
-export function sameCode(typed: string, code: string): boolean {
+export function accessCodesMatch(typed: string, code: string): boolean {
   const normal = (text: string) =>
     Buffer.from(
       text

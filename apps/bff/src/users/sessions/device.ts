@@ -14,7 +14,7 @@ const systems = [
 ] as const
 
 /** "Firefox, Linux": enough to recognise one's own devices. null if the browser is unknown. */
-export function deviceOf(agent: string | undefined): string | null {
+export function describeUserAgent(agent: string | undefined): string | null {
   const first = (kinds: typeof browsers | typeof systems) => kinds.find(([, sign]) => sign.test(agent ?? ''))?.[0]
   const known = [first(browsers), first(systems)].filter((name) => name !== undefined)
   return known.length === 0 ? null : known.join(', ')

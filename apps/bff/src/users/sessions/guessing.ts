@@ -9,14 +9,14 @@ const maxAccounts = 5000
  * Counts refused sign-ins by account, from any address, in addition to the limit by address. Addresses from which the
  * account has signed in before are not locked out by attempts from elsewhere.
  */
-export type Guessing = {
+export type AccountLockout = {
   /** Throws after too many refused sign-ins. */
   check(account: string, address: string): void
   refused(account: string): void
   accepted(account: string, address: string): void
 }
 
-export function createGuessing(clock: Pick<Clock, 'monotonic'>): Guessing {
+export function createAccountLockout(clock: Pick<Clock, 'monotonic'>): AccountLockout {
   const failures = new Map<string, number[]>()
   const known = new Set<string>()
   const recent = (account: string) => (failures.get(account) ?? []).filter((at) => clock.monotonic() - at < windowMs)

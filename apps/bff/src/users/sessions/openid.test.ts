@@ -1,8 +1,8 @@
 import type { PveTransport, TransportRequest } from '@steward/pve-client'
 import { expect, test } from 'vitest'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
-import { createOpenId } from './openid.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import { createOpenIdService } from './openid.ts'
 
 test.each(['during the call', 'later'])(
   'finishes at the node that began, though its name is learnt %s',
@@ -31,9 +31,9 @@ test.each(['during the call', 'later'])(
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     const cluster = { record: { id: 'home' }, transport: transport as unknown as PveTransport } as Cluster
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    const openId = createOpenId({
+    const openId = createOpenIdService({
       clock: { now: () => 0, monotonic: () => 0, sleep: async () => {} },
-      registry: { get: () => cluster } as unknown as Registry,
+      registry: { get: () => cluster } as unknown as ClusterRegistry,
     })
     const { id } = await openId.begin(cluster, {
       realm: 'keycloak',

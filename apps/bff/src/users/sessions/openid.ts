@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import type { OpenIdAnswer } from '@steward/contracts'
-import { finishOpenId, openIdAddress, PveError, type PveTransport } from '@steward/pve-client'
-import { AppError, fromPve } from '../../http/app-error.ts'
+import { finishOpenIdSignIn, startOpenIdSignIn, PveError, type PveTransport } from '@steward/pve-client'
+import { AppError, fromPveError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { Holder } from './sessions.ts'
+import type { ClusterSignIn } from './sessions.ts'
 
 /** PVE also forgets a sign-in after ten minutes (proxmox-openid: auth_state.rs). */
-export const openIdLifeMs = 10 * 60_000
+export const openIdSignInTtlMs = 10 * 60_000
 const pendingAtMost = 1000
 
 type Pending = {
@@ -33,17 +33,19 @@ export type OpenIdService = {
     cluster: Cluster,
     requested: { realm: string; redirectUrl: string; from: string | null },
   ): Promise<{ id: string; url: string }>
-  finish(id: string | undefined, answer: OpenIdAnswer): Promise<{ holder: Holder; from: string | null }>
+  finish(id: string | undefined, answer: OpenIdAnswer): Promise<{ holder: ClusterSignIn; from: string | null }>
 }
 
-export function createOpenId({ clock, registry }: { clock: Clock; registry: Registry }): OpenIdService {
+export function createOpenIdService({ clock, registry }: { clock: Clock; registry: ClusterRegistry }): OpenIdService {
   const pending = new Map<string, Pending>()
 
   return {
     async begin(cluster, { realm, redirectUrl, from }) {
-      const { url, via } = await openIdAddress(cluster.transport, { realm, redirectUrl }).catch((error: unknown) => {
-        throw asAway(error)
-      })
+      const { url, via } = await startOpenIdSignIn(cluster.transport, { realm, redirectUrl }).catch(
+        (error: unknown) => {
+          throw asAway(error)
+        },
+      )
       // The browser opens this address.
       const parsed = URL.parse(url)
       if (!parsed || !['https:', 'http:'].includes(parsed.protocol))
@@ -59,7 +61,7 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
         state: parsed.searchParams.get('state'),
         redirectUrl,
         from,
-        untilMs: clock.monotonic() + openIdLifeMs,
+        untilMs: clock.monotonic() + openIdSignInTtlMs,
       })
       return { id, url }
     },
@@ -80,7 +82,7 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
       const { cluster, address, redirectUrl, from } = held
       const { transport } = registry.get(cluster)
       const via = transport.endpoints().find((one) => `${one.host}:${one.port}` === address)?.name ?? held.via
-      const done = await finishOpenId(transport, { via, code, state, redirectUrl }).catch((failure: unknown) => {
+      const done = await finishOpenIdSignIn(transport, { via, code, state, redirectUrl }).catch((failure: unknown) => {
         throw asRefused(failure, held)
       })
       const holder = { cluster, user: done.username, auth: done.auth, ticketAtMs: clock.now() }
@@ -102,7 +104,7 @@ const asAway = (error: unknown): unknown =>
   error instanceof PveError && error.kind === 'failed'
     ? new AppError('openid-away', `PVE could not reach the OpenID provider: ${error.reason}`, saidBy(error))
     : error instanceof PveError
-      ? fromPve(error)
+      ? fromPveError(error)
       : error
 
 function asRefused(error: unknown, { realm, via }: Pending): unknown {
@@ -115,5 +117,5 @@ function asRefused(error: unknown, { realm, via }: Pending): unknown {
     )
   return ['unreachable', 'timeout', 'reset', 'resting'].includes(error.kind)
     ? new AppError('openid-node-away', `The sign-in was begun on ${via}, which does not answer now.`, saidBy(error))
-    : fromPve(error)
+    : fromPveError(error)
 }

@@ -2,17 +2,17 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { openSeal } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/seal.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
 import { startSteward } from '../../testing/steward.ts'
 
 test('new tokens are limited for each cluster, so that many clusters can be scraped after a start', async () => {
-  const simulator = await openSimulator([])
+  const simulator = await acquireSimulator([])
   onTestFinished(() => simulator.stop())
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-tokens-'))
-  const seal = openSeal(dataDir, null)
+  const seal = loadSecretCipher(dataDir, null)
   const database = await openDatabase(dataDir)
   const endpoints = simulator.nodes.map(({ name, host, port, fingerprint }) => ({
     node: name,

@@ -7,7 +7,7 @@ import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { UserAccess } from '../../pve/clusters/user-access.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { readAccess } from '../access/access-keeper.ts'
+import { readUserAccess } from '../access/access-keeper.ts'
 
 /** PVE's answer about a token is kept this long, also a refusal: a script in a loop must not cause a flood of 401s. */
 const answerLifeMs = 60_000
@@ -43,7 +43,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     if (held && held.untilMs > clock.monotonic() && (held.access === null || held.count === count))
       return held.access ?? refuse()
     // Without PVE nothing new can appear, and monitoring must be able to learn that PVE does not respond.
-    const isAway = () => cluster.sharedPoller()?.facts().connection.state === 'away'
+    const isAway = () => cluster.sharedPoller()?.status().connection.state === 'away'
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
@@ -57,7 +57,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     }
     try {
       const user = token.split('!')[0] ?? ''
-      const access = await readAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
+      const access = await readUserAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
       remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access, count })
       return access
     } catch (error) {

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
-import type { KeptSignInStore } from '../../data/store/tables/kept-sign-ins.ts'
+import type { RunSignInStore } from '../../data/store/tables/kept-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
@@ -20,14 +20,14 @@ export const sessionLimits = {
  * The session's user in one cluster. Without `auth` only the name is known: the ticket has expired or was lost in a
  * restart.
  */
-export type Holder = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
+export type ClusterSignIn = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
 
 export type LiveSession = {
   idHash: string
   createdAtMs: number
   lastSeenAtMs: number
   absoluteEndMs: number
-  holders: Map<string, Holder>
+  holders: Map<string, ClusterSignIn>
   /** Opened with the code from the terminal: may read the last known state of every cluster and change nothing. */
   terminal: boolean
   place: SignInOrigin
@@ -38,7 +38,7 @@ export type LiveSession = {
 export type SignInOrigin = { address: string | null; device: string | null }
 
 /** The lifetime of a PVE ticket, which restarts with each renewal. */
-export const ticketLifeMs = 2 * 60 * minute
+export const ticketLifetimeMs = 2 * 60 * minute
 
 /**
  * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
@@ -51,7 +51,7 @@ export type Sessions = {
    * holders.
    */
   open(
-    holder: Holder | null,
+    holder: ClusterSignIn | null,
     previous: LiveSession | null,
     place: SignInOrigin,
   ): Promise<{ id: string; session: LiveSession }>
@@ -74,7 +74,7 @@ export type Sessions = {
    * Keeps users signed in for one run, independent of their browsers and of this process. The session is in their list
    * and ends when they end all sessions. @throws AppError when one of them is not signed in
    */
-  keepFor(run: number, users: readonly Pick<Holder, 'cluster' | 'user'>[], untilMs: number): Promise<void>
+  keepFor(run: number, users: readonly Pick<ClusterSignIn, 'cluster' | 'user'>[], untilMs: number): Promise<void>
   /**
    * `signed-out`: Steward was off for longer than a ticket is valid, or PVE refuses it; the next sign-in of the user
    * renews it. `ended`: the session was ended by a user.
@@ -92,7 +92,7 @@ export type Sessions = {
 
 export async function createSessions(deps: {
   store: SessionStore
-  keptStore: KeptSignInStore
+  keptStore: RunSignInStore
   clock: Clock
   /** Called after a sign-in: runs that waited for a ticket may continue. */
   onOpen?(): void
@@ -120,7 +120,7 @@ export async function createSessions(deps: {
       run,
       until * 1000,
       holders.map(({ cluster, user, ticket, ticketAt }) => {
-        const isOld = clock.now() - ticketAt * 1000 >= ticketLifeMs
+        const isOld = clock.now() - ticketAt * 1000 >= ticketLifetimeMs
         return { cluster, user, auth: isOld ? null : ticket, ticketAtMs: ticketAt * 1000 }
       }),
     )
@@ -148,7 +148,7 @@ export async function createSessions(deps: {
     for (const { run } of ended) if (run !== null) await keptStore.remove(run)
   }
 
-  function putKept(run: number, untilMs: number, holders: readonly Holder[]): LiveSession {
+  function putKept(run: number, untilMs: number, holders: readonly ClusterSignIn[]): LiveSession {
     const now = clock.now()
     const session: LiveSession = {
       idHash: hash(randomBytes(32).toString('base64url')),
@@ -165,7 +165,7 @@ export async function createSessions(deps: {
   }
 
   /** The newest ticket is valid longest, and replaces one that PVE may already refuse. */
-  async function renewKept({ cluster, user, auth, ticketAtMs }: Holder) {
+  async function renewKept({ cluster, user, auth, ticketAtMs }: ClusterSignIn) {
     for (const session of ofUser(cluster, user))
       if (session.run !== null) {
         session.holders.set(cluster, { cluster, user, auth, ticketAtMs })
@@ -295,14 +295,14 @@ export async function createSessions(deps: {
     return [...sessions.values()].filter((session) => session.holders.get(cluster)?.user === user)
   }
   const keptFor = (run: number) => [...sessions.values()].find((session) => session.run === run)
-  function newestOf(cluster: string, user: string, run?: number): Holder | undefined {
+  function newestOf(cluster: string, user: string, run?: number): ClusterSignIn | undefined {
     return ofUser(cluster, user)
       .filter((session) => run === undefined || session.run === null || session.run === run)
       .flatMap((session) => session.holders.get(cluster) ?? [])
       .filter((holder) => holder.auth !== null)
       .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
   }
-  function oldestBeyondLimit(holder: Holder): LiveSession[] {
+  function oldestBeyondLimit(holder: ClusterSignIn): LiveSession[] {
     const own = ofUser(holder.cluster, holder.user)
       .filter(({ run }) => run === null)
       .toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { AppError } from '../../http/app-error.ts'
-import { newCode, sameCode } from './codes.ts'
+import { generateAccessCode, accessCodesMatch } from './codes.ts'
 
 /**
  * Guards the setup page: a code from the terminal opens it for one browser. Setup ends when a cluster is connected. If
  * the last cluster is disconnected, it opens again with a new code.
  */
-export type SetupDoor = {
+export type SetupGate = {
   /** The code to print at the start; null if setup is complete. */
   code(): string | null
   needed(): boolean
@@ -16,15 +16,15 @@ export type SetupDoor = {
   reopen(): void
 }
 
-export function createSetupDoor(isDone: () => boolean, announce: (code: string) => void): SetupDoor {
-  let code = newCode()
+export function createSetupGate(isDone: () => boolean, announce: (code: string) => void): SetupGate {
+  let code = generateAccessCode()
   const keys = new Set<string>()
   return {
     code: () => (isDone() ? null : code),
     needed: () => !isDone(),
     unlock(typed) {
       if (isDone()) throw new AppError('setup-done', 'Steward is already set up. Sign in instead.')
-      if (!sameCode(typed, code))
+      if (!accessCodesMatch(typed, code))
         throw new AppError('setup-code-wrong', 'This is not the code that Steward printed at its start.')
       const key = randomBytes(24).toString('base64url')
       keys.add(key)
@@ -33,7 +33,7 @@ export function createSetupDoor(isDone: () => boolean, announce: (code: string) 
     isOpenFor: (key) => key !== undefined && !isDone() && keys.has(key),
     reopen() {
       keys.clear()
-      code = newCode()
+      code = generateAccessCode()
       announce(code)
     },
   }
@@ -43,15 +43,16 @@ export function createSetupDoor(isDone: () => boolean, announce: (code: string) 
  * A code for times when signing in to PVE is impossible: it opens a read-only view of the last known state, and is
  * renewed after each use.
  */
-export type TerminalCode = { current(): string; use(typed: string): void }
+export type ReadOnlyAccessCode = { current(): string; use(typed: string): void }
 
-export function createTerminalCode(announce: (code: string) => void): TerminalCode {
-  let code = newCode()
+export function createReadOnlyAccessCode(announce: (code: string) => void): ReadOnlyAccessCode {
+  let code = generateAccessCode()
   return {
     current: () => code,
     use(typed) {
-      if (!sameCode(typed, code)) throw new AppError('terminal-code-wrong', 'This is not the code in Steward’s log.')
-      code = newCode()
+      if (!accessCodesMatch(typed, code))
+        throw new AppError('terminal-code-wrong', 'This is not the code in Steward’s log.')
+      code = generateAccessCode()
       announce(code)
     },
   }

@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto'
 import type { Realm, SecondFactorMethod } from '@steward/contracts'
 import { answerTfa, PveError, renewTicket, signIn, type TicketResult, type TfaRequired } from '@steward/pve-client'
-import { AppError, fromPve } from '../../http/app-error.ts'
+import { AppError, fromPveError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { createGuessing } from './guessing.ts'
-import { ticketLifeMs, type Holder, type Sessions } from './sessions.ts'
+import { createAccountLockout } from './guessing.ts'
+import { ticketLifetimeMs, type ClusterSignIn, type Sessions } from './sessions.ts'
 
 const challengeLifeMs = 5 * 60_000
 /**
@@ -20,7 +20,7 @@ const realmsLifeMs = 5000
 
 type Challenge = { cluster: string; user: string; challenge: string; untilMs: number }
 export type SignInOutcome =
-  | { kind: 'ticket'; holder: Holder }
+  | { kind: 'ticket'; holder: ClusterSignIn }
   | { kind: 'second-factor'; challenge: string; methods: SecondFactorMethod[]; unsupported: string[] }
 
 export type SignInService = {
@@ -36,12 +36,17 @@ export type SignInService = {
   keepAlive(): Promise<void>
 }
 
-export function createSignIn(deps: { clock: Clock; registry: Registry; sessions: Sessions; log: Log }): SignInService {
+export function createSignInService(deps: {
+  clock: Clock
+  registry: ClusterRegistry
+  sessions: Sessions
+  log: Log
+}): SignInService {
   const { clock, registry, sessions } = deps
   const challenges = new Map<string, Challenge>()
   const asked = new WeakMap<Cluster, { atMs: number; answer: Promise<Realm[]> }>()
 
-  const guessing = createGuessing(clock)
+  const guessing = createAccountLockout(clock)
   /** Runs one sign-in attempt for an account. After too many failures it is refused without contacting PVE. */
   async function attempt(account: string, address: string, ask: () => Promise<SignInOutcome>): Promise<SignInOutcome> {
     guessing.check(account, address)
@@ -134,7 +139,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
   }
 }
 
-async function keepHolder(deps: { clock: Clock; registry: Registry; log: Log }, holder: Holder) {
+async function keepHolder(deps: { clock: Clock; registry: ClusterRegistry; log: Log }, holder: ClusterSignIn) {
   const { clock, registry, log } = deps
   const cluster = registry.find(holder.cluster)
   if (!cluster || !holder.auth) return
@@ -151,13 +156,13 @@ async function keepHolder(deps: { clock: Clock; registry: Registry; log: Log }, 
     log.info({ cluster: holder.cluster, kind }, 'a ticket could not be renewed')
     // The ticket was refused or is too old: the user is still known, but must sign in again before further requests in
     // their name.
-    if (kind === 'unauthorized' || age > ticketLifeMs) holder.auth = null
+    if (kind === 'unauthorized' || age > ticketLifetimeMs) holder.auth = null
   }
 }
 
 async function readRealms(cluster: Cluster): Promise<Realm[]> {
   const list = (await cluster.api({ kind: 'none' }).call('accessDomains', {})).data.map(toRealm)
-  cluster.realms = inOrder(list)
+  cluster.realms = sortRealms(list)
   return cluster.realms
 }
 
@@ -165,7 +170,7 @@ async function readRealms(cluster: Cluster): Promise<Realm[]> {
  * PVE lists realms in a different order each time. Like PVE's own page, this prefers pam if none is marked, which fits
  * users who type "root".
  */
-export function inOrder(realms: readonly Realm[]): Realm[] {
+export function sortRealms(realms: readonly Realm[]): Realm[] {
   const first = realms.find(({ isDefault, usable }) => isDefault && usable)?.realm ?? 'pam'
   return realms
     .map((row) => ({ ...row, isDefault: row.realm === first }))
@@ -179,7 +184,7 @@ function refused(error: unknown, code: 'sign-in-refused' | 'second-factor-refuse
       pve: { status: error.status, path: error.path, message: error.reason },
       cause: error,
     })
-  return error instanceof PveError ? fromPve(error) : error
+  return error instanceof PveError ? fromPveError(error) : error
 }
 
 const isUsable = (method: string): method is SecondFactorMethod =>

@@ -1,13 +1,13 @@
 import type { Locale } from '@steward/messages'
-import { loadTexts } from '../../messages/index.ts'
+import { loadStartupStrings } from '../../messages/index.ts'
 import type { ActionContext } from '../action.ts'
-import { guestVerbs } from '../guest-verbs.ts'
+import { guestActionDefinitions } from '../guest-verbs.ts'
 
 /** An administrator's view of a cluster without problems. */
 export const testContext = async (locale: Locale): Promise<ActionContext> => ({
-  t: await loadTexts(locale),
+  t: await loadStartupStrings(locale),
   cluster: 'lab',
-  offered: new Set([...guestVerbs.flatMap(({ runbook }) => runbook ?? []), 'node-power', 'vm-create']),
+  offered: new Set([...guestActionDefinitions.flatMap(({ runbook }) => runbook ?? []), 'node-power', 'vm-create']),
   isSignedIn: true,
   hasOwnGuests: false,
   mayOpenConsole: true,

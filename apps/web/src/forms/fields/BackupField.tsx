@@ -1,12 +1,12 @@
-import { readBackupName } from '@steward/pve-format'
-import type { About } from '@steward/runbooks/forms'
+import { parseBackupName } from '@steward/pve-format'
+import type { FormContext } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, formatSize } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
-import { inSentence, SelectField } from '../../ui/index.ts'
+import { useLocale } from '../../messages/index.ts'
+import { sanitizeInlineName, SelectField } from '../../ui/index.ts'
 
 type Props = {
   label: ReactNode
@@ -14,23 +14,23 @@ type Props = {
   error: string | undefined
   /** A node that can read the backups. */
   node: string | null
-  storages: About['storages']
-  guests: About['guests']
+  storages: FormContext['storages']
+  guests: FormContext['guests']
   value: string
   onChange: (value: string) => void
 }
 
 /** The backups that a node can read, newest first. If a link has chosen one, only those of the same guest. */
 export function BackupField({ node, storages, guests, value, onChange, ...frame }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
-  const [vmid] = useState(() => readBackupName(value)?.vmid)
+  const [vmid] = useState(() => parseBackupName(value)?.vmid)
   const places = storages.filter(
     (row) => row.node === node && row.content.includes('backup') && row.state === 'available',
   )
   const lists = useQueries({
     queries: places.map(({ storage }) =>
-      pve(
+      pveQuery(
         cluster,
         'storageContent',
         { node: node ?? '', storage },
@@ -40,12 +40,12 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
   })
   const rows = lists
     .flatMap(({ data }) => data?.data ?? [])
-    .filter(({ volid }) => readBackupName(volid) !== null)
+    .filter(({ volid }) => parseBackupName(volid) !== null)
     .toSorted((a, b) => (b.ctime ?? 0) - (a.ctime ?? 0))
   const nameOf = (volid: string) => {
-    const id = String(readBackupName(volid)?.vmid ?? '')
+    const id = String(parseBackupName(volid)?.vmid ?? '')
     const name = guests.find((row) => row.id === id)?.name
-    return name ? `${inSentence(name, 40)} (${id})` : id
+    return name ? `${sanitizeInlineName(name, 40)} (${id})` : id
   }
   const isKnown = rows.some(({ volid }) => volid === value)
   const isReading = lists.some(({ isPending }) => isPending)
@@ -54,15 +54,15 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
       {value === '' && (
         <option value="">{t(isReading ? 'common:asking' : rows.length > 0 ? 'run:choose' : 'run:noChoice')}</option>
       )}
-      {value !== '' && !isKnown && <option value={value}>{inSentence(value, 80)}</option>}
+      {value !== '' && !isKnown && <option value={value}>{sanitizeInlineName(value, 80)}</option>}
       {rows.map(({ volid, ctime, size, notes = '' }) => (
         <option key={volid} value={volid}>
           {[
-            ctime === undefined ? inSentence(volid, 80) : `${formatDay(ctime, locale)} ${formatClock(ctime)}`,
+            ctime === undefined ? sanitizeInlineName(volid, 80) : `${formatDay(ctime, locale)} ${formatClock(ctime)}`,
             vmid === undefined && nameOf(volid),
             size !== undefined && formatSize(size),
-            inSentence(volid.split(':')[0] ?? '', 40),
-            notes.trim() !== '' && inSentence(notes.trim().replaceAll(/\s+/g, ' '), 60),
+            sanitizeInlineName(volid.split(':')[0] ?? '', 40),
+            notes.trim() !== '' && sanitizeInlineName(notes.trim().replaceAll(/\s+/g, ' '), 60),
           ]
             .filter(Boolean)
             .join(' · ')}

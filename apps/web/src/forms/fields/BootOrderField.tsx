@@ -1,16 +1,16 @@
-import { type ConfigValues, numbered, parseDisks } from '@steward/pve-format'
+import { type ConfigValues, sortedNumberedKeys, parseDisks } from '@steward/pve-format'
 import { useT } from '../../messages/index.ts'
-import { CheckField, IconButton, Quote, State } from '../../ui/index.ts'
-import type { Frame } from './ChoiceField.tsx'
+import { CheckField, IconButton, UntrustedText, StatusLabel } from '../../ui/index.ts'
+import type { FieldFrameProps } from './ChoiceField.tsx'
 
-type Props = Frame & { config: ConfigValues; value: string; onChange: (value: string) => void }
+type Props = FieldFrameProps & { config: ConfigValues; value: string; onChange: (value: string) => void }
 
 /** The devices that a VM can boot from. The selected ones come first, in their order. */
 export function BootOrderField({ label, error, config, value, onChange }: Props) {
   const t = useT()
   const order = value.split(' ').filter(Boolean)
   const drives = parseDisks(config).filter(({ role }) => role === 'disk' || role === 'cdrom')
-  const all = [...drives.map(({ key }) => key), ...numbered(config, /^(net|usb|hostpci)\d+$/)]
+  const all = [...drives.map(({ key }) => key), ...sortedNumberedKeys(config, /^(net|usb|hostpci)\d+$/)]
   const change = (next: readonly string[]) => onChange(next.join(' '))
   return (
     <fieldset className="min-w-0">
@@ -22,7 +22,7 @@ export function BootOrderField({ label, error, config, value, onChange }: Props)
               <>
                 {device}{' '}
                 <span className="text-ink-3">
-                  <Quote text={drives.find(({ key }) => key === device)?.volume ?? ''} max={32} />
+                  <UntrustedText text={drives.find(({ key }) => key === device)?.volume ?? ''} max={32} />
                 </span>
               </>
             }
@@ -41,9 +41,9 @@ export function BootOrderField({ label, error, config, value, onChange }: Props)
       ))}
       {error && (
         <p role="alert" className="text-sm">
-          <State mark="critical" tone="critical" wrap>
+          <StatusLabel mark="critical" tone="critical" wrap>
             {error}
-          </State>
+          </StatusLabel>
         </p>
       )}
     </fieldset>

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, CheckField, CodeLine, Fingerprint, inSentence, State } from '../../ui/index.ts'
+import { Button, CheckField, CodeLine, Fingerprint, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
 
 type Props = {
   label: ReactNode
@@ -56,9 +56,9 @@ export function CertificateField({ label, hint, error, at, value, onChange }: Pr
       <FormError error={probeAction.error} />
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
       {error !== undefined && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {error}
-        </State>
+        </StatusLabel>
       )}
     </fieldset>
   )
@@ -83,9 +83,9 @@ function Seen({ probe, value, onChange }: { probe: ProbeReply } & Pick<Props, 'v
           />
         </>
       ) : (
-        <State mark="ok" wrap>
-          {t('run:certKnown', { name: inSentence(probe.known) })}
-        </State>
+        <StatusLabel mark="ok" wrap>
+          {t('run:certKnown', { name: sanitizeInlineName(probe.known) })}
+        </StatusLabel>
       )}
     </>
   )

@@ -1,12 +1,12 @@
 import type { FormField } from '@steward/runbooks/forms'
 import { type ReactNode, useEffect } from 'react'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
 import { SelectField } from '../../ui/index.ts'
 import type { Option } from './choices.ts'
 
 /** Label, hint and error, which every kind of field shows. */
-export type Frame = { label: ReactNode; hint?: string; error: string | undefined }
+export type FieldFrameProps = { label: ReactNode; hint?: string; error: string | undefined }
 
 export type ChoiceProps = {
   /** Why the options are not available yet, as opposed to there being none. */
@@ -17,7 +17,7 @@ export type ChoiceProps = {
   isNeeded: boolean
   /** Preselect the first option, for lists in which any will do. */
   takesFirst?: boolean
-  frame: Frame
+  frame: FieldFrameProps
   options: readonly Option[]
   value: string
   onChange: (value: string) => void
@@ -47,7 +47,7 @@ export function ChoiceField({
   // A setting that always has one of its values cannot be emptied.
   const hasValue = field.kind === 'choice' && (field.now ?? field.suggest) !== undefined
   const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
-  const help = chosen?.help === undefined ? frame.hint : sayRun(t, { key: chosen.help })
+  const help = chosen?.help === undefined ? frame.hint : translateRunMessage(t, { key: chosen.help })
   return (
     <SelectField
       {...frame}
@@ -60,7 +60,7 @@ export function ChoiceField({
           {unread
             ? t(`common:${unread}`)
             : field.none
-              ? sayRun(t, { key: field.none })
+              ? translateRunMessage(t, { key: field.none })
               : t(options.length > 0 ? 'run:choose' : waitsFor ? `run:noChoice-${waitsFor}` : 'run:noChoice')}
         </option>
       )}

@@ -1,16 +1,16 @@
-import type { About, FormField as FormFieldOf, Typed } from '@steward/runbooks/forms'
+import type { FormContext, FormField as FormFieldOf, FieldValue } from '@steward/runbooks/forms'
 import { type ReactNode, useCallback } from 'react'
 import { type Control, useController } from 'react-hook-form'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { AreaField, State, TextField } from '../../ui/index.ts'
-import type { Values } from '../known.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { TextAreaField, StatusLabel, TextField } from '../../ui/index.ts'
+import type { FormValues } from '../known.ts'
 import { UploadField } from '../upload/UploadField.tsx'
-import { useUnreadList } from '../use-unread-list.ts'
+import { useOptionsLoadState } from '../use-unread-list.ts'
 import { BackupField } from './BackupField.tsx'
 import { BootOrderField } from './BootOrderField.tsx'
 import { CertificateField } from './CertificateField.tsx'
-import { ChoiceField, type Frame } from './ChoiceField.tsx'
+import { ChoiceField, type FieldFrameProps } from './ChoiceField.tsx'
 import {
   choiceOptions,
   diskOptions,
@@ -18,12 +18,12 @@ import {
   nicOptions,
   nodeOptions,
   storageOptions,
-  withPresent,
+  withCurrentValueOption,
 } from './choices.ts'
 import { GatewayField } from './GatewayField.tsx'
 import { ImageField } from './ImageField.tsx'
 import { KeysField } from './KeysField.tsx'
-import { ManyField } from './ManyField.tsx'
+import { MultiSelectField } from './ManyField.tsx'
 import { MoreNodesField } from './MoreNodesField.tsx'
 import { PortsField } from './NetworkFields.tsx'
 import {
@@ -40,8 +40,8 @@ import { VmidField } from './VmidField.tsx'
 
 type Props = {
   field: FormFieldOf
-  control: Control<Values>
-  about: About
+  control: Control<FormValues>
+  about: FormContext
   /** Sets a value that the form fills in automatically. */
   onFill: (name: string, value: string) => void
 }
@@ -52,18 +52,20 @@ export function FormField({ field, control, about, onFill }: Props) {
   const { name } = field
   const fill = useCallback((value: string) => onFill(name, value), [onFill, name])
   const { field: bound, fieldState } = useController({ control, name })
-  const value: Typed = bound.value ?? ''
+  const value: FieldValue = bound.value ?? ''
   const text = typeof value === 'string' ? value : ''
   const why = field.why?.(text, about)
   const remark = text === '' ? null : (field.remark?.(text, about) ?? null)
   const frame = {
     label:
       field.optional && isWritten(field) && !field.refused?.('', about) ? (
-        <Optional>{sayRun(t, { key: field.label })}</Optional>
+        <Optional>{translateRunMessage(t, { key: field.label })}</Optional>
       ) : (
-        sayRun(t, { key: field.label })
+        translateRunMessage(t, { key: field.label })
       ),
-    ...(why ? { hint: sayRun(t, why) } : field.help && { hint: sayRun(t, { key: field.help }) }),
+    ...(why
+      ? { hint: translateRunMessage(t, why) }
+      : field.help && { hint: translateRunMessage(t, { key: field.help }) }),
     error: fieldState.error?.message,
   }
   const written = {
@@ -86,9 +88,9 @@ export function FormField({ field, control, about, onFill }: Props) {
         onFill={fill}
       />
       {remark && (
-        <State mark="warn" tone="warn" wrap>
-          {sayRun(t, remark)}
-        </State>
+        <StatusLabel mark="warn" tone="warn" wrap>
+          {translateRunMessage(t, remark)}
+        </StatusLabel>
       )}
     </div>
   )
@@ -112,17 +114,17 @@ function Optional({ children }: { children: ReactNode }) {
 
 type DrawnProps = {
   field: FormFieldOf
-  about: About
-  frame: Frame
-  written: Frame & {
+  about: FormContext
+  frame: FieldFrameProps
+  written: FieldFrameProps & {
     name: string
     value: string
     onChange: (event: unknown) => void
     onBlur: () => void
     ref: (element: HTMLElement | null) => void
   }
-  value: Typed
-  onChange: (value: Typed) => void
+  value: FieldValue
+  onChange: (value: FieldValue) => void
   onFill: (value: string) => void
 }
 
@@ -130,7 +132,7 @@ type DrawnProps = {
 function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnProps) {
   const t = useT()
   const isNeeded = !field.optional || Boolean(field.refused?.('', about))
-  const unread = useUnreadList(field.kind)
+  const unread = useOptionsLoadState(field.kind)
   const choosing = {
     field,
     unread,
@@ -146,13 +148,17 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       return <SwitchField {...frame} checked={value === true} onChange={onChange} />
     case 'choice':
       return (
-        <ChoiceField {...choosing} takesFirst options={withPresent(choiceOptions(field.choices, t), field, about)} />
+        <ChoiceField
+          {...choosing}
+          takesFirst
+          options={withCurrentValueOption(choiceOptions(field.choices, t), field, about)}
+        />
       )
     case 'guest':
       return <ChoiceField {...choosing} options={guestOptions(field, about)} />
     case 'guests': {
       const chosen = typeof value === 'object' ? value : []
-      return <ManyField {...frame} options={guestOptions(field, about)} chosen={chosen} onChange={onChange} />
+      return <MultiSelectField {...frame} options={guestOptions(field, about)} chosen={chosen} onChange={onChange} />
     }
     case 'node':
       return <ChoiceField {...choosing} options={nodeOptions(field, about, t)} />
@@ -210,7 +216,7 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'keys':
       return <KeysField {...written} onChange={onChange} />
     case 'text':
-      return (field.lines ?? 1) > 1 ? <AreaField {...written} rows={field.lines} /> : <TextField {...written} />
+      return (field.lines ?? 1) > 1 ? <TextAreaField {...written} rows={field.lines} /> : <TextField {...written} />
     case 'secret':
       return <TextField {...written} type="password" autoComplete="new-password" />
     case 'number':
@@ -235,7 +241,7 @@ function NumberField({ unit, ...written }: DrawnProps['written'] & { unit: strin
 }
 
 /** The field that has to be filled in before this one can offer anything. */
-function awaitedBy(field: FormFieldOf, about: About): 'vmid' | 'node' | null {
+function awaitedBy(field: FormFieldOf, about: FormContext): 'vmid' | 'node' | null {
   const { typed, guest } = about
   if (field.kind === 'disk') return (field.of ? field.of(about) : guest) === null ? 'vmid' : null
   if (field.kind === 'nic') return guest === null ? 'vmid' : null
@@ -243,7 +249,7 @@ function awaitedBy(field: FormFieldOf, about: About): 'vmid' | 'node' | null {
   return typed['vmid'] === '' && guest === null && field.kind !== 'guest' ? 'vmid' : null
 }
 
-const placeIn = ({ typed }: About) => ({
+const placeIn = ({ typed }: FormContext) => ({
   address: String(typed['address'] ?? '').trim(),
   port: String(typed['port'] ?? '').trim(),
 })

@@ -1,7 +1,7 @@
 import { isInNetwork, parseCidr, parseIpv4 } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { type ComponentProps, useEffect, useRef } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { TextField } from '../../ui/index.ts'
 
@@ -16,7 +16,7 @@ type Props = Omit<ComponentProps<typeof TextField>, 'value'> & {
 export function GatewayField({ of: { node, address }, value, onFill, onChange, ...rest }: Props) {
   const cluster = useClusterId()
   const query = useQuery({
-    ...pve(cluster, 'nodeNetwork', { node: node ?? '' }),
+    ...pveQuery(cluster, 'nodeNetwork', { node: node ?? '' }),
     enabled: node !== null,
   })
   const network = parseCidr(address)

@@ -1,10 +1,10 @@
-import { catalog, type Image } from '@steward/images'
+import { imageCatalog, type CloudImage } from '@steward/images'
 import type { Choice } from '@steward/runbooks/forms'
 import { type ReactNode, useId, useState } from 'react'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { Button, State } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { Button, StatusLabel } from '../../ui/index.ts'
 
 type Props = {
   label: ReactNode
@@ -23,20 +23,23 @@ export function ImageField({ label, error, more, value, onChange }: Props) {
   const t = useT()
   const name = useId()
   const [all, setAll] = useState(false)
-  const isShown = ({ id }: Image, at: number) => all || at < shownFirst || id === value
+  const isShown = ({ id }: CloudImage, at: number) => all || at < shownFirst || id === value
   const card = { name, value, onChange }
   return (
     <fieldset className="m-0 grid content-start gap-3 border-0 p-0">
       <legend className="sr-only">{label}</legend>
       <div className="grid grid-cols-2 gap-2 max-sm:grid-cols-1">
-        {catalog.filter(isShown).map(({ id, name: title, user, download, trouble }) => (
+        {imageCatalog.filter(isShown).map(({ id, name: title, user, download, trouble }) => (
           <Card
             key={id}
             id={id}
             {...card}
             title={title}
             aside={download === null ? null : formatSize(download)}
-            lines={[sayRun(t, { key: 'image.user', params: { user } }), sayRun(t, { key: `image.trouble-${trouble}` })]}
+            lines={[
+              translateRunMessage(t, { key: 'image.user', params: { user } }),
+              translateRunMessage(t, { key: `image.trouble-${trouble}` }),
+            ]}
           />
         ))}
         {more.map(({ value: id, label: title, help }) => (
@@ -44,21 +47,21 @@ export function ImageField({ label, error, more, value, onChange }: Props) {
             key={id}
             id={id}
             {...card}
-            title={sayRun(t, { key: title })}
+            title={translateRunMessage(t, { key: title })}
             aside={null}
-            lines={help === undefined ? [] : [sayRun(t, { key: help })]}
+            lines={help === undefined ? [] : [translateRunMessage(t, { key: help })]}
           />
         ))}
       </div>
       {!all && (
         <div>
-          <Button onClick={() => setAll(true)}>{t('run:showAll', { count: catalog.length })}</Button>
+          <Button onClick={() => setAll(true)}>{t('run:showAll', { count: imageCatalog.length })}</Button>
         </div>
       )}
       {error !== undefined && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {error}
-        </State>
+        </StatusLabel>
       )}
     </fieldset>
   )

@@ -1,14 +1,14 @@
 import { shellWord } from '@steward/runbooks/forms'
 import { type ComponentProps, useId, useRef, useState } from 'react'
 import { type T, useT } from '../../messages/index.ts'
-import { AreaField, Button, State } from '../../ui/index.ts'
+import { TextAreaField, Button, StatusLabel } from '../../ui/index.ts'
 import { type KeyFileProblem, readKeyFile } from './key-files.ts'
 
 /** The file size limit. No list of public keys is this long, so a larger file was chosen by mistake. */
 const mostBytes = 256 * 1024
 const mostProblems = 5
 
-type Props = Omit<ComponentProps<typeof AreaField>, 'value' | 'onChange'> & {
+type Props = Omit<ComponentProps<typeof TextAreaField>, 'value' | 'onChange'> & {
   value: string
   onChange: (value: string) => void
 }
@@ -28,7 +28,7 @@ export function KeysField({ value, onChange, ...rest }: Props) {
   }
   return (
     <>
-      <AreaField
+      <TextAreaField
         {...rest}
         value={value}
         onChange={({ target }) => onChange(target.value)}
@@ -57,9 +57,9 @@ export function KeysField({ value, onChange, ...rest }: Props) {
         </Button>
       </div>
       {[...new Set(problems.map((problem) => describe(problem, t)))].slice(0, mostProblems).map((text) => (
-        <State key={text} mark="critical" tone="critical" wrap>
+        <StatusLabel key={text} mark="critical" tone="critical" wrap>
           {text}
-        </State>
+        </StatusLabel>
       ))}
     </>
   )

@@ -1,10 +1,14 @@
-import { CheckField, State } from '../../ui/index.ts'
-import type { Frame } from './ChoiceField.tsx'
+import { CheckField, StatusLabel } from '../../ui/index.ts'
+import type { FieldFrameProps } from './ChoiceField.tsx'
 import type { Option } from './choices.ts'
 
-type ManyProps = Frame & { options: readonly Option[]; chosen: readonly string[]; onChange: (chosen: string[]) => void }
+type ManyProps = FieldFrameProps & {
+  options: readonly Option[]
+  chosen: readonly string[]
+  onChange: (chosen: string[]) => void
+}
 
-export function ManyField({ label, hint, error, options, chosen, onChange }: ManyProps) {
+export function MultiSelectField({ label, hint, error, options, chosen, onChange }: ManyProps) {
   return (
     <fieldset className="m-0 border-0 p-0">
       <legend className="text-sm font-medium">{label}</legend>
@@ -22,9 +26,9 @@ export function ManyField({ label, hint, error, options, chosen, onChange }: Man
       </div>
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
       {error !== undefined && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {error}
-        </State>
+        </StatusLabel>
       )}
     </fieldset>
   )

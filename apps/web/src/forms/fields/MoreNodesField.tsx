@@ -1,7 +1,16 @@
 import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { useT } from '../../messages/index.ts'
-import { Button, Entries, Entry, Fingerprint, IconButton, Quote, State, TextField } from '../../ui/index.ts'
+import {
+  Button,
+  Entries,
+  Entry,
+  Fingerprint,
+  IconButton,
+  UntrustedText,
+  StatusLabel,
+  TextField,
+} from '../../ui/index.ts'
 import { CertificateField } from './CertificateField.tsx'
 
 type Props = {
@@ -36,7 +45,7 @@ export function MoreNodesField({ label, hint, error, value, onChange }: Props) {
                   />
                 }
               >
-                <Quote text={name} mono />
+                <UntrustedText text={name} mono />
                 <Fingerprint value={fingerprint} />
               </Entry>
             )
@@ -57,9 +66,9 @@ export function MoreNodesField({ label, hint, error, value, onChange }: Props) {
       )}
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
       {error !== undefined && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {error}
-        </State>
+        </StatusLabel>
       )}
     </fieldset>
   )

@@ -1,16 +1,16 @@
-import { type Interface, readInterface } from '@steward/pve-format'
-import { portTrouble } from '@steward/runbooks/forms'
+import { type NodeInterface, parseNodeInterface } from '@steward/pve-format'
+import { whyNotAPort } from '@steward/runbooks/forms'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { pve } from '../../api/index.ts'
-import { PveSection, useClusterId } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { PveQueryBoundary, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { CheckField, inSentence, State } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { CheckField, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
 
 export const useNetwork = (node: string | null) =>
   useQuery({
-    ...pve(useClusterId(), 'nodeNetwork', { node: node ?? '' }),
+    ...pveQuery(useClusterId(), 'nodeNetwork', { node: node ?? '' }),
     enabled: node !== null,
   })
 
@@ -36,9 +36,9 @@ export function PortsField({ node, of, onlyCards, label, hint, error, value, onC
     <fieldset className="m-0 border-0 p-0">
       <legend className="text-sm font-medium">{label}</legend>
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
-      <PveSection query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node ?? ''}` }}>
+      <PveQueryBoundary query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node ?? ''}` }}>
         {(rows) => {
-          const all = rows.map(readInterface)
+          const all = rows.map(parseNodeInterface)
           const fitting = all.filter(({ name, type }) => name !== of && (onlyCards ? cards : ports).has(type))
           // A present port stays until the user removes it, even if its card is gone.
           const names = [...new Set([...fitting.map(({ name }) => name), ...chosen])]
@@ -59,11 +59,11 @@ export function PortsField({ node, of, onlyCards, label, hint, error, value, onC
             </div>
           )
         }}
-      </PveSection>
+      </PveQueryBoundary>
       {error !== undefined && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {error}
-        </State>
+        </StatusLabel>
       )}
     </fieldset>
   )
@@ -75,24 +75,24 @@ const ports = new Set(['eth', 'bond', 'vlan'])
 type PortProps = {
   name: string
   of: string
-  all: readonly Interface[]
+  all: readonly NodeInterface[]
   isChosen: boolean
   onChoose: (isOn: boolean) => void
 }
 
 function Port({ name, of, all, isChosen, onChoose }: PortProps) {
   const t = useT()
-  const trouble = portTrouble(name, of, all)
+  const trouble = whyNotAPort(name, of, all)
   const isActive = all.some((one) => one.name === name && one.active)
   return (
     <div>
       <CheckField
-        label={`${inSentence(name, 40)} · ${t(isActive ? 'node:linkUp' : 'node:linkDown')}`}
+        label={`${sanitizeInlineName(name, 40)} · ${t(isActive ? 'node:linkUp' : 'node:linkDown')}`}
         checked={isChosen}
         disabled={trouble !== null && !isChosen}
         onChange={({ target }) => onChoose(target.checked)}
       />
-      {trouble && <p className="ps-7 text-xs text-ink-3">{sayRun(t, trouble)}</p>}
+      {trouble && <p className="ps-7 text-xs text-ink-3">{translateRunMessage(t, trouble)}</p>}
     </div>
   )
 }

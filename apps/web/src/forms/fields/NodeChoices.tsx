@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
-import type { ListedTemplate } from '@steward/pve-format'
+import type { DownloadableTemplate } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { inSentence } from '../../ui/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
 import { ChoiceField, type ChoiceProps } from './ChoiceField.tsx'
 import { diskOptions } from './choices.ts'
 import { useNetwork } from './NetworkFields.tsx'
@@ -19,7 +19,7 @@ const unreadOf = ({ status, fetchStatus }: { status: string; fetchStatus: string
 export function BridgeField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const cluster = useClusterId()
   const query = useQuery({
-    ...pve(cluster, 'nodeNetwork', { node: node ?? '' }, { type: 'any_bridge' }),
+    ...pveQuery(cluster, 'nodeNetwork', { node: node ?? '' }, { type: 'any_bridge' }),
     enabled: node !== null,
     refetchInterval,
   })
@@ -44,7 +44,7 @@ export function InterfaceField({ node, ...rest }: Omit<ChoiceProps, 'options'> &
     <ChoiceField
       {...rest}
       unread={unreadOf(query)}
-      options={fitting.map(({ iface }) => ({ value: iface, label: inSentence(iface, 40) }))}
+      options={fitting.map(({ iface }) => ({ value: iface, label: sanitizeInlineName(iface, 40) }))}
     />
   )
 }
@@ -57,7 +57,7 @@ export function DeviceField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { 
   const { devices, isPending } = useDevices(node)
   const options = devices.map(({ id, kind, name, nodes }) => ({
     value: id,
-    label: `${kind.toUpperCase()} · ${inSentence(name, 70)}${nodes ? ` · ${t('run:mapping')}` : ''}`,
+    label: `${kind.toUpperCase()} · ${sanitizeInlineName(name, 70)}${nodes ? ` · ${t('run:mapping')}` : ''}`,
   }))
   return <ChoiceField {...rest} unread={isPending ? 'asking' : undefined} options={options} />
 }
@@ -67,16 +67,16 @@ export function ListedTemplateField({ node, ...rest }: Omit<ChoiceProps, 'option
   const t = useT()
   const cluster = useClusterId()
   const query = useQuery({
-    ...pve(cluster, 'nodeTemplates', { node: node ?? '' }),
+    ...pveQuery(cluster, 'nodeTemplates', { node: node ?? '' }),
     enabled: node !== null,
   })
-  const isSystem = ({ section }: ListedTemplate) => section === 'system'
+  const isSystem = ({ section }: DownloadableTemplate) => section === 'system'
   const rows = (query.data?.data ?? []).toSorted(
     (a, b) => Number(isSystem(b)) - Number(isSystem(a)) || a.template.localeCompare(b.template),
   )
   const options = rows.map(({ template, headline = '' }) => ({
     value: template,
-    label: `${inSentence(template.replace(/(_amd64)?\.tar\.\w+$/, ''), 60)} · ${inSentence(headline, 60)}`,
+    label: `${sanitizeInlineName(template.replace(/(_amd64)?\.tar\.\w+$/, ''), 60)} · ${sanitizeInlineName(headline, 60)}`,
   }))
   return (
     <>
@@ -92,7 +92,7 @@ export function ListedTemplateField({ node, ...rest }: Omit<ChoiceProps, 'option
 export function OwnAddressField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const cluster = useClusterId()
   const query = useQuery({
-    ...pve(cluster, 'nodeNetwork', { node: node ?? '' }),
+    ...pveQuery(cluster, 'nodeNetwork', { node: node ?? '' }),
     enabled: node !== null,
     refetchInterval,
   })
@@ -111,7 +111,7 @@ export function DiskField({ owner, ...rest }: Omit<ChoiceProps, 'options'> & { o
   const cluster = useClusterId()
   const { node = '', kind = 'qemu', vmid = 0 } = owner ?? {}
   const query = useQuery({
-    ...pve(cluster, 'guestConfig', { node, kind, vmid }),
+    ...pveQuery(cluster, 'guestConfig', { node, kind, vmid }),
     enabled: owner !== null,
     refetchInterval,
   })

@@ -1,13 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
-import { inSentence } from '../../ui/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
 import { ChoiceField, type ChoiceProps } from './ChoiceField.tsx'
 
 /** Chooses a pool. Pools that contain guests are known at once; empty ones come only from PVE's list. */
 export function PoolField(props: Omit<ChoiceProps, 'options'>) {
-  const listed = useQuery(pve(useClusterId(), 'pools', {})).data?.data ?? []
+  const listed = useQuery(pveQuery(useClusterId(), 'pools', {})).data?.data ?? []
   const used = useGuests().rows.flatMap(({ pool }) => pool ?? [])
   const pools = [...new Set([...used, ...listed.map(({ poolid }) => poolid)])].toSorted()
-  return <ChoiceField {...props} options={pools.map((pool) => ({ value: pool, label: inSentence(pool, 60) }))} />
+  return (
+    <ChoiceField {...props} options={pools.map((pool) => ({ value: pool, label: sanitizeInlineName(pool, 60) }))} />
+  )
 }

@@ -1,7 +1,7 @@
 import { CheckField } from '../../ui/index.ts'
-import type { Frame } from './ChoiceField.tsx'
+import type { FieldFrameProps } from './ChoiceField.tsx'
 
-type Props = Omit<Frame, 'error'> & { checked: boolean; onChange: (isOn: boolean) => void }
+type Props = Omit<FieldFrameProps, 'error'> & { checked: boolean; onChange: (isOn: boolean) => void }
 
 export function SwitchField({ label, hint, checked, onChange }: Props) {
   return (

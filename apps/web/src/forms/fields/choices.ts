@@ -1,42 +1,42 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { type ConfigValues, freeOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
-import type { About, Choice, FormField } from '@steward/runbooks/forms'
+import { type ConfigValues, availableSpaceOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
+import type { FormContext, Choice, FormField } from '@steward/runbooks/forms'
 import { formatSize } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { inSentence } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
 
 export type Option = { value: string; label: string; off?: boolean }
 
 /** A field that accepts only some of the available rows. */
-type Picky<Row> = { fits?: (row: Row, about: About) => boolean }
+type Picky<Row> = { fits?: (row: Row, about: FormContext) => boolean }
 
 export const choiceOptions = (choices: readonly Choice[], t: T): Option[] =>
-  choices.map(({ value, label }) => ({ value, label: sayRun(t, { key: label, params: { value } }) }))
+  choices.map(({ value, label }) => ({ value, label: translateRunMessage(t, { key: label, params: { value } }) }))
 
-export const guestOptions = ({ fits }: Picky<GuestRow>, about: About): Option[] =>
+export const guestOptions = ({ fits }: Picky<GuestRow>, about: FormContext): Option[] =>
   about.guests.filter((row) => fits?.(row, about) ?? true).map(ofGuest)
 
-export const nodeOptions = ({ fits }: Picky<NodeRow>, about: About, t: T): Option[] =>
+export const nodeOptions = ({ fits }: Picky<NodeRow>, about: FormContext, t: T): Option[] =>
   about.nodes.filter((row) => fits?.(row, about) ?? true).map((row) => ofNode(row, t))
 
 /** A shared storage has a row for each node, and is offered once. */
-export const storageOptions = ({ fits }: Picky<StorageRow>, about: About, t: T): Option[] => {
+export const storageOptions = ({ fits }: Picky<StorageRow>, about: FormContext, t: T): Option[] => {
   const fitting = about.storages.filter((row) => fits?.(row, about) ?? true)
   return [...new Map(fitting.map((row) => [row.storage, ofStorage(row, t)])).values()]
 }
 
 /** A guest may have a value that the field does not offer. It stays selected until the user chooses another. */
-export function withPresent(options: Option[], { now }: FormField, { config }: About): Option[] {
+export function withCurrentValueOption(options: Option[], { now }: FormField, { config }: FormContext): Option[] {
   const value = String((config && now?.(config)) ?? '')
   const isListed = value === '' || options.some((option) => option.value === value)
-  return isListed ? options : [{ value, label: inSentence(value, 60) }, ...options]
+  return isListed ? options : [{ value, label: sanitizeInlineName(value, 60) }, ...options]
 }
 
 export const nicOptions = (config: ConfigValues): Option[] =>
   parseNetworks(config).map(({ key, bridge, mac }) => ({
     value: key,
-    label: [key, inSentence(bridge ?? '', 40), mac ?? ''].filter((phrase) => phrase !== '').join(' · '),
+    label: [key, sanitizeInlineName(bridge ?? '', 40), mac ?? ''].filter((phrase) => phrase !== '').join(' · '),
   }))
 
 export const diskOptions = (config: ConfigValues): Option[] =>
@@ -44,12 +44,12 @@ export const diskOptions = (config: ConfigValues): Option[] =>
     .filter((disk) => isDataDisk(disk) && disk.size !== null)
     .map(({ key, size, storage }) => ({
       value: key,
-      label: [key, formatSize(size ?? 0), inSentence(storage ?? '', 40)].join(' · '),
+      label: [key, formatSize(size ?? 0), sanitizeInlineName(storage ?? '', 40)].join(' · '),
     }))
 
 const ofGuest = ({ id, name }: GuestRow): Option => ({
   value: id,
-  label: name === null ? id : `${inSentence(name, 63)} (${id})`,
+  label: name === null ? id : `${sanitizeInlineName(name, 63)} (${id})`,
 })
 
 function ofNode({ name, state, memory, memoryMax }: NodeRow, t: T): Option {
@@ -58,12 +58,12 @@ function ofNode({ name, state, memory, memoryMax }: NodeRow, t: T): Option {
     memory === null || memoryMax === null
       ? t('run:targetUnknown')
       : t('run:targetFree', { free: formatSize(memoryMax - memory) })
-  return { value: name, label: `${inSentence(name)} · ${away ? t('run:targetAway') : room}`, off: away }
+  return { value: name, label: `${sanitizeInlineName(name)} · ${away ? t('run:targetAway') : room}`, off: away }
 }
 
 function ofStorage(row: StorageRow, t: T): Option {
   const { storage, state } = row
-  const free = state === 'available' ? freeOf(row) : null
+  const free = state === 'available' ? availableSpaceOf(row) : null
   const room = free === null ? t('run:targetUnknown') : t('run:storageFree', { free: formatSize(free) })
-  return { value: storage, label: `${inSentence(storage)} · ${room}` }
+  return { value: storage, label: `${sanitizeInlineName(storage)} · ${room}` }
 }

@@ -1,19 +1,19 @@
-import { type Device, devicesIn } from '@steward/pve-format'
+import { type PassthroughDevice, listPassthroughDevices } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 
 /** The devices that a node can pass to a guest. Lists that the user may not see are left out. */
-export function useDevices(node: string | null): { devices: Device[]; isPending: boolean } {
+export function useDevices(node: string | null): { devices: PassthroughDevice[]; isPending: boolean } {
   const cluster = useClusterId()
   const enabled = node !== null
   const at = { node: node ?? '' }
-  const usb = useQuery({ ...pve(cluster, 'nodeUsb', at), enabled })
-  const pci = useQuery({ ...pve(cluster, 'nodePci', at), enabled })
-  const usbMappings = useQuery({ ...pve(cluster, 'usbMappings', {}), enabled })
-  const pciMappings = useQuery({ ...pve(cluster, 'pciMappings', {}), enabled })
+  const usb = useQuery({ ...pveQuery(cluster, 'nodeUsb', at), enabled })
+  const pci = useQuery({ ...pveQuery(cluster, 'nodePci', at), enabled })
+  const usbMappings = useQuery({ ...pveQuery(cluster, 'usbMappings', {}), enabled })
+  const pciMappings = useQuery({ ...pveQuery(cluster, 'pciMappings', {}), enabled })
   return {
-    devices: devicesIn({
+    devices: listPassthroughDevices({
       usb: usb.data?.data,
       pci: pci.data?.data,
       usbMappings: usbMappings.data?.data,

@@ -3,8 +3,8 @@ import { useId, useRef, useState } from 'react'
 import { useNodes } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, CodeLine, inSentence, Quote, State, TextField } from '../../ui/index.ts'
-import { type Examined, examineFile, type FileProblem, quoted } from './examine-file.ts'
+import { Button, CodeLine, sanitizeInlineName, UntrustedText, StatusLabel, TextField } from '../../ui/index.ts'
+import { type ExaminedFile, examineFile, type FileProblem, shellQuoteFileName } from './examine-file.ts'
 
 /**
  * The file picker's filters. Disk images are not filtered: for those that PVE refuses, the form explains how to convert
@@ -12,7 +12,7 @@ import { type Examined, examineFile, type FileProblem, quoted } from './examine-
  */
 const accepted = { iso: '.iso,.img', vztmpl: '.tar,.gz,.xz,.zst,.bz2', import: undefined }
 
-export type ChosenFile = Examined & { file: File; sha256: string }
+export type ChosenFile = ExaminedFile & { file: File; sha256: string }
 type Props = {
   place: UploadPlace
   onChosen: (chosen: ChosenFile) => void
@@ -25,7 +25,7 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
   const t = useT()
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
-  const [chosen, setChosen] = useState<(Examined & { file: File }) | null>(null)
+  const [chosen, setChosen] = useState<(ExaminedFile & { file: File }) | null>(null)
   const [sum, setSum] = useState('')
   const typed = sum.trim().toLowerCase()
   const wrong = typed !== '' && !/^[0-9a-f]{64}$/.test(typed)
@@ -59,7 +59,7 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
         </Button>
         {chosen && (
           <span className="text-sm">
-            <Quote text={chosen.file.name} max={80} /> · {formatSize(chosen.file.size)}
+            <UntrustedText text={chosen.file.name} max={80} /> · {formatSize(chosen.file.size)}
           </span>
         )}
       </div>
@@ -72,9 +72,9 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
             </p>
           )}
           {free !== null && free < chosen.file.size && (
-            <State mark="warn" tone="warn" wrap>
-              {t('run:uploadTemp', { node: inSentence(place.node), free: formatSize(free) })}
-            </State>
+            <StatusLabel mark="warn" tone="warn" wrap>
+              {t('run:uploadTemp', { node: sanitizeInlineName(place.node), free: formatSize(free) })}
+            </StatusLabel>
           )}
           <TextField
             label={t('run:uploadSum')}
@@ -101,15 +101,15 @@ export function ChooseFile({ place, onChosen, onOther }: Props) {
 }
 
 /** Explains why a file cannot be uploaded, and the steps that fix it on the user's device. */
-function Problem({ problem, chosen }: { problem: FileProblem; chosen: Examined & { file: File } }) {
+function Problem({ problem, chosen }: { problem: FileProblem; chosen: ExaminedFile & { file: File } }) {
   const t = useT()
-  const convert = `qemu-img convert -O qcow2 ${quoted(chosen.file.name)} disk.qcow2`
+  const convert = `qemu-img convert -O qcow2 ${shellQuoteFileName(chosen.file.name)} disk.qcow2`
   const command = problem === 'foreign' || problem === 'part' ? convert : chosen.unpack
   return (
     <div>
-      <State mark="critical" tone="critical" wrap>
+      <StatusLabel mark="critical" tone="critical" wrap>
         {t(`run:upload-${problem}`)}
-      </State>
+      </StatusLabel>
       {command !== undefined && <CodeLine command={command} />}
     </div>
   )

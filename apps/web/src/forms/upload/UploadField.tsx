@@ -2,11 +2,11 @@ import type { Upload } from '@steward/contracts'
 import type { UploadPlace } from '@steward/runbooks/forms'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { inSentence, Notice, SelectField } from '../../ui/index.ts'
-import { Ended, nameOf, UploadNew } from './UploadNew.tsx'
+import { sanitizeInlineName, Notice, SelectField } from '../../ui/index.ts'
+import { UploadResult, volumeFileName, FileUploader } from './UploadNew.tsx'
 
 type Props = {
   label: ReactNode
@@ -29,7 +29,7 @@ export function UploadField({ label, hint, error, place, value, onChange }: Prop
   const [sent, setSent] = useState<Upload | null>(null)
   const [uploads, setUploads] = useState(false)
   const there = useQuery({
-    ...pve(
+    ...pveQuery(
       cluster,
       'storageContent',
       { node: place?.node ?? '', storage: place?.storage ?? '' },
@@ -57,20 +57,20 @@ export function UploadField({ label, hint, error, place, value, onChange }: Prop
         <option value={uploadNew}>{t('run:uploadNew')}</option>
         {[...new Set(value === '' ? known : [...known, value])].map((volid) => (
           <option key={volid} value={volid}>
-            {nameOf(volid)}
+            {volumeFileName(volid)}
           </option>
         ))}
       </SelectField>
       {there.isError && (
         <Notice tone="warn">
-          {t('run:uploadUnread', { storage: inSentence(place.storage) })}{' '}
+          {t('run:uploadUnread', { storage: sanitizeInlineName(place.storage) })}{' '}
           <button type="button" className="link" onClick={() => void there.refetch()}>
             {t('again')}
           </button>
         </Notice>
       )}
       {isUploading && (
-        <UploadNew
+        <FileUploader
           place={place}
           isListed={known.length > 0}
           onDone={(upload) => {
@@ -79,7 +79,7 @@ export function UploadField({ label, hint, error, place, value, onChange }: Prop
           }}
         />
       )}
-      {sent?.volid === value && <Ended upload={sent} />}
+      {sent?.volid === value && <UploadResult upload={sent} />}
     </div>
   )
 }

@@ -3,10 +3,10 @@ import type { UploadPlace } from '@steward/runbooks/forms'
 import type { ApiError } from '../../api/index.ts'
 import { FormError, useStorages } from '../../cluster/index.ts'
 import { formatDuration, formatSize } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { sayRun, sentences } from '../../runs/index.ts'
-import { Button, Meter, Quote, State } from '../../ui/index.ts'
-import { AllowContent } from '../fields/AllowContent.tsx'
+import { useLocale, useT } from '../../messages/index.ts'
+import { translateRunMessage, joinSentences } from '../../runs/index.ts'
+import { Button, Meter, UntrustedText, StatusLabel } from '../../ui/index.ts'
+import { EnableContentOffer } from '../fields/AllowContent.tsx'
 import { ChooseFile } from './ChooseFile.tsx'
 import { useUpload } from './use-upload.ts'
 
@@ -18,10 +18,10 @@ type NewProps = {
 }
 
 /** Uploads a file from this device and shows the progress until PVE has stored it. */
-export function UploadNew({ place, onDone, isListed = false }: NewProps) {
+export function FileUploader({ place, onDone, isListed = false }: NewProps) {
   const { upload, perSecond, error, busy, start, cancel, forget } = useUpload(onDone)
   const row = useStorages().rows.find(({ node, storage }) => node === place.node && storage === place.storage)
-  if (row && !row.content.includes(place.content)) return <AllowContent place={place} />
+  if (row && !row.content.includes(place.content)) return <EnableContentOffer place={place} />
   return (
     <div className="flex flex-col gap-3">
       {busy ? (
@@ -30,7 +30,7 @@ export function UploadNew({ place, onDone, isListed = false }: NewProps) {
         <ChooseFile place={place} onChosen={(chosen) => start(place, chosen)} onOther={forget} />
       )}
       <Refused error={error} isListed={isListed} />
-      {upload && !busy && <Ended upload={upload} />}
+      {upload && !busy && <UploadResult upload={upload} />}
     </div>
   )
 }
@@ -41,17 +41,17 @@ function Refused({ error, isListed }: { error: ApiError | null; isListed: boolea
   const says = Object.values(error?.body?.says ?? {})
   if (says.length === 0) return <FormError error={error} />
   const isThere = says.some(({ key }) => key === 'upload.there')
-  const messages = says.map((said) => sayRun(t, said))
+  const messages = says.map((said) => translateRunMessage(t, said))
   return (
     <div role="alert">
-      <State mark="critical" tone="critical" wrap>
-        {sentences(isListed && isThere ? [...messages, t('run:uploadThere')] : messages)}
-      </State>
+      <StatusLabel mark="critical" tone="critical" wrap>
+        {joinSentences(isListed && isThere ? [...messages, t('run:uploadThere')] : messages)}
+      </StatusLabel>
     </div>
   )
 }
 
-export const nameOf = (volid: string) => volid.slice(volid.indexOf('/') + 1)
+export const volumeFileName = (volid: string) => volid.slice(volid.indexOf('/') + 1)
 
 function Sending({
   upload,
@@ -62,7 +62,7 @@ function Sending({
   perSecond: number | null
   onCancel: () => void
 }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const { sent = 0, bytes = 0, state = 'ready' } = upload ?? {}
   const left = perSecond === null || perSecond === 0 ? null : (bytes - sent) / perSecond
   const phrases = [
@@ -85,20 +85,21 @@ function Sending({
   )
 }
 
-export function Ended({ upload: { state, problem, words: messages, sha256, volid } }: { upload: Upload }) {
+export function UploadResult({ upload: { state, problem, words: messages, sha256, volid } }: { upload: Upload }) {
   const t = useT()
   if (state === 'done')
     return (
-      <State mark="ok" wrap>
-        {t('run:uploadDone', { name: nameOf(volid) })}{' '}
+      <StatusLabel mark="ok" wrap>
+        {t('run:uploadDone', { name: volumeFileName(volid) })}{' '}
         {sha256 !== null && (
           <span className="text-sm text-ink-3 font-mono text-[0.93em] wrap-anywhere break-all">SHA-256 {sha256}</span>
         )}
-      </State>
+      </StatusLabel>
     )
   return (
-    <State mark="critical" tone="critical" wrap>
-      {problem && sayRun(t, problem)} {messages !== null && <Quote text={messages} max={300} mono />}
-    </State>
+    <StatusLabel mark="critical" tone="critical" wrap>
+      {problem && translateRunMessage(t, problem)}{' '}
+      {messages !== null && <UntrustedText text={messages} max={300} mono />}
+    </StatusLabel>
   )
 }

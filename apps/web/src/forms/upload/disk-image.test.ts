@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lookIntoImage } from './disk-image.ts'
+import { inspectDiskImage } from './disk-image.ts'
 import { examineFile } from './examine-file.ts'
 
 const efiSystem = '28732ac11ff8d211ba4b00a0c93ec93b'
@@ -53,7 +53,7 @@ async function qcow2(first: Uint8Array<ArrayBuffer>, { packed = false, backing =
 }
 
 const inspect = (file: Uint8Array) =>
-  lookIntoImage(async (from, length) => file.slice(from, from + length), file.length)
+  inspectDiskImage(async (from, length) => file.slice(from, from + length), file.length)
 
 test.each([
   ['only by UEFI', gpt([linuxData, efiSystem]), 'uefi'],

@@ -1,16 +1,16 @@
-import { formatBytes, formatOf, type ImageStart } from '@steward/images'
-import { guessFirmware, type Boots, type ReadBytes } from './partitions.ts'
+import { formatDetectionBytes, detectImageFormat, type DetectedImageFormat } from '@steward/images'
+import { guessFirmware, type BootFirmware, type ReadBytes } from './partitions.ts'
 
-export type DiskImage = ImageStart & {
+export type DiskImage = DetectedImageFormat & {
   /** Size of the disk inside; null where the start of the file does not contain it. */
   bytes: number | null
-  boots: Boots | null
+  boots: BootFirmware | null
 }
 
 /** Examines a disk image without reading all of it. */
-export async function lookIntoImage(read: ReadBytes, size: number): Promise<DiskImage> {
-  const head = await read(0, formatBytes)
-  const { format, isPart } = formatOf(head)
+export async function inspectDiskImage(read: ReadBytes, size: number): Promise<DiskImage> {
+  const head = await read(0, formatDetectionBytes)
+  const { format, isPart } = detectImageFormat(head)
   const plain = { format, isPart, bytes: null, boots: null }
   if (format === 'qcow2') return { ...plain, ...(await inspectQcow2(head, read)) }
   if (format === 'vmdk') return isPart ? plain : { ...plain, bytes: view(head).getUint32(12, true) * 512 || null }

@@ -1,16 +1,16 @@
 import type { ImageFormat } from '@steward/images'
-import { uploadName } from '@steward/pve-format'
-import type { Inside, UploadPlace } from '@steward/runbooks/forms'
+import { normalizeUploadName } from '@steward/pve-format'
+import type { DiskImageDetails, UploadPlace } from '@steward/runbooks/forms'
 import { cleanText } from '../../ui/index.ts'
-import { type DiskImage, lookIntoImage } from './disk-image.ts'
+import { type DiskImage, inspectDiskImage } from './disk-image.ts'
 
 /** Problems for which PVE would refuse a disk image, found before it is sent. */
 export type FileProblem = 'packed' | 'foreign' | 'part' | 'iso' | 'text' | 'ovf'
 
-export type Examined = {
+export type ExaminedFile = {
   /** The name under which PVE will store the file. */
   name: string
-  inside: Inside | null
+  inside: DiskImageDetails | null
   problem: FileProblem | null
   /** The command that decompresses the file, chosen by its content rather than its name. */
   unpack?: string
@@ -39,9 +39,11 @@ const packers: readonly { magic: string; ending: RegExp; proper: string; other: 
 function unpackerOf(start: Uint8Array, name: string): string | undefined {
   const hex = [...start].map((byte) => byte.toString(16).padStart(2, '0')).join('')
   const packer = packers.find(({ magic }) => hex.startsWith(magic))
-  return packer && (packer.ending.test(name) ? packer.proper : packer.other).replace('{}', () => quoted(name))
+  return (
+    packer && (packer.ending.test(name) ? packer.proper : packer.other).replace('{}', () => shellQuoteFileName(name))
+  )
 }
-export const quoted = (name: string) => `'${cleanText(name, 200).plain.replaceAll("'", String.raw`'\''`)}'`
+export const shellQuoteFileName = (name: string) => `'${cleanText(name, 200).plain.replaceAll("'", String.raw`'\''`)}'`
 
 /**
  * Inspects a file before upload. PVE trusts a disk image's extension: it refuses most, and a wrong one yields a disk
@@ -50,15 +52,15 @@ export const quoted = (name: string) => `'${cleanText(name, 200).plain.replaceAl
 export async function examineFile(
   { content, disk = content === 'import' }: UploadPlace,
   file: File,
-): Promise<Examined> {
-  if (!disk) return { name: uploadName(file.name), inside: null, problem: null }
+): Promise<ExaminedFile> {
+  if (!disk) return { name: normalizeUploadName(file.name), inside: null, problem: null }
   const read = async (from: number, length: number) =>
     new Uint8Array(await file.slice(from, from + length).arrayBuffer())
-  const image = await lookIntoImage(read, file.size)
+  const image = await inspectDiskImage(read, file.size)
   const unpack = image.format === 'packed' ? unpackerOf(await read(0, 4), file.name) : undefined
   const ending = content === 'iso' ? 'img' : (endings[image.format] ?? 'raw')
   return {
-    name: `${uploadName(file.name).replace(known, '')}.${ending}`,
+    name: `${normalizeUploadName(file.name).replace(known, '')}.${ending}`,
     inside: { name: null, cores: null, memory: null, system: null, boots: image.boots, bytes: image.bytes },
     problem: image.format === 'text' && /\.ovf$/i.test(file.name) ? 'ovf' : problemOf(image),
     ...(unpack !== undefined && { unpack }),

@@ -2,7 +2,7 @@
 export type ReadBytes = (from: number, length: number) => Promise<Uint8Array>
 
 /** The firmware that a disk's partitions are made for. */
-export type Boots = 'bios' | 'uefi' | 'both'
+export type BootFirmware = 'bios' | 'uefi' | 'both'
 
 const sector = 512
 /** As stored on a disk: the first three groups of a GUID have their bytes reversed. */
@@ -11,7 +11,7 @@ const biosBoot = '4861682149646f6e744e656564454649'
 const hex = (bytes: Uint8Array) => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')
 
 /** null: there is no sign that the disk boots at all. */
-export async function guessFirmware(read: ReadBytes): Promise<Boots | null> {
+export async function guessFirmware(read: ReadBytes): Promise<BootFirmware | null> {
   const start = await read(0, 34 * sector)
   if (start[510] !== 0x55 || start[511] !== 0xaa) return null
   const types = [0, 1, 2, 3].map((at) => start[446 + at * 16 + 4] ?? 0)
@@ -27,7 +27,7 @@ export async function guessFirmware(read: ReadBytes): Promise<Boots | null> {
 }
 
 /** Without a GPT, a BIOS boots the partition that is marked as active. */
-function ofOld(start: Uint8Array, types: readonly number[]): Boots | null {
+function ofOld(start: Uint8Array, types: readonly number[]): BootFirmware | null {
   const active = [0, 1, 2, 3].some((at) => start[446 + at * 16] === 0x80)
   const hasCode = start.subarray(0, 440).some((byte) => byte !== 0)
   if (types.includes(0xef)) return active && hasCode ? 'both' : 'uefi'

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { api, type ApiError, sendFile, toApiError } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import type { ChosenFile } from './ChooseFile.tsx'
-import { rememberInside } from './seen-images.ts'
+import { rememberImageContents } from './seen-images.ts'
 
 const pollEveryMs = 1000
 const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || state === 'cancelled'
@@ -59,7 +59,7 @@ export function useUpload(onDone: (upload: Upload) => void) {
       under.current = null
       setProgress((now) => ({ ...now, upload, busy: false }))
       if (upload.state !== 'done') return
-      if (inside) rememberInside(cluster, upload.volid, inside)
+      if (inside) rememberImageContents(cluster, upload.volid, inside)
       onDone(upload)
     } catch (error) {
       under.current = null

@@ -3,8 +3,8 @@ import { Link } from '@tanstack/react-router'
 import { useSession } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { KeyValues, Level, PageHead, Section, State } from '../../ui/index.ts'
-import { CopyCommand, CopyDownload } from '../../world-file/index.ts'
+import { KeyValues, SpiritLevel, PageHead, Section, StatusLabel } from '../../ui/index.ts'
+import { ClusterCopyCommand, ClusterCopyDownload } from '../../world-file/index.ts'
 import { ServerSections } from './ServerSections.tsx'
 
 export function AboutPage() {
@@ -23,7 +23,7 @@ export function AboutPage() {
           </p>
         }
       />
-      <Level worst="fine" label={t('about:fineWord')} />
+      <SpiritLevel worst="fine" label={t('about:fineWord')} />
       {state?.session?.admin && state.session.mode === 'signed-in' && <ServerSections />}
       {state?.session?.mode === 'signed-in' && <Copies state={state} session={state.session} />}
       <Section label={t('about:read')}>
@@ -35,18 +35,18 @@ export function AboutPage() {
       </Section>
       <Section label={t('about:marks')} small={t('about:marksSmall')}>
         <p className="flex flex-wrap gap-x-5.5 gap-y-2 text-sm">
-          <State mark="run">{t('facts:guest-running')}</State>
-          <State mark="stop">{t('facts:guest-stopped')}</State>
-          <State mark="off">{t('about:stoppedOnPurpose')}</State>
-          <State mark="paused">{t('about:pausedWord')}</State>
-          <State mark="busy">{t('about:working')}</State>
-          <State mark="template">{t('facts:guestTemplate')}</State>
-          <State mark="ok">{t('about:fineWord')}</State>
-          <State mark="notice">{t('about:notice')}</State>
-          <State mark="warn">{t('about:warning')}</State>
-          <State mark="critical">{t('about:critical')}</State>
-          <State mark="unknown">{t('facts:guest-unknown')}</State>
-          <State mark="frozen">{t('about:frozen')}</State>
+          <StatusLabel mark="run">{t('facts:guest-running')}</StatusLabel>
+          <StatusLabel mark="stop">{t('facts:guest-stopped')}</StatusLabel>
+          <StatusLabel mark="off">{t('about:stoppedOnPurpose')}</StatusLabel>
+          <StatusLabel mark="paused">{t('about:pausedWord')}</StatusLabel>
+          <StatusLabel mark="busy">{t('about:working')}</StatusLabel>
+          <StatusLabel mark="template">{t('facts:guestTemplate')}</StatusLabel>
+          <StatusLabel mark="ok">{t('about:fineWord')}</StatusLabel>
+          <StatusLabel mark="notice">{t('about:notice')}</StatusLabel>
+          <StatusLabel mark="warn">{t('about:warning')}</StatusLabel>
+          <StatusLabel mark="critical">{t('about:critical')}</StatusLabel>
+          <StatusLabel mark="unknown">{t('facts:guest-unknown')}</StatusLabel>
+          <StatusLabel mark="frozen">{t('about:frozen')}</StatusLabel>
         </p>
       </Section>
       <Section label={t('about:keys')}>
@@ -86,9 +86,9 @@ function Copies({ state, session }: { state: SessionState; session: Session }) {
       <div className="grid max-w-[68ch] content-start justify-items-start gap-4">
         <p>{t('copy:what')}</p>
         {own.map(({ id, name }) => (
-          <CopyDownload key={id} cluster={id} {...(own.length > 1 && { name })} />
+          <ClusterCopyDownload key={id} cluster={id} {...(own.length > 1 && { name })} />
         ))}
-        <CopyCommand />
+        <ClusterCopyCommand />
       </div>
     </Section>
   )

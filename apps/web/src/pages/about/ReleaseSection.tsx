@@ -1,13 +1,13 @@
-import type { ReleaseNews } from '@steward/contracts'
+import type { ReleaseCheck } from '@steward/contracts'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, useNow, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
-import { formatDay, formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { Button, CheckField, Mark, Quote, Section, TextField } from '../../ui/index.ts'
+import { formatDay, formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { Button, CheckField, StatusIcon, UntrustedText, Section, TextField } from '../../ui/index.ts'
 
 /** The settings of the update check, which is off until it is switched on here. */
-export function ReleaseSection({ news }: { news: ReleaseNews }) {
+export function ReleaseSection({ news }: { news: ReleaseCheck }) {
   const t = useT()
   const [feed, setFeed] = useState({ isOn: news.isOn, url: news.url, isPrivate: news.isPrivate })
   const save = useSubmit(async () => {
@@ -52,25 +52,25 @@ export function ReleaseSection({ news }: { news: ReleaseNews }) {
   )
 }
 
-function Newest({ news: { newest, isNewer, trouble }, askedAt }: { news: ReleaseNews; askedAt: number }) {
-  const { t, locale } = useSpeech()
+function Newest({ news: { newest, isNewer, trouble }, askedAt }: { news: ReleaseCheck; askedAt: number }) {
+  const { t, locale } = useLocale()
   const now = useNow()
-  const checked = t('about:releasesAsked', { time: formatMoment(askedAt, locale, now) })
+  const checked = t('about:releasesAsked', { time: formatDateTime(askedAt, locale, now) })
   return (
     <div className="grid gap-1" role="status">
       {trouble && (
         <p className="flex gap-1.75 *:[svg]:mt-[0.25em]">
-          <Mark name="unknown" />
+          <StatusIcon name="unknown" />
           <span>
             {t(trouble.answer === null ? 'about:releasesNone' : 'about:releasesFailed')}{' '}
-            {trouble.answer !== null && <Quote text={trouble.answer} max={200} mono />}
+            {trouble.answer !== null && <UntrustedText text={trouble.answer} max={200} mono />}
             {trouble.isPrivate && <span className="block">{t('allowPrivate')}</span>}
           </span>
         </p>
       )}
       {newest && (
         <p className="flex gap-1.75 *:[svg]:mt-[0.25em]">
-          <Mark name={isNewer ? 'notice' : 'ok'} />
+          <StatusIcon name={isNewer ? 'notice' : 'ok'} />
           <span>
             {t(isNewer ? 'about:releasesNewer' : 'about:releasesCurrent', { version: newest.version })}{' '}
             {isNewer && newest.publishedAt !== null && (

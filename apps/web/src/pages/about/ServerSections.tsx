@@ -1,8 +1,8 @@
 import type { AboutInfo } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q, useNow } from '../../api/index.ts'
+import { apiQuery, useNow } from '../../api/index.ts'
 import { formatDuration, formatPercent, formatSize } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, KeyValues, Section } from '../../ui/index.ts'
 import { ReleaseSection } from './ReleaseSection.tsx'
@@ -10,7 +10,7 @@ import { UpdateSection } from './UpdateSection.tsx'
 
 /** The sections of the About page for Steward's administrators. */
 export function ServerSections() {
-  const { data } = useQuery({ ...q('readAbout'), refetchInterval: 10_000 })
+  const { data } = useQuery({ ...apiQuery('readAbout'), refetchInterval: 10_000 })
   if (!data) return null
   return (
     <>
@@ -23,7 +23,7 @@ export function ServerSections() {
 }
 
 function Server({ info }: { info: AboutInfo }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { startedAt, cpu, memoryBytes, databaseBytes, freeBytes, dataDir, node } = info
   const size = { size: formatSize(databaseBytes), free: formatSize(freeBytes), path: dataDir }

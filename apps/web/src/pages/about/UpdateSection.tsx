@@ -1,13 +1,13 @@
 import type { AboutInfo } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { formatDay } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
+import { useLocale } from '../../messages/index.ts'
 import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
-import { news } from './news.ts'
+import { releaseNotes } from './news.ts'
 
 /** Shows the version, its release notes, and this installation's commands to update and downgrade. */
 export function UpdateSection({ info }: { info: AboutInfo }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { version, build, committedAt, installation } = info
   const { kind, update, back } = installation
@@ -27,7 +27,7 @@ export function UpdateSection({ info }: { info: AboutInfo }) {
             {t('about:versionOf', { version: build === null ? version : `${version}+${build}` })}
             {committedAt !== null && <span className="text-ink-2"> {formatDay(committedAt, locale, now)}</span>}
           </p>
-          {news.map((entry, index) => (
+          {releaseNotes.map((entry, index) => (
             <Disclosure key={entry.version} summary={t('about:newIn', { version: entry.version })} open={index === 0}>
               <ul className="grid list-disc gap-1 ps-5">
                 {entry.keys.map((key) => (

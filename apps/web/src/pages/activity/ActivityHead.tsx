@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useHasOwnGuests } from '../../api/index.ts'
+import { useSeesOnlyOwnGuests } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfActivity } from '../../routes/index.ts'
@@ -14,7 +14,7 @@ type Props = { tab: 'all' | 'changes' | 'tasks' | 'versions'; lead?: ReactNode; 
 export function ActivityHead({ tab, lead, aside }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  if (useHasOwnGuests(cluster)) return <PageHead title={t(`shell:tab-${tab}`)} lead={lead} aside={aside} />
+  if (useSeesOnlyOwnGuests(cluster)) return <PageHead title={t(`shell:tab-${tab}`)} lead={lead} aside={aside} />
   return (
     <>
       <PageHead title={t('shell:history')} />

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { ClusterFrame, OwnTasksNote, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, DataTable, Empty, Sums } from '../../ui/index.ts'
+import { Button, DataTable, EmptyState, StateCountFilters } from '../../ui/index.ts'
 import { ActivityHead } from './ActivityHead.tsx'
 import { OlderTasks } from './OlderTasks.tsx'
 import { taskColumns } from './task-columns.tsx'
@@ -19,12 +19,12 @@ export function ActivityPage() {
       <OwnTasksNote />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (
-          <Empty title={t('activity:none')}>{t('activity:noneWhy')}</Empty>
+          <EmptyState title={t('activity:none')}>{t('activity:noneWhy')}</EmptyState>
         ) : (
           <>
             <TaskFilters view={view} />
             {rows.length === 0 ? (
-              <Empty
+              <EmptyState
                 title={t('activity:noneFits')}
                 action={<Button onClick={view.clear}>{t('activity:clear')}</Button>}
               />
@@ -68,7 +68,7 @@ function TaskSums({ view }: { view: TaskView }) {
   if (view.source.rows.length === 0) return null
   return (
     <>
-      <Sums
+      <StateCountFilters
         shown={t(view.rows.length === view.source.rows.length ? 'activity:shownAll' : 'activity:shownOf', {
           shown: formatCount(view.rows.length),
           all: formatCount(view.source.rows.length),

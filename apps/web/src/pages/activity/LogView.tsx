@@ -2,9 +2,9 @@ import type { TaskLogLine } from '@steward/pve-format'
 import { memo, useLayoutEffect, useRef, useState } from 'react'
 import { ErrorNotice } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, CopyButton, cx, Loading, Mark, Quote, saveAs } from '../../ui/index.ts'
+import { Button, CopyButton, cx, Loading, StatusIcon, UntrustedText, saveAs } from '../../ui/index.ts'
 import { lineTone } from './progress.ts'
-import { logPage, type TaskLog } from './use-task-log.ts'
+import { logPageLines, type TaskLog } from './use-task-log.ts'
 
 type Props = { log: TaskLog; running: boolean; fileName: string }
 
@@ -28,7 +28,7 @@ export function LogView({ log, running, fileName }: Props) {
       {log.before > 0 && (
         <div className="flex flex-wrap items-center gap-2">
           <Button size="small" onClick={log.readBefore}>
-            {t('activity:logBefore', { count: logPage })}
+            {t('activity:logBefore', { count: logPageLines })}
           </Button>
         </div>
       )}
@@ -68,7 +68,7 @@ const Line = memo(({ line }: { line: TaskLogLine }) => {
   return (
     <div className={cx(lineClass, tone !== null && tones[tone])}>
       <span className="text-end text-ink-3 tabular-nums select-none">{line.n}</span>
-      <Quote text={line.t} max={4000} />
+      <UntrustedText text={line.t} max={4000} />
     </div>
   )
 })
@@ -80,7 +80,7 @@ function LogFoot({ log, running, fileName, follows, onFollow }: Props & { follow
   return (
     <div className="flex flex-wrap items-center justify-between gap-x-4 gap-y-2">
       <span className="inline-flex items-center gap-1.75 align-middle text-sm text-ink-3">
-        {running && <Mark name="busy" />}
+        {running && <StatusIcon name="busy" />}
         <span>
           {t('activity:logLines', { count: log.total })}
           {running && ` · ${t('activity:logLive')}`}

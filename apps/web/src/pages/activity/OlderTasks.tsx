@@ -1,11 +1,20 @@
 import { useQueries } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { pve, toApiError } from '../../api/index.ts'
+import { pveQuery, toApiError } from '../../api/index.ts'
 import { ErrorNotice, type GuestNames, useClusterId, useNodes } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, DataTable, inSentence, Loading, PickBox, Section, sortRows, Unknown } from '../../ui/index.ts'
-import { toTask } from './node-tasks.ts'
+import {
+  Button,
+  DataTable,
+  sanitizeInlineName,
+  Loading,
+  FilterSelect,
+  Section,
+  sortRows,
+  UnknownValue,
+} from '../../ui/index.ts'
+import { toTaskRow } from './node-tasks.ts'
 import { taskColumns } from './task-columns.tsx'
 
 type Wish = { readonly state?: string; readonly type?: string; readonly guest?: string }
@@ -21,7 +30,7 @@ export function OlderTasks({ search, names }: { search: Wish & { readonly node?:
   const node = picked ?? search.node ?? nodes.find(({ state }) => state === 'online')?.name
   const [asked, setAsked] = useState<string | null>(null)
   const options = sortRows(
-    nodes.filter(({ ghost }) => !ghost).map(({ name }) => ({ value: name, label: inSentence(name) })),
+    nodes.filter(({ ghost }) => !ghost).map(({ name }) => ({ value: name, label: sanitizeInlineName(name) })),
     ({ label }) => label,
     false,
   )
@@ -31,7 +40,7 @@ export function OlderTasks({ search, names }: { search: Wish & { readonly node?:
       <div className="grid content-start gap-4">
         <p className="text-sm text-ink-2">{t('activity:olderChoose')}</p>
         <div className="flex flex-wrap items-center gap-2">
-          <PickBox
+          <FilterSelect
             label={t('activity:node')}
             value={node}
             options={options}
@@ -44,7 +53,9 @@ export function OlderTasks({ search, names }: { search: Wish & { readonly node?:
             <Button onClick={() => setAsked(node)}>{t('activity:olderPick')}</Button>
           )}
         </div>
-        {node !== undefined && isAway && <Unknown why={t('activity:olderAway', { node: inSentence(node) })} />}
+        {node !== undefined && isAway && (
+          <UnknownValue why={t('activity:olderAway', { node: sanitizeInlineName(node) })} />
+        )}
         {node !== undefined && asked === node && !isAway && (
           <NodeTaskPages
             key={`${node} ${search.state} ${search.type} ${search.guest}`}
@@ -72,13 +83,13 @@ export function NodeTaskPages({ node, wish, names }: { node: string; wish: Wish;
   }
   const queries = useQueries({
     queries: Array.from({ length: pages }, (_, page) =>
-      pve(cluster, 'guestTasks', { node }, { ...filter, start: page * pageSize, limit: pageSize }),
+      pveQuery(cluster, 'guestTasks', { node }, { ...filter, start: page * pageSize, limit: pageSize }),
     ),
   })
   const columns = useMemo(() => taskColumns(t, { cluster, names, sortable: false }), [t, cluster, names])
   // Remove duplicates: a task that ends during paging shifts the others, so one may appear twice.
   const rows = [
-    ...new Map(queries.flatMap(({ data }) => data?.data ?? []).map((row) => [row.upid, toTask(row)])).values(),
+    ...new Map(queries.flatMap(({ data }) => data?.data ?? []).map((row) => [row.upid, toTaskRow(row)])).values(),
   ]
   const failed = queries.find(({ error }) => error !== null)
   const isLoading = queries.some(({ isPending }) => isPending)

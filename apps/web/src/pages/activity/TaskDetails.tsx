@@ -2,39 +2,39 @@ import type { TaskRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { type GuestNames, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
+import { useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { CopyButton, KeyValues, Quote } from '../../ui/index.ts'
-import { Subject, Who } from './TaskWord.tsx'
-import { Took } from './Times.tsx'
+import { CopyButton, KeyValues, UntrustedText } from '../../ui/index.ts'
+import { TaskSubject, TaskUser } from './TaskWord.tsx'
+import { TaskDuration } from './Times.tsx'
 
 export function TaskDetails({ task, names }: { task: TaskRow; names: GuestNames }) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const cluster = useClusterId()
   return (
     <KeyValues
       rows={[
-        { label: t('activity:subject'), value: <Subject task={task} names={names} />, raw: task.type },
+        { label: t('activity:subject'), value: <TaskSubject task={task} names={names} />, raw: task.type },
         {
           label: t('activity:node'),
           value: (
             <Link {...paths.node(cluster, task.node)} className="link">
-              <Quote text={task.node} max={63} />
+              <UntrustedText text={task.node} max={63} />
             </Link>
           ),
         },
-        { label: t('activity:who'), value: <Who task={task} /> },
+        { label: t('activity:who'), value: <TaskUser task={task} /> },
         { label: t('activity:started'), value: <Exact at={task.startedAt} /> },
         {
           label: t('activity:ended'),
           value: task.endedAt === null ? <NoEnd task={task} /> : <Exact at={task.endedAt} />,
         },
-        { label: t('activity:duration'), value: <Took task={task} /> },
+        { label: t('activity:duration'), value: <TaskDuration task={task} /> },
         {
           label: t('activity:upid'),
           value: (
             <span className="flex flex-wrap items-center gap-x-3 gap-y-1">
-              <Quote text={task.id} max={400} mono />
+              <UntrustedText text={task.id} max={400} mono />
               <CopyButton text={task.id} />
             </span>
           ),
@@ -45,7 +45,7 @@ export function TaskDetails({ task, names }: { task: TaskRow; names: GuestNames 
 }
 
 function Exact({ at }: { at: number }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   return (
     <time dateTime={new Date(at * 1000).toISOString()}>
       {formatDay(at, locale)} {formatClock(at, true)}
@@ -55,7 +55,7 @@ function Exact({ at }: { at: number }) {
 
 /** Explains a missing end time: a node's status of a single task lacks it, unlike the cluster's lists. */
 function NoEnd({ task }: { task: TaskRow }) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const runs = task.state === 'running' && !task.unconfirmed
   return <span className="text-ink-3">{runs ? '–' : t('activity:endOpen')}</span>
 }

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { TaskRow } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { FilterBar, inSentence, PickBox, SearchBox, sortRows } from '../../ui/index.ts'
-import { guestOf, taskFilters } from './filter.ts'
-import { typeWord } from './TaskWord.tsx'
+import { FilterBar, sanitizeInlineName, FilterSelect, SearchBox, sortRows } from '../../ui/index.ts'
+import { taskGuestId, taskFilters } from './filter.ts'
+import { taskTypeLabel } from './TaskWord.tsx'
 import type { TaskView } from './use-task-view.ts'
 
 type Choice = { value: string; label: string }
@@ -20,19 +20,19 @@ export function TaskFilters({ view }: { view: TaskView }) {
     return {
       node: found(
         (task) => task.node,
-        (node) => inSentence(node),
+        (node) => sanitizeInlineName(node),
       ),
       type: found(
         (task) => task.type,
-        (type) => typeWord(type, t),
+        (type) => taskTypeLabel(type, t),
       ),
       user: found(
         (task) => task.user,
-        (user) => inSentence(user),
+        (user) => sanitizeInlineName(user),
       ),
-      guest: found(guestOf, (guest) => {
+      guest: found(taskGuestId, (guest) => {
         const name = names.now.get(guest)
-        return name ? `${inSentence(name)} (${guest})` : guest
+        return name ? `${sanitizeInlineName(name)} (${guest})` : guest
       }),
     }
   }, [source.rows, names, t])
@@ -45,7 +45,7 @@ export function TaskFilters({ view }: { view: TaskView }) {
         placeholder={t('activity:placeholder')}
         label={t('activity:searchLabel')}
       />
-      <PickBox
+      <FilterSelect
         label={t('activity:state')}
         value={search.state}
         any={any}
@@ -53,7 +53,7 @@ export function TaskFilters({ view }: { view: TaskView }) {
         onPick={(state) => change({ state })}
       />
       {(['type', 'guest', 'node', 'user'] as const).map((name) => (
-        <PickBox
+        <FilterSelect
           key={name}
           label={t(`activity:${name}`)}
           value={search[name]}

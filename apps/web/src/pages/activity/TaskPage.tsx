@@ -7,33 +7,33 @@ import {
   nameInTask,
   TaskStateText,
   useClusterId,
-  whyUnknown,
+  unknownReasonLabel,
 } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ForceStop, StopTask } from '../../runs/index.ts'
 import {
-  Clauses,
+  HeadlineClauses,
   Crumbs,
-  Empty,
+  EmptyState,
   Icon,
-  inSentence,
-  Level,
-  MeterPair,
+  sanitizeInlineName,
+  SpiritLevel,
+  MeterWithPercent,
   Notice,
   PageHead,
-  Quote,
+  UntrustedText,
   Section,
-  Unknown,
+  UnknownValue,
 } from '../../ui/index.ts'
-import { meaningOf } from './exit-words.ts'
-import { guestOf, stateOf } from './filter.ts'
+import { exitMeaningOf } from './exit-words.ts'
+import { taskGuestId, taskFilterStateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
 import { parseProgress } from './progress.ts'
 import { TaskDetails } from './TaskDetails.tsx'
-import { typeWord } from './TaskWord.tsx'
-import { Took } from './Times.tsx'
+import { taskTypeLabel } from './TaskWord.tsx'
+import { TaskDuration } from './Times.tsx'
 import { useTask } from './use-task.ts'
 import { useTaskLog } from './use-task-log.ts'
 import { useGuestNames } from './use-task-view.ts'
@@ -47,7 +47,7 @@ export function TaskPage() {
       <>
         <TaskCrumbs />
         <PageHead title={t('activity:noTask')} />
-        <Empty title={t('activity:noTask')}>{t('activity:noTaskWhy')}</Empty>
+        <EmptyState title={t('activity:noTask')}>{t('activity:noTaskWhy')}</EmptyState>
       </>
     )
   return <OneTask key={upid} upid={upid} parsedUpid={parsedUpid} />
@@ -61,10 +61,10 @@ function OneTask({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
     <>
       <TaskCrumbs task={task} />
       <TaskHead task={task} names={names} />
-      <Level worst={levelOf(task)} />
-      {running && guestOf(task) !== null && <ForceStop guest={guestOf(task) ?? ''} />}
+      <SpiritLevel worst={levelOf(task)} />
+      {running && taskGuestId(task) !== null && <ForceStop guest={taskGuestId(task) ?? ''} />}
       {task.unconfirmed && (
-        <Notice tone="warn">{t('activity:unconfirmedLead', { node: inSentence(task.node) })}</Notice>
+        <Notice tone="warn">{t('activity:unconfirmedLead', { node: sanitizeInlineName(task.node) })}</Notice>
       )}
       {error && <ErrorNotice error={error} onAgain={again} />}
       <TaskEnd task={task} />
@@ -73,7 +73,7 @@ function OneTask({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
       </Section>
       {isAway ? (
         <Section label={t('activity:log')}>
-          <Unknown why={whyUnknown('node-offline', t)} />
+          <UnknownValue why={unknownReasonLabel('node-offline', t)} />
         </Section>
       ) : (
         <TaskLogSection task={task} running={running} endSeenAt={endSeenAt} />
@@ -105,7 +105,7 @@ function TaskCrumbs({ task }: { task?: TaskRow }) {
         <>
           <Icon name="right" size={12} />
           <Link {...paths.node(cluster, task.node)}>
-            <Quote text={task.node} max={63} />
+            <UntrustedText text={task.node} max={63} />
           </Link>
         </>
       )}
@@ -116,9 +116,10 @@ function TaskCrumbs({ task }: { task?: TaskRow }) {
 function TaskHead({ task, names }: { task: TaskRow; names: GuestNames }) {
   const t = useT()
   const cluster = useClusterId()
-  const guest = guestOf(task)
+  const guest = taskGuestId(task)
   const name = (guest === null ? null : nameInTask(task, names)) ?? task.subject
-  const title = name === '' ? typeWord(task.type, t) : `${typeWord(task.type, t)}: ${inSentence(name)}`
+  const title =
+    name === '' ? taskTypeLabel(task.type, t) : `${taskTypeLabel(task.type, t)}: ${sanitizeInlineName(name)}`
   return (
     <PageHead
       title={title}
@@ -126,10 +127,12 @@ function TaskHead({ task, names }: { task: TaskRow; names: GuestNames }) {
         <span className="flex flex-wrap items-center gap-x-4 gap-y-1 text-sm">
           <TaskStateText task={task} />
           <span>
-            <Took task={task} />
+            <TaskDuration task={task} />
           </span>
-          <span>{t('activity:taskOn', { node: inSentence(task.node) })}</span>
-          {stateOf(task) === 'running' && <StopTask task={{ upid: task.id, user: task.user }} guest={guest} />}
+          <span>{t('activity:taskOn', { node: sanitizeInlineName(task.node) })}</span>
+          {taskFilterStateOf(task) === 'running' && (
+            <StopTask task={{ upid: task.id, user: task.user }} guest={guest} />
+          )}
           {guest !== null && (
             <Link {...paths.activity(cluster)} search={{ guest }} className="link">
               {t('activity:openList')}
@@ -138,13 +141,13 @@ function TaskHead({ task, names }: { task: TaskRow; names: GuestNames }) {
         </span>
       }
     >
-      <Clauses text={title} />
+      <HeadlineClauses text={title} />
     </PageHead>
   )
 }
 
 function levelOf(task: TaskRow) {
-  const state = stateOf(task)
+  const state = taskFilterStateOf(task)
   if (state === 'failed') return 'critical'
   if (state === 'warnings') return 'warn'
   return state === 'unknown' ? 'unknown' : 'fine'
@@ -154,11 +157,11 @@ function levelOf(task: TaskRow) {
 function TaskEnd({ task }: { task: TaskRow }) {
   const t = useT()
   if (task.exit === null || task.exit === 'OK') return null
-  const meaning = meaningOf(task.exit)
+  const meaning = exitMeaningOf(task.exit)
   return (
     <Section label={t('activity:said')}>
       <p className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-        <Quote text={task.exit} max={1000} />
+        <UntrustedText text={task.exit} max={1000} />
       </p>
       <p className="max-w-[68ch] pt-2 text-sm text-ink-2">
         {meaning === null ? t('activity:noMeaning') : t(`activity:exit-${meaning}`)}
@@ -179,7 +182,7 @@ function TaskProgress({ lines }: { lines: readonly TaskLogLine[] }) {
         <p className="text-sm text-ink-2">{t('activity:progressCopied', { size: formatSize(found.copied ?? 0) })}</p>
       ) : (
         <div className="max-w-96 text-sm">
-          <MeterPair fraction={found.fraction} label={t('activity:progress')} />
+          <MeterWithPercent fraction={found.fraction} label={t('activity:progress')} />
         </div>
       )}
     </Section>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { meaningOf } from './exit-words.ts'
+import { exitMeaningOf } from './exit-words.ts'
 
 test.each([
   ['VM quit/powerdown failed - got timeout', 'shutdown-timeout'],
@@ -28,10 +28,10 @@ test.each([
     'qemu-silent',
   ],
 ])('%s', (exit, meaning) => {
-  expect(meaningOf(exit)).toBe(meaning)
+  expect(exitMeaningOf(exit)).toBe(meaning)
 })
 
 test('a successful or unknown exit status has no explanation', () => {
-  expect(meaningOf('OK')).toBeNull()
-  expect(meaningOf('the moon was in the wrong house')).toBeNull()
+  expect(exitMeaningOf('OK')).toBeNull()
+  expect(exitMeaningOf('the moon was in the wrong house')).toBeNull()
 })

@@ -43,4 +43,5 @@ export type ExitMeaning = (typeof known)[number][0]
 /**
  * The meaning of a task's exit message; null if it is a success or unknown, in which case only PVE's message is shown.
  */
-export const meaningOf = (exit: string): ExitMeaning | null => known.find(([, form]) => form.test(exit))?.[0] ?? null
+export const exitMeaningOf = (exit: string): ExitMeaning | null =>
+  known.find(([, form]) => form.test(exit))?.[0] ?? null

@@ -1,7 +1,7 @@
 import type { TaskRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { arrangeTasks, filterTasks, guestOf, stateOf } from './filter.ts'
-import { toTask } from './node-tasks.ts'
+import { sortTasks, filterTasks, taskGuestId, taskFilterStateOf } from './filter.ts'
+import { toTaskRow } from './node-tasks.ts'
 
 const task = (given: Partial<TaskRow>): TaskRow => ({
   id: 'UPID',
@@ -25,12 +25,12 @@ test('running tasks come first, then the newest', () => {
     task({ id: 'new', startedAt: 300 }),
     task({ id: 'runs', startedAt: 50, endedAt: null, state: 'running' }),
   ]
-  expect(arrangeTasks(rows, null).map(({ id }) => id)).toEqual(['runs', 'new', 'old'])
+  expect(sortTasks(rows, null).map(({ id }) => id)).toEqual(['runs', 'new', 'old'])
 })
 
 test('a running task of a node that is away is not counted as running', () => {
   const row = task({ state: 'running', endedAt: null, unconfirmed: true })
-  expect(stateOf(row)).toBe('unknown')
+  expect(taskFilterStateOf(row)).toBe('unknown')
   expect(filterTasks([row], { state: 'running' }, textOf)).toEqual([])
 })
 
@@ -45,14 +45,14 @@ test('filters and search terms are combined', () => {
 })
 
 test('only tasks about guests have a guest: the number of a service or a file is none', () => {
-  expect(guestOf(task({}))).toBe('106')
-  expect(guestOf(task({ type: 'srvrestart', subject: '106' }))).toBeNull()
-  expect(guestOf(task({ type: 'vzdump', subject: '' }))).toBeNull()
+  expect(taskGuestId(task({}))).toBe('106')
+  expect(taskGuestId(task({ type: 'srvrestart', subject: '106' }))).toBeNull()
+  expect(taskGuestId(task({ type: 'vzdump', subject: '' }))).toBeNull()
 })
 
 test('rows of a node are read as PVE writes them', () => {
   const row = { upid: 'UPID', node: 'alder', type: 'qmstop', user: 'root@pam!full', starttime: 5 }
-  expect(toTask({ ...row, status: 'RUNNING' })).toMatchObject({ state: 'running', user: 'root@pam', token: 'full' })
-  expect(toTask({ ...row, endtime: 9, status: 'unexpected status' })).toMatchObject({ state: 'unknown', endedAt: 9 })
-  expect(toTask({ ...row, endtime: 9, status: 'WARNINGS: 2' }).state).toBe('warnings')
+  expect(toTaskRow({ ...row, status: 'RUNNING' })).toMatchObject({ state: 'running', user: 'root@pam', token: 'full' })
+  expect(toTaskRow({ ...row, endtime: 9, status: 'unexpected status' })).toMatchObject({ state: 'unknown', endedAt: 9 })
+  expect(toTaskRow({ ...row, endtime: 9, status: 'WARNINGS: 2' }).state).toBe('warnings')
 })

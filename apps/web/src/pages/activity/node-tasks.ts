@@ -1,7 +1,7 @@
 import type { TaskRow, TaskState } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 
-export function endState(exit: string | null): TaskState {
+export function taskStateFromExit(exit: string | null): TaskState {
   if (exit === null) return 'unknown'
   if (exit === 'OK') return 'ok'
   if (/^WARNINGS: \d+$/.test(exit)) return 'warnings'
@@ -13,7 +13,7 @@ export function endState(exit: string | null): TaskState {
  * Converts a task from a node's list, where running tasks have the status "RUNNING" or no end, and the user is the full
  * token id.
  */
-export function toTask(row: PveTask): TaskRow {
+export function toTaskRow(row: PveTask): TaskRow {
   const running = row.endtime === undefined && (row.status === undefined || row.status === 'RUNNING')
   const [user = row.user, token] = row.user.split('!')
   return {
@@ -25,7 +25,7 @@ export function toTask(row: PveTask): TaskRow {
     token: row.tokenid ?? token ?? null,
     startedAt: row.starttime,
     endedAt: row.endtime ?? null,
-    state: running ? 'running' : endState(row.status ?? null),
+    state: running ? 'running' : taskStateFromExit(row.status ?? null),
     exit: running ? null : (row.status ?? null),
     unconfirmed: false,
   }

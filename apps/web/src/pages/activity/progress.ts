@@ -1,5 +1,5 @@
 /** The progress of a task according to its log. `fraction` is null if the log has no total. */
-export type Progress = { fraction: number | null; copied: number | null; guest: string | null }
+export type ParsedTaskProgress = { fraction: number | null; copied: number | null; guest: string | null }
 
 // INFO:  11% (35.0 MiB of 300.0 MiB) in 18s, read: 2.0 MiB/s, write: 2.0 MiB/s     [vzdump]
 // transferred 220.0 MiB of 220.0 MiB (100.00%)                                     [clone, import, move]
@@ -21,7 +21,7 @@ const formatting = /Formatting '.*\bsize=(\d+)/
 const startsGuest = /^INFO: Starting Backup of (?:VM|CT) (\d+)/
 
 /** Parses a task's progress from the end of its log, where the newest value is. Null if there is none. */
-export function parseProgress(lines: readonly string[]): Progress | null {
+export function parseProgress(lines: readonly string[]): ParsedTaskProgress | null {
   const at = lines.findLastIndex((line) => progressIn(line) !== null || copying.test(line))
   if (at < 0) return null
   const line = lines[at] ?? ''

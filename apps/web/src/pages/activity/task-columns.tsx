@@ -4,10 +4,10 @@ import { type GuestNames, TaskStateText } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { StopTask } from '../../runs/index.ts'
-import { type Column, Quote } from '../../ui/index.ts'
-import { guestOf, stateOf } from './filter.ts'
-import { Subject, typeWord, Who } from './TaskWord.tsx'
-import { Moment, Took } from './Times.tsx'
+import { type Column, UntrustedText } from '../../ui/index.ts'
+import { taskGuestId, taskFilterStateOf } from './filter.ts'
+import { TaskSubject, taskTypeLabel, TaskUser } from './TaskWord.tsx'
+import { Timestamp, TaskDuration } from './Times.tsx'
 
 const sorted = () => null
 
@@ -23,7 +23,7 @@ export function taskColumns(
       width: '16rem',
       cell: (task) => (
         <Link {...paths.task(cluster, task.id)} preload={false}>
-          {typeWord(task.type, t)}{' '}
+          {taskTypeLabel(task.type, t)}{' '}
           <span className="font-mono text-xs wrap-anywhere text-ink-3 font-normal">{task.type}</span>
         </Link>
       ),
@@ -33,7 +33,7 @@ export function taskColumns(
       head: t('activity:subject'),
       onPhone: 'beside',
       width: '12rem',
-      cell: (task) => <Subject task={task} names={names} />,
+      cell: (task) => <TaskSubject task={task} names={names} />,
     },
     {
       id: 'state',
@@ -43,9 +43,11 @@ export function taskColumns(
       cell: (task) => (
         <span className="flex items-center gap-x-3 max-sm:grid max-sm:justify-items-start [&>span:first-child]:whitespace-normal sm:[&>span:first-child>span]:line-clamp-2">
           <TaskStateText task={task} withReason />
-          {stateOf(task) === 'running' && <StopTask task={{ upid: task.id, user: task.user }} guest={guestOf(task)} />}
+          {taskFilterStateOf(task) === 'running' && (
+            <StopTask task={{ upid: task.id, user: task.user }} guest={taskGuestId(task)} />
+          )}
           <span className="sm:hidden text-ink-3">
-            <Quote text={task.node} max={63} />, <Moment at={task.startedAt} />, <Took task={task} />
+            <UntrustedText text={task.node} max={63} />, <Timestamp at={task.startedAt} />, <TaskDuration task={task} />
           </span>
         </span>
       ),
@@ -56,7 +58,7 @@ export function taskColumns(
       onPhone: 'never',
       cell: (task) => (
         <span className="text-ink-2">
-          <Quote text={task.node} max={63} />
+          <UntrustedText text={task.node} max={63} />
         </span>
       ),
     },
@@ -67,7 +69,7 @@ export function taskColumns(
       onPhone: 'never',
       cell: (task) => (
         <span className="text-ink-2">
-          <Who task={task} />
+          <TaskUser task={task} />
         </span>
       ),
     },
@@ -76,9 +78,15 @@ export function taskColumns(
       head: t('activity:start'),
       onPhone: 'never',
       align: 'end',
-      cell: (task) => <Moment at={task.startedAt} />,
+      cell: (task) => <Timestamp at={task.startedAt} />,
     },
-    { id: 'took', head: t('activity:took'), onPhone: 'never', align: 'end', cell: (task) => <Took task={task} /> },
+    {
+      id: 'took',
+      head: t('activity:took'),
+      onPhone: 'never',
+      align: 'end',
+      cell: (task) => <TaskDuration task={task} />,
+    },
   ]
   return sortable ? columns.map((column) => ({ ...column, sortBy: sorted })) : columns
 }

@@ -1,9 +1,9 @@
 import { useQueries } from '@tanstack/react-query'
 import { useState } from 'react'
-import { pve, toApiError } from '../../api/index.ts'
+import { pveQuery, toApiError } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 
-export const logPage = 500
+export const logPageLines = 500
 export const logEveryMs = 2000
 
 type Of = { node: string; upid: string; running: boolean; endSeenAt: number }
@@ -21,7 +21,7 @@ export function useTaskLog({ node, upid, running, endSeenAt }: Of) {
       const page = range.first + index
       const isLast = page === range.last
       return {
-        ...pve(cluster, 'taskLog', { node, upid }, { start: page * logPage, limit: logPage }),
+        ...pveQuery(cluster, 'taskLog', { node, upid }, { start: page * logPageLines, limit: logPageLines }),
         staleTime: isLast ? 0 : Infinity,
         refetchInterval: (query: { state: { dataUpdatedAt: number; error: unknown } }) =>
           isLast && query.state.error === null && (running || query.state.dataUpdatedAt < endSeenAt)
@@ -31,7 +31,7 @@ export function useTaskLog({ node, upid, running, endSeenAt }: Of) {
     }),
   })
   const total = Math.max(0, ...queries.map(({ data }) => data?.total ?? 0))
-  const lastPage = Math.max(0, Math.ceil(total / logPage) - 1)
+  const lastPage = Math.max(0, Math.ceil(total / logPageLines) - 1)
   if (lastPage > range.last) {
     // The first reply contains the length of the log. From then on, pages are only added.
     setRange({ first: settled ? range.first : Math.max(0, lastPage - 1), last: lastPage })
@@ -44,7 +44,7 @@ export function useTaskLog({ node, upid, running, endSeenAt }: Of) {
   return {
     lines: isEmpty ? [] : lines,
     total: isEmpty ? 0 : total,
-    before: range.first * logPage,
+    before: range.first * logPageLines,
     readBefore: () => setRange(({ first, last }) => ({ first: Math.max(0, first - 1), last })),
     isLoading: queries.some(({ isPending }) => isPending) && lines.length === 0,
     error: failed?.error ? toApiError(failed.error) : null,

@@ -2,10 +2,10 @@ import type { TaskRow } from '@steward/contracts'
 import { useDeferredValue, useMemo } from 'react'
 import { guestNames, type GuestNames, nameInTask, useGuests, useTasks } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { fromSort, toSort, useAddress } from '../../routes/index.ts'
+import { fromSort, toSort, useUrlSearch } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
-import { arrangeTasks, filterTasks, guestOf, isSortable, stateOf, type TaskFilterState } from './filter.ts'
-import { typeWord } from './TaskWord.tsx'
+import { sortTasks, filterTasks, taskGuestId, isSortable, taskFilterStateOf, type TaskFilterState } from './filter.ts'
+import { taskTypeLabel } from './TaskWord.tsx'
 
 export function useGuestNames(): GuestNames {
   const { rows } = useGuests()
@@ -18,17 +18,17 @@ export function useTaskView() {
   const t = useT()
   const source = useTasks()
   const names = useGuestNames()
-  const { search, settled, change } = useAddress()
+  const { search, settled, change } = useUrlSearch()
   const settledRows = useDeferredValue(source.rows)
   // Do not defer the first rows, or the list would briefly claim to be empty.
   const rows = settledRows.length === 0 ? source.rows : settledRows
   const shown = useMemo(() => {
     const textOf = (task: TaskRow) =>
-      `${typeWord(task.type, t)} ${(guestOf(task) === null ? null : nameInTask(task, names)) ?? ''}`
+      `${taskTypeLabel(task.type, t)} ${(taskGuestId(task) === null ? null : nameInTask(task, names)) ?? ''}`
     return filterTasks(rows, settled, textOf)
   }, [rows, settled, names, t])
   const sort = useMemo(() => toSort(search.sort, isSortable), [search.sort])
-  const arranged = useMemo(() => arrangeTasks(shown, sort), [shown, sort])
+  const arranged = useMemo(() => sortTasks(shown, sort), [shown, sort])
   return {
     source,
     names,
@@ -45,6 +45,6 @@ export type TaskView = ReturnType<typeof useTaskView>
 
 export function countStates(tasks: readonly TaskRow[]): Record<TaskFilterState, number> {
   const counts = { running: 0, failed: 0, warnings: 0, ok: 0, unknown: 0 }
-  for (const task of tasks) counts[stateOf(task)] += 1
+  for (const task of tasks) counts[taskFilterStateOf(task)] += 1
   return counts
 }

@@ -1,9 +1,9 @@
 import type { TaskRow } from '@steward/contracts'
 import type { TaskStatus, Upid } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve, toApiError } from '../../api/index.ts'
+import { pveQuery, toApiError } from '../../api/index.ts'
 import { useClusterId, useNodes, useTasks } from '../../cluster/index.ts'
-import { endState } from './node-tasks.ts'
+import { taskStateFromExit } from './node-tasks.ts'
 
 const everyMs = 2000
 
@@ -17,7 +17,7 @@ export function useTask(upid: string, parsedUpid: Upid) {
   const node = useNodes().rows.find(({ name }) => name === parsedUpid.node)
   const isAway = node?.state === 'offline'
   const status = useQuery({
-    ...pve(cluster, 'taskStatus', { node: parsedUpid.node, upid }),
+    ...pveQuery(cluster, 'taskStatus', { node: parsedUpid.node, upid }),
     enabled: !isAway,
     refetchInterval: ({ state }) => (state.error === null && state.data?.data.status === 'running' ? everyMs : false),
   })
@@ -57,5 +57,5 @@ export function mergeTask(
   if (told === undefined) return known
   if (told.status === 'running') return { ...known, state: 'running', exit: null, endedAt: null, unconfirmed: false }
   const exit = told.exitstatus ?? known.exit
-  return { ...known, state: endState(exit), exit, unconfirmed: false }
+  return { ...known, state: taskStateFromExit(exit), exit, unconfirmed: false }
 }

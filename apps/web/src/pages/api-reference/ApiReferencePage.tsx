@@ -2,19 +2,19 @@ import { openApiPath } from '@steward/contracts'
 import type { OpenApiDocument } from '@steward/contracts/openapi'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { fullAddress, ownPath, send, toApiError } from '../../api/index.ts'
+import { absoluteUrlOf, basePath, sendApiRequest, toApiError } from '../../api/index.ts'
 import { ClusterFrame } from '../../cluster/index.ts'
-import { loadApiReferenceTexts, useT } from '../../messages/index.ts'
+import { loadApiReferenceStrings, useT } from '../../messages/index.ts'
 import {
   buttonClass,
   CodeLine,
   Disclosure,
-  Empty,
+  EmptyState,
   FilterBar,
-  LateTexts,
+  WithLazyStrings,
   Loading,
   PageHead,
-  PickBox,
+  FilterSelect,
   SearchBox,
   Section,
 } from '../../ui/index.ts'
@@ -22,26 +22,26 @@ import { EndpointItem, type ListedEndpoint } from './EndpointItem.tsx'
 import { SchemaView } from './SchemaView.tsx'
 
 export const ApiReferencePage = () => (
-  <LateTexts load={loadApiReferenceTexts} fallback={<Loading />}>
+  <WithLazyStrings load={loadApiReferenceStrings} fallback={<Loading />}>
     <Reference />
-  </LateTexts>
+  </WithLazyStrings>
 )
 
 function Reference() {
   const t = useT()
   const { data, error, isPending, refetch } = useQuery({
     queryKey: [openApiPath],
-    queryFn: ({ signal }) => send<OpenApiDocument>({ method: 'GET', path: openApiPath, signal }),
+    queryFn: ({ signal }) => sendApiRequest<OpenApiDocument>({ method: 'GET', path: openApiPath, signal }),
     staleTime: Infinity,
   })
-  const example = `curl -H 'Authorization: PVEAPIToken=USER@REALM!NAME=SECRET' ${fullAddress('/api/clusters/CLUSTER/guests')}`
+  const example = `curl -H 'Authorization: PVEAPIToken=USER@REALM!NAME=SECRET' ${absoluteUrlOf('/api/clusters/CLUSTER/guests')}`
   return (
     <>
       <PageHead
         title={t('apiReference:title')}
         lead={t('apiReference:lead')}
         aside={
-          <a className={buttonClass({})} href={`${ownPath}${openApiPath}`} download="steward-openapi.json">
+          <a className={buttonClass({})} href={`${basePath}${openApiPath}`} download="steward-openapi.json">
             {t('apiReference:download')}
           </a>
         }
@@ -93,7 +93,7 @@ function Endpoints({ document: { paths, tags, components } }: { document: OpenAp
           placeholder={t('apiReference:search')}
           label={t('apiReference:searchLabel')}
         />
-        <PickBox
+        <FilterSelect
           label={t('apiReference:access')}
           any={t('apiReference:accessAny')}
           value={access}
@@ -102,7 +102,7 @@ function Endpoints({ document: { paths, tags, components } }: { document: OpenAp
         />
       </FilterBar>
       <output className="block pb-3 text-sm text-ink-3">{t('apiReference:count', { count: shown.length })}</output>
-      {shown.length === 0 && <Empty title={t('apiReference:noMatch')} />}
+      {shown.length === 0 && <EmptyState title={t('apiReference:noMatch')} />}
       {tags.map(({ name }) => {
         const endpoints = shown.filter((endpoint) => endpoint.tags.includes(name))
         return (

@@ -1,7 +1,7 @@
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
-import { useOffered } from '../../runs/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink, PageHead, PageTabs } from '../../ui/index.ts'
 import { JobList } from './JobList.tsx'
 import { ReplicationList } from './ReplicationList.tsx'
@@ -10,7 +10,7 @@ export function BackupsPage() {
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(backupTabs)
-  const mayCreate = useOffered().has('backup-job-create')
+  const mayCreate = useOfferedRunbooks().has('backup-job-create')
   return (
     <>
       <PageHead

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, DataTable, Quote, sortRows } from '../../ui/index.ts'
+import { type Column, DataTable, UntrustedText, sortRows } from '../../ui/index.ts'
 import { LastBackup } from '../guests/index.ts'
 
 /** The guests of a job with their last backup, failed ones first. */
@@ -24,7 +24,7 @@ function columnsOf(t: T, cluster: string): Column<GuestRow>[] {
       width: '22rem',
       cell: ({ id, name }) => (
         <Link {...paths.guest(cluster, id, 'backups')}>
-          <Quote text={name ?? id} max={63} /> <span className="text-xs font-normal text-ink-3">{id}</span>
+          <UntrustedText text={name ?? id} max={63} /> <span className="text-xs font-normal text-ink-3">{id}</span>
         </Link>
       ),
     },

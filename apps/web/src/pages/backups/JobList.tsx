@@ -1,25 +1,25 @@
 import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve, useNow } from '../../api/index.ts'
-import { PveSection, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { type T, useSpeech, useT } from '../../messages/index.ts'
-import { Dotted, Empty, inSentence, Quote, Section, State } from '../../ui/index.ts'
+import { pveQuery, useNow } from '../../api/index.ts'
+import { PveQueryBoundary, clusterAuditPermission, useClusterId, useGuests } from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { type T, useLocale, useT } from '../../messages/index.ts'
+import { DotSeparated, EmptyState, sanitizeInlineName, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { guestsOfJob } from './job-guests.ts'
 import { JobGuests } from './JobGuests.tsx'
 
 export function JobList() {
   const t = useT()
-  const jobs = useQuery({ ...pve(useClusterId(), 'backupJobs', {}), staleTime: 60_000 })
+  const jobs = useQuery({ ...pveQuery(useClusterId(), 'backupJobs', {}), staleTime: 60_000 })
   const guests = useGuests().rows
   return (
-    <PveSection query={jobs} right={rootRight}>
+    <PveQueryBoundary query={jobs} right={clusterAuditPermission}>
       {(rows) => {
         if (rows.length === 0)
           return (
             <div className="pt-4">
-              <Empty title={t('cluster:backupsNone')}>{t('cluster:backupsNoneWhy')}</Empty>
+              <EmptyState title={t('cluster:backupsNone')}>{t('cluster:backupsNoneWhy')}</EmptyState>
             </div>
           )
         const covered = new Set(rows.flatMap((job) => guestsOfJob(job, guests)))
@@ -37,28 +37,30 @@ export function JobList() {
           </>
         )
       }}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }
 
 function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
-  const name = inSentence(job.comment?.trim() || job.id, 60)
+  const name = sanitizeInlineName(job.comment?.trim() || job.id, 60)
   const next = job['next-run']
   return (
     <Section label={name}>
       <p className="pb-1.5 text-sm text-ink-2">
-        <Dotted>
+        <DotSeparated>
           {[
-            job.enabled === 0 && <State mark="off">{t('cluster:jobOff')}</State>,
-            <Quote key="schedule" text={job.schedule ?? '?'} max={60} />,
-            t('cluster:jobTarget', { storage: inSentence(job.storage ?? '?', 63) }),
+            job.enabled === 0 && <StatusLabel mark="off">{t('cluster:jobOff')}</StatusLabel>,
+            <UntrustedText key="schedule" text={job.schedule ?? '?'} max={60} />,
+            t('cluster:jobTarget', { storage: sanitizeInlineName(job.storage ?? '?', 63) }),
             selectionOf(job, t),
-            job.node !== undefined && t('cluster:jobNode', { node: inSentence(job.node) }),
-            job.enabled !== 0 && next !== undefined && t('cluster:jobNext', { time: formatMoment(next, locale, now) }),
+            job.node !== undefined && t('cluster:jobNode', { node: sanitizeInlineName(job.node) }),
+            job.enabled !== 0 &&
+              next !== undefined &&
+              t('cluster:jobNext', { time: formatDateTime(next, locale, now) }),
           ]}
-        </Dotted>
+        </DotSeparated>
       </p>
       <JobGuests label={name} guests={guests} />
     </Section>
@@ -67,7 +69,7 @@ function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
 
 /** Describes which guests a job selects; null for a list of VMIDs, because the names are shown below. */
 function selectionOf({ all, exclude, pool }: BackupJob, t: T): string | null {
-  if (exclude) return t('cluster:allBut', { ids: inSentence(exclude.replaceAll(/,\s*/g, ', '), 120) })
+  if (exclude) return t('cluster:allBut', { ids: sanitizeInlineName(exclude.replaceAll(/,\s*/g, ', '), 120) })
   if (all === 1) return t('cluster:allGuests')
-  return pool === undefined ? null : t('cluster:poolGuests', { pool: inSentence(pool) })
+  return pool === undefined ? null : t('cluster:poolGuests', { pool: sanitizeInlineName(pool) })
 }

@@ -1,19 +1,19 @@
 import type { GuestRow } from '@steward/contracts'
 import type { PassThroughReplies } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve, useNow } from '../../api/index.ts'
+import { pveQuery, useNow } from '../../api/index.ts'
 import {
   GuestLinks,
-  PveSection,
-  rootRight,
-  shownState,
+  PveQueryBoundary,
+  clusterAuditPermission,
+  findingDisplayState,
   useClusterId,
   useFindings,
   useGuests,
 } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { type Column, DataTable, Empty, Quote, State } from '../../ui/index.ts'
-import { OwnProblems } from '../findings/index.ts'
+import { type Column, DataTable, EmptyState, UntrustedText, StatusLabel } from '../../ui/index.ts'
+import { ObjectProblems } from '../findings/index.ts'
 
 type Job = PassThroughReplies['replicationJobs'][number]
 
@@ -22,21 +22,21 @@ const defaultSchedule = '*/15'
 
 export function ReplicationList() {
   const t = useT()
-  const jobs = useQuery({ ...pve(useClusterId(), 'replicationJobs', {}), staleTime: 60_000 })
+  const jobs = useQuery({ ...pveQuery(useClusterId(), 'replicationJobs', {}), staleTime: 60_000 })
   const guests = useGuests().rows
   const now = useNow()
   const problems = useFindings().rows.filter(
-    (row) => row.rule.startsWith('replication-') && shownState(row, now) === 'open',
+    (row) => row.rule.startsWith('replication-') && findingDisplayState(row, now) === 'open',
   )
   return (
     <div className="pt-3">
-      <PveSection query={jobs} right={rootRight}>
+      <PveQueryBoundary query={jobs} right={clusterAuditPermission}>
         {(rows) =>
           rows.length === 0 ? (
-            <Empty title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</Empty>
+            <EmptyState title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</EmptyState>
           ) : (
             <>
-              <OwnProblems rows={problems} />
+              <ObjectProblems rows={problems} />
               <DataTable
                 label={t('shell:tab-replication')}
                 columns={columnsOf(t, guests)}
@@ -46,7 +46,7 @@ export function ReplicationList() {
             </>
           )
         }
-      </PveSection>
+      </PveQueryBoundary>
     </div>
   )
 }
@@ -59,14 +59,18 @@ function columnsOf(t: T, guests: readonly GuestRow[]): Column<Job>[] {
       id: 'target',
       head: t('cluster:replicationTarget'),
       onPhone: 'beside',
-      cell: ({ target }) => <Quote text={target} max={63} />,
+      cell: ({ target }) => <UntrustedText text={target} max={63} />,
     },
     {
       id: 'schedule',
       head: t('cluster:schedule'),
       onPhone: 'below',
       cell: ({ schedule = defaultSchedule, disable }) =>
-        disable === 1 ? <State mark="off">{t('cluster:jobOff')}</State> : <Quote text={schedule} max={60} mono />,
+        disable === 1 ? (
+          <StatusLabel mark="off">{t('cluster:jobOff')}</StatusLabel>
+        ) : (
+          <UntrustedText text={schedule} max={60} mono />
+        ),
     },
   ]
 }

@@ -1,8 +1,8 @@
 import type { ClusterStatus } from '@steward/contracts'
 import { ErrorNotice, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
-import { loadQuorumTexts, useT } from '../../messages/index.ts'
+import { loadQuorumStrings, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
-import { LateTexts, Loading, PageHead, PageTabs } from '../../ui/index.ts'
+import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
 import { HealthTab } from '../health/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
 import { HaSection } from './HaSection.tsx'
@@ -27,11 +27,11 @@ function Page({ tab }: { tab: ClusterTab }) {
       <Loading rows={6} />
     )
   return (
-    <LateTexts load={loadQuorumTexts} fallback={<Loading rows={6} />}>
+    <WithLazyStrings load={loadQuorumStrings} fallback={<Loading rows={6} />}>
       <QuorumHead clusterStatus={clusterStatus} />
       <PageTabs tabs={tabsOfCluster(t, cluster)} current={tab} />
       <Tab tab={tab} clusterStatus={clusterStatus} />
-    </LateTexts>
+    </WithLazyStrings>
   )
 }
 

@@ -2,20 +2,29 @@ import type { PveHaRow } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { pve } from '../../api/index.ts'
-import { PveSection, rootRight, useClusterId } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { PveQueryBoundary, clusterAuditPermission, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, DataTable, KeyValues, type MarkName, Quote, Section, State, type Tone } from '../../ui/index.ts'
+import {
+  type Column,
+  DataTable,
+  KeyValues,
+  type StatusIconName,
+  UntrustedText,
+  Section,
+  StatusLabel,
+  type Tone,
+} from '../../ui/index.ts'
 
 export function HaSection() {
   const t = useT()
   const cluster = useClusterId()
-  const ha = useQuery({ ...pve(cluster, 'haStatus', {}), refetchInterval: 15_000 })
+  const ha = useQuery({ ...pveQuery(cluster, 'haStatus', {}), refetchInterval: 15_000 })
   const columns = useMemo(() => toColumns(t, cluster), [t, cluster])
   return (
     <Section label={t('cluster:ha')}>
-      <PveSection query={ha} right={rootRight}>
+      <PveQueryBoundary query={ha} right={clusterAuditPermission}>
         {(rows) => {
           const services = rows.filter(({ type }) => type === 'service')
           return (
@@ -29,7 +38,7 @@ export function HaSection() {
             </>
           )
         }}
-      </PveSection>
+      </PveQueryBoundary>
     </Section>
   )
 }
@@ -50,7 +59,7 @@ function Managers({ rows }: { rows: readonly PveHaRow[] }) {
           label,
           value: texts.slice(0, 40).map((text) => (
             <span key={text} className="block">
-              <Quote text={text} max={160} mono />
+              <UntrustedText text={text} max={160} mono />
             </span>
           )),
         }))}
@@ -59,7 +68,7 @@ function Managers({ rows }: { rows: readonly PveHaRow[] }) {
   )
 }
 
-const variants: Readonly<Record<string, { mark: MarkName; tone: Tone }>> = {
+const variants: Readonly<Record<string, { mark: StatusIconName; tone: Tone }>> = {
   started: { mark: 'run', tone: 'plain' },
   stopped: { mark: 'stop', tone: 'plain' },
   disabled: { mark: 'off', tone: 'plain' },
@@ -79,7 +88,7 @@ function toColumns(t: T, cluster: string): Column<PveHaRow>[] {
       width: '12rem',
       cell: ({ sid, id }) => {
         const vmid = /^(?:vm|ct):(\d+)$/.exec(sid ?? '')?.[1]
-        const name = <Quote text={sid ?? id} max={80} />
+        const name = <UntrustedText text={sid ?? id} max={80} />
         return vmid === undefined ? name : <Link {...paths.guest(cluster, vmid)}>{name}</Link>
       },
     },
@@ -90,9 +99,9 @@ function toColumns(t: T, cluster: string): Column<PveHaRow>[] {
       cell: ({ state, crm_state: manager }) => {
         const word = state ?? manager ?? '?'
         return (
-          <State {...(variants[word] ?? moving)}>
-            <Quote text={word} max={40} />
-          </State>
+          <StatusLabel {...(variants[word] ?? moving)}>
+            <UntrustedText text={word} max={40} />
+          </StatusLabel>
         )
       },
     },
@@ -100,13 +109,13 @@ function toColumns(t: T, cluster: string): Column<PveHaRow>[] {
       id: 'wanted',
       head: t('cluster:haWanted'),
       onPhone: 'never',
-      cell: ({ request_state: requestedState }) => <Quote text={requestedState ?? '–'} max={40} />,
+      cell: ({ request_state: requestedState }) => <UntrustedText text={requestedState ?? '–'} max={40} />,
     },
     {
       id: 'node',
       head: t('cluster:haNode'),
       onPhone: 'beside',
-      cell: ({ node }) => <Quote text={node ?? '–'} max={63} />,
+      cell: ({ node }) => <UntrustedText text={node ?? '–'} max={63} />,
     },
   ]
 }

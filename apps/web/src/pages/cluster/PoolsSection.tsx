@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
-import { GuestLinks, PveSection, useClusterId, useGuests } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { GuestLinks, PveQueryBoundary, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Entries, Entry, Quote, Section, sortRows } from '../../ui/index.ts'
+import { Entries, Entry, UntrustedText, Section, sortRows } from '../../ui/index.ts'
 
 export function PoolsSection() {
   const t = useT()
-  const pools = useQuery({ ...pve(useClusterId(), 'pools', {}), staleTime: 60_000 })
+  const pools = useQuery({ ...pveQuery(useClusterId(), 'pools', {}), staleTime: 60_000 })
   const members = Map.groupBy(useGuests().rows, ({ pool }) => pool)
   return (
     <Section label={t('shell:tab-pools')} small={t('cluster:poolsSmall')}>
-      <PveSection query={pools} right={{ privilege: 'Pool.Audit', path: '/pool' }}>
+      <PveQueryBoundary query={pools} right={{ privilege: 'Pool.Audit', path: '/pool' }}>
         {(rows) =>
           rows.length === 0 ? (
             <p className="text-sm text-ink-2">{t('cluster:poolsNone')}</p>
@@ -20,10 +20,10 @@ export function PoolsSection() {
                 <Entry key={poolid}>
                   <p className="wrap-anywhere">
                     <b className="me-2 font-medium">
-                      <Quote text={poolid} max={80} />
+                      <UntrustedText text={poolid} max={80} />
                     </b>{' '}
                     <span className="text-sm text-ink-3">
-                      <Quote text={comment ?? ''} max={200} />
+                      <UntrustedText text={comment ?? ''} max={200} />
                     </span>
                   </p>
                   {members.has(poolid) ? (
@@ -36,7 +36,7 @@ export function PoolsSection() {
             </Entries>
           )
         }
-      </PveSection>
+      </PveQueryBoundary>
     </Section>
   )
 }

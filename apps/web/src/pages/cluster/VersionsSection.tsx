@@ -1,10 +1,10 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { ClusterFrame, UpFor, useClusterId, useNodes } from '../../cluster/index.ts'
+import { ClusterFrame, Uptime, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, DataTable, Quote, Section, sortRows } from '../../ui/index.ts'
+import { type Column, DataTable, UntrustedText, Section, sortRows } from '../../ui/index.ts'
 
 /** The versions of all nodes side by side: in one cluster they should be the same. */
 export function VersionsSection() {
@@ -25,7 +25,7 @@ export function VersionsSection() {
 }
 
 const orUnknown = (text: string | null, max = 80) =>
-  text === null ? <span className="text-ink-3">?</span> : <Quote text={text} max={max} />
+  text === null ? <span className="text-ink-3">?</span> : <UntrustedText text={text} max={max} />
 
 function toColumns(t: T, cluster: string): Column<NodeRow>[] {
   return [
@@ -35,7 +35,7 @@ function toColumns(t: T, cluster: string): Column<NodeRow>[] {
       width: '9rem',
       cell: ({ name }) => (
         <Link {...paths.node(cluster, name)}>
-          <Quote text={name} max={63} />
+          <UntrustedText text={name} max={63} />
         </Link>
       ),
     },
@@ -55,7 +55,7 @@ function toColumns(t: T, cluster: string): Column<NodeRow>[] {
       head: t('cluster:upFor'),
       onPhone: 'never',
       align: 'end',
-      cell: ({ startedAt }) => <UpFor since={startedAt} />,
+      cell: ({ startedAt }) => <Uptime since={startedAt} />,
     },
   ]
 }

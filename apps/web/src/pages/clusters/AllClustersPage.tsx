@@ -1,23 +1,31 @@
-import type { ClusterLine } from '@steward/contracts'
+import type { ClusterListEntry } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Navigate } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { q, toApiError, useAsTimeGoes, useSession } from '../../api/index.ts'
-import { ClusterFrame, sayProblem } from '../../cluster/index.ts'
+import { apiQuery, toApiError, useTimeDerivedValue, useSession } from '../../api/index.ts'
+import { ClusterFrame, problemTitleOf } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
 import { localeOf, type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, PageHead, Quote, RuleTexts, State } from '../../ui/index.ts'
-import { type AnswerWords, sayBackups, sayHeadline, sayUpdates } from '../overview/index.ts'
-import { type JudgedLine, judgeLines } from './lines.ts'
+import {
+  ButtonLink,
+  type Column,
+  DataTable,
+  PageHead,
+  UntrustedText,
+  WithRuleStrings,
+  StatusLabel,
+} from '../../ui/index.ts'
+import { type SummaryText, summarizeBackups, formatHeadline, summarizeUpdates } from '../overview/index.ts'
+import { type ClusterWithHeadline, rankClusters } from './lines.ts'
 
 /** One row for each cluster, worst first. */
 export function AllClustersPage() {
   const t = useT()
   const known = useSession()?.clusters ?? []
-  const now = useAsTimeGoes((time) => Math.floor(time / 10) * 10)
-  const query = useQuery({ ...q('listClusterLines'), refetchInterval: 10_000 })
-  const lines = useMemo(() => judgeLines(query.data ?? [], now), [query.data, now])
+  const now = useTimeDerivedValue((time) => Math.floor(time / 10) * 10)
+  const query = useQuery({ ...apiQuery('listClusterLines'), refetchInterval: 10_000 })
+  const lines = useMemo(() => rankClusters(query.data ?? [], now), [query.data, now])
   const columns = useMemo(() => toColumns(t, now), [t, now])
   if (known.length < 2) return <Navigate to="/" replace />
   const error = query.error && toApiError(query.error)
@@ -25,22 +33,22 @@ export function AllClustersPage() {
     <>
       <PageHead title={t('shell:allClusters')} />
       <ClusterFrame source={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
-        <RuleTexts rows={Math.min(known.length, 12)}>
+        <WithRuleStrings rows={Math.min(known.length, 12)}>
           <DataTable label={t('shell:allClusters')} columns={columns} rows={lines} keyOf={({ id }) => id} />
-        </RuleTexts>
+        </WithRuleStrings>
       </ClusterFrame>
     </>
   )
 }
 
-type Known = NonNullable<ClusterLine['state']>
+type Known = NonNullable<ClusterListEntry['state']>
 
-function toColumns(t: T, now: number): Column<JudgedLine>[] {
+function toColumns(t: T, now: number): Column<ClusterWithHeadline>[] {
   /** Hide the last values of an unreadable cluster, which would be mistaken for current ones. */
   const metricColumn = (
     id: 'nodes' | 'guests' | 'backups' | 'updates',
-    say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>,
-  ): Column<JudgedLine> => ({
+    say: (state: Known) => Pick<SummaryText, 'value' | 'tone'>,
+  ): Column<ClusterWithHeadline> => ({
     id,
     head: t(id === 'backups' ? 'overview:backups' : `shell:${id}`),
     onPhone: 'never',
@@ -49,9 +57,9 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
       if (state?.facts.connection.state !== 'connected') return <span className="text-ink-3">?</span>
       const { value, tone } = say(state)
       return tone ? (
-        <State mark={tone} tone={tone}>
+        <StatusLabel mark={tone} tone={tone}>
           {value}
-        </State>
+        </StatusLabel>
       ) : (
         <span className="whitespace-nowrap text-ink-2">{value}</span>
       )
@@ -64,7 +72,7 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
       width: '9rem',
       cell: ({ id, name }) => (
         <Link {...paths.overview(id)} className="link-quiet">
-          <Quote text={name} max={48} />
+          <UntrustedText text={name} max={48} />
         </Link>
       ),
     },
@@ -84,8 +92,8 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
         ...(unknown > 0 ? [t('overview:n-unknown', { count: unknown })] : []),
       ].join(t('comma')),
     })),
-    metricColumn('backups', ({ backups }) => sayBackups(t, backups, now)),
-    metricColumn('updates', ({ updates }) => sayUpdates(t, updates)),
+    metricColumn('backups', ({ backups }) => summarizeBackups(t, backups, now)),
+    metricColumn('updates', ({ updates }) => summarizeUpdates(t, updates)),
     {
       id: 'action',
       head: t('actions:all'),
@@ -97,33 +105,33 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
   ]
 }
 
-function Standing({ line: { headline, state }, now }: { line: JudgedLine; now: number }) {
+function Standing({ line: { headline, state }, now }: { line: ClusterWithHeadline; now: number }) {
   const t = useT()
   if (!headline || !state)
     return (
-      <State mark="unknown" wrap>
+      <StatusLabel mark="unknown" wrap>
         {t('clusters:signedOut')}
-      </State>
+      </StatusLabel>
     )
   const { connection } = state.facts
   if (connection.state === 'away')
     return (
-      <State mark="unknown" wrap>
+      <StatusLabel mark="unknown" wrap>
         {t('clusters:away', { age: formatAge(now - connection.since, localeOf(t)) })}
-      </State>
+      </StatusLabel>
     )
   const { worst, problem, params } = headline
   return (
-    <State mark={worst === 'fine' ? 'run' : worst} tone={worst === 'fine' ? 'plain' : worst} wrap>
-      {problem ? sayProblem(t, problem) : sayHeadline(t, headline, state.readAt)}
+    <StatusLabel mark={worst === 'fine' ? 'run' : worst} tone={worst === 'fine' ? 'plain' : worst} wrap>
+      {problem ? problemTitleOf(t, problem) : formatHeadline(t, headline, state.readAt)}
       {problem && (params.count ?? 0) > 0 && (
         <span className="text-ink-3"> · {t('overview:moreProblems', { count: params.count ?? 0 })}</span>
       )}
-    </State>
+    </StatusLabel>
   )
 }
 
-function NextStep({ line: { id, headline } }: { line: JudgedLine }) {
+function NextStep({ line: { id, headline } }: { line: ClusterWithHeadline }) {
   const t = useT()
   if (headline && headline.worst !== 'critical' && headline.worst !== 'warn') return null
   // The overview has the fix, and asks for the sign-in first where it is missing.

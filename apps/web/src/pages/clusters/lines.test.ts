@@ -1,7 +1,7 @@
-import type { ClusterStatus, ClusterLine, FindingRow } from '@steward/contracts'
+import type { ClusterStatus, ClusterListEntry, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { testFinding, testClusterData } from '../../cluster/testing/world.ts'
-import { judgeLines } from './lines.ts'
+import { rankClusters } from './lines.ts'
 
 const now = 5000
 const line = (
@@ -9,7 +9,7 @@ const line = (
   findings: FindingRow[],
   cluster: Partial<ClusterStatus> = {},
   readAt = now,
-): ClusterLine => ({
+): ClusterListEntry => ({
   id: name,
   name,
   state: {
@@ -32,5 +32,5 @@ test('clusters are listed worst first, and none that is unknown comes after a he
     line('e away', [], { connection: { state: 'away', since: 1, nextTryAt: 2, message: '' } }),
     line('f critical', [testFinding('quorum-lost', { severity: 'critical' })]),
   ]
-  expect(judgeLines(lines, now).map(({ name }) => name)).toEqual(lines.map(({ name }) => name).toReversed())
+  expect(rankClusters(lines, now).map(({ name }) => name)).toEqual(lines.map(({ name }) => name).toReversed())
 })

@@ -1,7 +1,7 @@
 import type { ConsoleReply } from '@steward/contracts'
 import { useEffect, useRef } from 'react'
 import { useT } from '../../messages/index.ts'
-import { Button, State } from '../../ui/index.ts'
+import { Button, StatusLabel } from '../../ui/index.ts'
 import type { ConnectionState } from './connection.ts'
 
 export type ConsoleProps = { cluster: string; open: () => Promise<ConsoleReply>; isOn: boolean }
@@ -19,11 +19,11 @@ export function ConnectionStatus({ state, isOn, onAgain }: Props) {
     <>
       <span role="status" className="text-sm max-sm:min-w-28">
         {state === 'connected' ? (
-          <State mark="ok">{t('console:connected')}</State>
+          <StatusLabel mark="ok">{t('console:connected')}</StatusLabel>
         ) : (
-          <State mark="unknown" tone="unknown">
+          <StatusLabel mark="unknown" tone="unknown">
             {t(state === 'closed' ? (isOn ? 'console:closed' : 'console:off') : 'console:connecting')}
-          </State>
+          </StatusLabel>
         )}
       </span>
       {state === 'closed' && (

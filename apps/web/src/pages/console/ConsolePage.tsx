@@ -2,12 +2,12 @@ import { serialPorts } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
 import { lazy, Suspense, useCallback } from 'react'
-import { api, pve } from '../../api/index.ts'
+import { api, pveQuery } from '../../api/index.ts'
 import { useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths, useAddress } from '../../routes/index.ts'
-import { Crumbs, Icon, inSentence, Loading, PageHead, Quote, Segmented } from '../../ui/index.ts'
-import { textFirst, type View, type Views, viewsOfVm } from './views.ts'
+import { paths, useUrlSearch } from '../../routes/index.ts'
+import { Crumbs, Icon, sanitizeInlineName, Loading, PageHead, UntrustedText, Segmented } from '../../ui/index.ts'
+import { containerConsoleViews, type ConsoleView, type ConsoleViews, consoleViewsOfVm } from './views.ts'
 
 // Loaded lazily: each console needs a large library, and most visits use only one.
 const ScreenConsole = lazy(async () => ({ default: (await import('./ScreenConsole.tsx')).ScreenConsole }))
@@ -23,7 +23,7 @@ export function GuestConsolePage() {
   const guest = guests.rows.find(({ id }) => id === vmid)
   const isVm = guest?.kind === 'qemu'
   const config = useQuery({
-    ...pve(cluster, 'guestConfig', { node: guest?.node ?? '', kind: 'qemu', vmid: Number(vmid) }),
+    ...pveQuery(cluster, 'guestConfig', { node: guest?.node ?? '', kind: 'qemu', vmid: Number(vmid) }),
     enabled: isVm,
     retry: false,
     // A migration must not close the console while the new node is asked.
@@ -38,14 +38,14 @@ export function GuestConsolePage() {
         <Link {...paths.guests(cluster)}>{t('guests:title')}</Link>
         <Icon name="right" size={12} />
         <Link {...paths.guest(cluster, vmid)}>
-          <Quote text={name} max={63} />
+          <UntrustedText text={name} max={63} />
         </Link>
       </Crumbs>
       <Consoles
-        title={t('console:of', { name: inSentence(name, 63) })}
+        title={t('console:of', { name: sanitizeInlineName(name, 63) })}
         cluster={cluster}
         vmid={Number(vmid)}
-        views={isKnown ? (isVm ? viewsOfVm(config.data?.data ?? {}) : textFirst) : null}
+        views={isKnown ? (isVm ? consoleViewsOfVm(config.data?.data ?? {}) : containerConsoleViews) : null}
         isOn={guest?.state === 'running'}
         isStopped={guest?.state === 'stopped'}
       />
@@ -56,17 +56,17 @@ export function GuestConsolePage() {
 export function NodeShellPage() {
   const t = useT()
   const { cluster, node } = ofNode.useParams()
-  const title = t('console:shellOf', { name: inSentence(node, 63) })
+  const title = t('console:shellOf', { name: sanitizeInlineName(node, 63) })
   return (
     <>
       <Crumbs label={t('node:title')}>
         <Link {...paths.nodes(cluster)}>{t('nodes:title')}</Link>
         <Icon name="right" size={12} />
         <Link {...paths.node(cluster, node)}>
-          <Quote text={node} max={63} />
+          <UntrustedText text={node} max={63} />
         </Link>
       </Crumbs>
-      <Consoles title={title} cluster={cluster} node={node} views={textFirst} isOn isStopped={false} />
+      <Consoles title={title} cluster={cluster} node={node} views={containerConsoleViews} isOn isStopped={false} />
     </>
   )
 }
@@ -76,14 +76,14 @@ type Props = {
   cluster: string
   vmid?: number
   node?: string
-  views: Views | null
+  views: ConsoleViews | null
   isOn: boolean
   isStopped: boolean
 }
 
 function Consoles({ title, cluster, vmid, node, views, isOn, isStopped }: Props) {
   const t = useT()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const view = views?.find((one) => one === search.view) ?? views?.[0]
   const serial = serialPorts.find((port) => port === view)
   const mode = view === 'screen' ? 'screen' : 'text'
@@ -91,7 +91,7 @@ function Consoles({ title, cluster, vmid, node, views, isOn, isStopped }: Props)
     () => api.openConsole({ params: { cluster }, body: { vmid, node, mode, serial } }),
     [cluster, vmid, node, mode, serial],
   )
-  const labelOf = (one: View) =>
+  const labelOf = (one: ConsoleView) =>
     one === 'text' || one === 'screen' ? t(`console:view-${one}`) : t('console:view-serial', { number: one.slice(-1) })
   const options = (views ?? []).map((value) => ({ value, label: labelOf(value) }))
   const key = `${cluster}/${vmid ?? node}/${view}`

@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { useT } from '../../messages/index.ts'
-import { AreaField, Button, Dialog } from '../../ui/index.ts'
+import { TextAreaField, Button, Dialog } from '../../ui/index.ts'
 
 export function PasteDialog({ onClose, onText }: { onClose: () => void; onText: (text: string) => void }) {
   const t = useT()
   const [text, setText] = useState('')
   return (
     <Dialog open onClose={onClose} title={t('console:paste')} lead={<p>{t('console:pasteWhy')}</p>}>
-      <AreaField
+      <TextAreaField
         label={t('console:text')}
         mono
         rows={6}

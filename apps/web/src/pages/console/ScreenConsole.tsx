@@ -4,13 +4,13 @@ import { useT } from '../../messages/index.ts'
 import { Button } from '../../ui/index.ts'
 import { type ConsoleProps, ConnectionStatus } from './ConnectionStatus.tsx'
 import { PasteDialog } from './PasteDialog.tsx'
-import { type Key, useScreen } from './use-screen.ts'
+import { type SpecialKey, useVncScreen } from './use-screen.ts'
 
 /** The graphical console. */
 export function ScreenConsole({ cluster, open, isOn }: ConsoleProps) {
   const t = useT()
   const frame = useRef<HTMLDivElement>(null)
-  const screen = useScreen(cluster, open)
+  const screen = useVncScreen(cluster, open)
   const [pastes, setPastes] = useState(false)
   return (
     <div className="grid content-start gap-3">
@@ -41,7 +41,7 @@ export function ScreenConsole({ cluster, open, isOn }: ConsoleProps) {
   )
 }
 
-const touchKeys: readonly { key: Key; label: string }[] = [
+const touchKeys: readonly { key: SpecialKey; label: string }[] = [
   { key: 'escape', label: 'Esc' },
   { key: 'tab', label: 'Tab' },
   { key: 'backspace', label: '⌫' },
@@ -49,7 +49,13 @@ const touchKeys: readonly { key: Key; label: string }[] = [
 ]
 
 /** A phone only shows its keyboard for an input field, so this field forwards what is typed to the console. */
-function TouchKeys({ onType, onPress }: { onType: (text: string) => void; onPress: (key: Key) => void }): ReactNode {
+function TouchKeys({
+  onType,
+  onPress,
+}: {
+  onType: (text: string) => void
+  onPress: (key: SpecialKey) => void
+}): ReactNode {
   const t = useT()
   return (
     <div className="hidden flex-wrap items-end gap-2 touch:flex">

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { AreaField, Button, Dialog, Notice } from '../../ui/index.ts'
+import { TextAreaField, Button, Dialog, Notice } from '../../ui/index.ts'
 import { ConnectionStatus, type ConsoleProps } from './ConnectionStatus.tsx'
 import { PasteDialog } from './PasteDialog.tsx'
-import { copySelection, isMac, textOf } from './terminal.ts'
+import { copySelection, isMac, terminalTextOf } from './terminal.ts'
 import { TerminalKeys } from './TerminalKeys.tsx'
 import { useTerminal } from './use-terminal.ts'
 
@@ -30,7 +30,7 @@ export function TextConsole({ cluster, open, isOn, isStopped, isSerial }: Props)
   const copy = () => {
     if (!terminal) return
     // Fingers and screen readers cannot select in the terminal, so they get its text in a field.
-    if (!copySelection(terminal)) return setShownText(textOf(terminal))
+    if (!copySelection(terminal)) return setShownText(terminalTextOf(terminal))
     setCopied(true)
     setTimeout(setCopied, 2000, false)
   }
@@ -76,7 +76,7 @@ export function TextConsole({ cluster, open, isOn, isStopped, isSerial }: Props)
       {pastes && <PasteDialog onClose={() => setPastes(false)} onText={paste} />}
       {shownText !== null && (
         <Dialog open onClose={() => setShownText(null)} title={t('console:copy')} lead={<p>{t('console:copyWhy')}</p>}>
-          <AreaField label={t('console:text')} mono readOnly rows={12} value={shownText} ref={scrollToEnd} />
+          <TextAreaField label={t('console:text')} mono readOnly rows={12} value={shownText} ref={scrollToEnd} />
         </Dialog>
       )}
     </div>

@@ -1,6 +1,6 @@
-import { fullAddress } from '../../api/index.ts'
+import { absoluteUrlOf } from '../../api/index.ts'
 
 export type ConnectionState = 'connecting' | 'connected' | 'closed'
 
 export const socketAddress = (cluster: string, id: string): string =>
-  fullAddress(`/api/clusters/${cluster}/consoles/${id}`).replace(/^http/, 'ws')
+  absoluteUrlOf(`/api/clusters/${cluster}/consoles/${id}`).replace(/^http/, 'ws')

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { cursorSequence, shortcutOf, withControl } from './keys.ts'
-import { endingOf, inputFrames } from './termproxy.ts'
-import { viewsOfVm } from './views.ts'
+import { disconnectReasonOf, inputFrames } from './termproxy.ts'
+import { consoleViewsOfVm } from './views.ts'
 
 test('a VM opens as text only if its display is a serial port with a socket', () => {
-  expect(viewsOfVm({})).toEqual(['screen'])
-  expect(viewsOfVm({ serial0: 'socket', serial1: '/dev/ttyS0' })).toEqual(['screen', 'serial0'])
-  expect(viewsOfVm({ vga: 'serial0' })).toEqual(['screen'])
+  expect(consoleViewsOfVm({})).toEqual(['screen'])
+  expect(consoleViewsOfVm({ serial0: 'socket', serial1: '/dev/ttyS0' })).toEqual(['screen', 'serial0'])
+  expect(consoleViewsOfVm({ vga: 'serial0' })).toEqual(['screen'])
   const both = { serial0: 'socket', serial1: 'socket' }
   for (const vga of ['serial1', 'memory=16,type=serial1'])
-    expect(viewsOfVm({ ...both, vga })).toEqual(['serial1', 'serial0', 'screen'])
+    expect(consoleViewsOfVm({ ...both, vga })).toEqual(['serial1', 'serial0', 'screen'])
 })
 
 test('a long paste is one message in several frames, with its length in bytes', () => {
@@ -21,11 +21,11 @@ test('a long paste is one message in several frames, with its length in bytes', 
 })
 
 test('a closed connection is explained by how far it got', () => {
-  expect(endingOf(1006, 'nothing')).toBe('unreachable')
-  expect(endingOf(1011, 'server')).toBe('refused')
-  expect(endingOf(1013, 'server')).toBe('limit')
-  expect(endingOf(1006, 'terminal')).toBe('lost')
-  expect(endingOf(1000, 'terminal')).toBeNull()
+  expect(disconnectReasonOf(1006, 'nothing')).toBe('unreachable')
+  expect(disconnectReasonOf(1011, 'server')).toBe('refused')
+  expect(disconnectReasonOf(1013, 'server')).toBe('limit')
+  expect(disconnectReasonOf(1006, 'terminal')).toBe('lost')
+  expect(disconnectReasonOf(1000, 'terminal')).toBeNull()
 })
 
 test('Ctrl+C copies only while text is selected', () => {

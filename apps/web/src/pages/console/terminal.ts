@@ -1,9 +1,9 @@
 import { FitAddon } from '@xterm/addon-fit'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
+import { execCopyCommand } from '../../ui/index.ts'
 import { shortcutOf } from './keys.ts'
 import { openWithStrictStyles } from './strict-styles.ts'
-import { copyCommand } from '../../ui/index.ts'
 
 export const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
@@ -42,13 +42,13 @@ export function openTerminal(parent: HTMLElement): { terminal: Terminal; dispose
 export function copySelection(terminal: Terminal): boolean {
   if (!terminal.hasSelection()) return false
   terminal.focus()
-  const isCopied = copyCommand()
+  const isCopied = execCopyCommand()
   if (isCopied) terminal.clearSelection()
   return isCopied
 }
 
 /** All text with the scrollback. Lines that the terminal wrapped are joined again. */
-export function textOf({ buffer: { active } }: Terminal): string {
+export function terminalTextOf({ buffer: { active } }: Terminal): string {
   let text = ''
   for (let row = 0; row < active.length; row += 1) {
     const continues = active.getLine(row + 1)?.isWrapped ?? false

@@ -1,7 +1,7 @@
 /** Why a connection ended. Null: the program in the terminal has exited. */
-export type Ending = 'refused' | 'unreachable' | 'lost' | 'session' | 'limit' | null
+export type DisconnectReason = 'refused' | 'unreachable' | 'lost' | 'session' | 'limit' | null
 
-type Events = { ready(): void; output(data: Uint8Array): void; ended(why: Ending): void }
+type Events = { ready(): void; output(data: Uint8Array): void; ended(why: DisconnectReason): void }
 export type Termproxy = {
   send(data: Uint8Array): void
   resize(columns: number, rows: number): void
@@ -30,7 +30,7 @@ export function inputFrames(data: Uint8Array): Uint8Array<ArrayBuffer>[] {
 }
 
 /** The codes are those of the server's pass-through/consoles.ts. */
-export function endingOf(code: number, reached: 'nothing' | 'server' | 'terminal'): Ending {
+export function disconnectReasonOf(code: number, reached: 'nothing' | 'server' | 'terminal'): DisconnectReason {
   if (reached === 'nothing') return 'unreachable'
   if (code === 1001) return 'session'
   if (code === 1013) return 'limit'
@@ -65,14 +65,14 @@ export function connectTermproxy(address: string, events: Events): Termproxy {
     }
     events.output(new Uint8Array(data, skip))
   }
-  const end = (why: Ending) => {
+  const end = (why: DisconnectReason) => {
     if (signal.aborted) return
     close()
     events.ended(why)
   }
   socket.addEventListener('open', () => (reached = 'server'), { signal })
   socket.addEventListener('message', receive, { signal })
-  socket.addEventListener('close', ({ code }) => end(endingOf(code, reached)), { signal })
+  socket.addEventListener('close', ({ code }) => end(disconnectReasonOf(code, reached)), { signal })
   return {
     send(data) {
       for (const frame of inputFrames(data)) send(frame)

@@ -1,15 +1,15 @@
 import Rfb from '@novnc/novnc'
 import type { ConsoleReply } from '@steward/contracts'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { type ApiError, followPage, toApiError } from '../../api/index.ts'
+import { type ApiError, onBackForwardCache, toApiError } from '../../api/index.ts'
 import { type ConnectionState, socketAddress } from './connection.ts'
 
 /** X11 keysyms, as the VNC protocol uses them. */
 const keys = { enter: 0xff0d, backspace: 0xff08, escape: 0xff1b, tab: 0xff09 } as const
-export type Key = keyof typeof keys
+export type SpecialKey = keyof typeof keys
 
 /** Connects a noVNC screen to the element, and reports the connection state. */
-export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
+export function useVncScreen(cluster: string, open: () => Promise<ConsoleReply>) {
   const place = useRef<HTMLDivElement>(null)
   const screen = useRef<Rfb | null>(null)
   const [state, setState] = useState<ConnectionState>('connecting')
@@ -63,7 +63,7 @@ export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
     setState('connecting')
     setRound((before) => before + 1)
   }, [])
-  useEffect(() => followPage({ left: leave, back: again }), [leave, again])
+  useEffect(() => onBackForwardCache({ left: leave, back: again }), [leave, again])
   const type = (text: string) => {
     for (const sign of text.replaceAll('\r\n', '\n')) {
       const code = sign.codePointAt(0) ?? 0
@@ -77,7 +77,7 @@ export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
     error,
     again,
     type,
-    press: (key: Key) => screen.current?.sendKey(keys[key], null),
+    press: (key: SpecialKey) => screen.current?.sendKey(keys[key], null),
     ctrlAltDel: () => screen.current?.sendCtrlAltDel(),
     focus: () => screen.current?.focus(),
   }

@@ -1,13 +1,13 @@
 import type { ConsoleReply } from '@steward/contracts'
 import type { Terminal } from '@xterm/xterm'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { type ApiError, followPage, toApiError } from '../../api/index.ts'
+import { type ApiError, onBackForwardCache, toApiError } from '../../api/index.ts'
 import { type ConnectionState, socketAddress } from './connection.ts'
 import { withControl } from './keys.ts'
 import { openTerminal } from './terminal.ts'
-import { connectTermproxy, type Ending, type Termproxy } from './termproxy.ts'
+import { connectTermproxy, type DisconnectReason, type Termproxy } from './termproxy.ts'
 
-type Status = { state: ConnectionState; ending?: Ending; error?: ApiError }
+type Status = { state: ConnectionState; ending?: DisconnectReason; error?: ApiError }
 
 const encoder = new TextEncoder()
 /**
@@ -76,6 +76,6 @@ export function useTerminal(cluster: string, open: () => Promise<ConsoleReply>, 
     setStatus({ state: 'connecting' })
     setRound((before) => before + 1)
   }, [])
-  useEffect(() => followPage({ left: () => proxy.current?.close(), back: again }), [again])
+  useEffect(() => onBackForwardCache({ left: () => proxy.current?.close(), back: again }), [again])
   return { place, terminal, ...status, again, holdsControl, setHoldsControl }
 }

@@ -1,18 +1,18 @@
 import type { FindingRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { useOffered } from '../../runs/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink } from '../../ui/index.ts'
 import { backupsToTry } from './backups-to-try.ts'
 
 /** The backups of a guest that a failed restore has removed: the one that failed comes last. */
 export function BackupLinks({ params: { name, archive, node, vmid } }: Pick<FindingRow, 'params'>) {
   const t = useT()
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const cluster = useClusterId()
   const isTaken = useGuests().rows.some((row) => row.vmid === vmid)
   const at = String(node)
@@ -21,11 +21,11 @@ export function BackupLinks({ params: { name, archive, node, vmid } }: Pick<Find
   )
   const queries = useQueries({
     queries: storages.map(({ storage }) => ({
-      ...pve(cluster, 'storageContent', { node: at, storage }, { content: 'backup', vmid: String(vmid) }),
+      ...pveQuery(cluster, 'storageContent', { node: at, storage }, { content: 'backup', vmid: String(vmid) }),
       retry: false,
     })),
   })
-  if (!useOffered().has('backup-restore')) return null
+  if (!useOfferedRunbooks().has('backup-restore')) return null
   const number = isTaken ? {} : { vmid: String(vmid) }
   const unread = storages.filter((_, index) => queries[index]?.isError).map(({ storage }) => storage)
   const backups = backupsToTry(
@@ -46,7 +46,7 @@ export function BackupLinks({ params: { name, archive, node, vmid } }: Pick<Find
         >
           {t(hasFailed ? 'findings:restoreFailed' : 'findings:restoreFrom', {
             name: String(name),
-            time: formatMoment(ctime, locale),
+            time: formatDateTime(ctime, locale),
           })}
         </ButtonLink>
       ))}

@@ -1,30 +1,48 @@
 import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
-import { flagOf, guideLines, guideTitle, sayRule, useClusterId, useGuests } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import {
+  badgeKindBySeverity,
+  guideLines,
+  guideTitle,
+  translateRuleString,
+  useClusterId,
+  useGuests,
+} from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { FixLink, OfferLinks, runName, useOffered } from '../../runs/index.ts'
-import { ButtonLink, Card, CodeLine, Notice, Point, Points, Quote, RunTexts } from '../../ui/index.ts'
+import { FixLink, SuggestedRunLinks, runLabel, useOfferedRunbooks } from '../../runs/index.ts'
+import {
+  ButtonLink,
+  Card,
+  CodeLine,
+  Notice,
+  StatusListItem,
+  StatusList,
+  UntrustedText,
+  WithRunStrings,
+} from '../../ui/index.ts'
 import { BackupLinks } from './BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
-import { useNamed } from './use-named.ts'
-import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
+import { useWithGuestNames } from './use-named.ts'
+import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
 
 /** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {
   const t = useT()
-  const named = useNamed()
+  const named = useWithGuestNames()
   const effects = all.filter(
     ({ under, resolvedAt }) => under === row.id && (resolvedAt === null || row.resolvedAt !== null),
   )
   return (
     <div className="mt-3 mb-2 grid grid-cols-1 content-start gap-4">
       <div className="grid justify-items-start gap-1">
-        <p className="max-w-[74ch] text-sm wrap-anywhere">{sayRule(t, row.rule, 'detail', named(row).params)}</p>
+        <p className="max-w-[74ch] text-sm wrap-anywhere">
+          {translateRuleString(t, row.rule, 'detail', named(row).params)}
+        </p>
         <SubjectLink row={named(row)} />
         <LogLinks row={row} />
       </div>
@@ -32,13 +50,17 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
       {effects.length > 0 && (
         <div>
           <p className="pb-2 text-sm font-medium">{t('findings:effects')}</p>
-          <Points>
+          <StatusList>
             {effects.map(named).map((effect) => (
-              <Point key={effect.id} mark={flagOf[effect.severity]} small={<SubjectLink row={effect} />}>
-                {sayRule(t, effect.rule, 'says', effect.params)}
-              </Point>
+              <StatusListItem
+                key={effect.id}
+                mark={badgeKindBySeverity[effect.severity]}
+                small={<SubjectLink row={effect} />}
+              >
+                {translateRuleString(t, effect.rule, 'says', effect.params)}
+              </StatusListItem>
             ))}
-          </Points>
+          </StatusList>
         </div>
       )}
       <FindingCauses row={row} />
@@ -49,7 +71,7 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
 }
 
 function Notes({ row }: { row: FindingRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const { snooze, onPurpose } = row
   return (
     <>
@@ -57,13 +79,13 @@ function Notes({ row }: { row: FindingRow }) {
       {row.flaps > 0 && <Recurred row={row} />}
       {snooze && (
         <Notice>
-          {t('findings:snoozedBy', { time: formatMoment(snooze.until, locale), by: snooze.by })}{' '}
-          <Quote text={snooze.reason} max={300} />
+          {t('findings:snoozedBy', { time: formatDateTime(snooze.until, locale), by: snooze.by })}{' '}
+          <UntrustedText text={snooze.reason} max={300} />
         </Notice>
       )}
       {onPurpose && (
         <Notice>
-          {t('findings:purposeBy', { by: onPurpose.by })} <Quote text={onPurpose.reason} max={300} />
+          {t('findings:purposeBy', { by: onPurpose.by })} <UntrustedText text={onPurpose.reason} max={300} />
         </Notice>
       )}
     </>
@@ -72,19 +94,19 @@ function Notes({ row }: { row: FindingRow }) {
 
 /** A finding that comes and goes is described in the past tense, with its times. */
 function Recurred({ row }: { row: FindingRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const params = {
     count: row.flaps + 1,
-    since: formatMoment(row.firstSeenAt, locale, now),
-    until: row.resolvedAt === null ? '' : formatMoment(row.resolvedAt, locale, now),
+    since: formatDateTime(row.firstSeenAt, locale, now),
+    until: row.resolvedAt === null ? '' : formatDateTime(row.resolvedAt, locale, now),
   }
   return <Notice>{t(row.resolvedAt === null ? 'findings:recurring' : 'findings:recurred', params)}</Notice>
 }
 
 function Guide({ row }: { row: FindingRow }) {
   const t = useT()
-  const isReturning = useNetworkChange(goneNodeOf(row))?.isReturning
+  const isReturning = useNetworkChange(unreachableNodeOf(row))?.isReturning
   return (
     <Card variant="next">
       <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
@@ -97,12 +119,12 @@ function Guide({ row }: { row: FindingRow }) {
         />
       )}
       {row.subject.kind === 'node' && row.resolvedAt === null && row.params['service'] !== undefined && (
-        <RunTexts>
-          <OfferLinks
+        <WithRunStrings>
+          <SuggestedRunLinks
             fixes={[row.fix, row.rule]}
             about={{ node: row.subject.id.split('/')[0] ?? '', service: String(row.params['service']) }}
           />
-        </RunTexts>
+        </WithRunStrings>
       )}
       {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
       {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}
@@ -126,11 +148,11 @@ function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<
   const t = useT()
   const cluster = useClusterId()
   const isTaken = useGuests().rows.some((row) => row.vmid === vmid)
-  if (!useOffered().has('backup-restore')) return null
+  if (!useOfferedRunbooks().has('backup-restore')) return null
   if (here !== 1)
     return (
       <ButtonLink {...paths.run(cluster, Number(run))}>
-        {t('findings:openRun', { run: runName(Number(run)) })}
+        {t('findings:openRun', { run: runLabel(Number(run)) })}
       </ButtonLink>
     )
   // Another guest may have its number by now; the form then proposes a free one.

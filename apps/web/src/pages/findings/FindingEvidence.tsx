@@ -3,13 +3,13 @@ import { useState } from 'react'
 import { useNow } from '../../api/index.ts'
 import { useCluster } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
-import { evidenceInChinese, loadHelpTexts, useSpeech } from '../../messages/index.ts'
-import { Button, CheckField, KeyValues, Quote, saveAs } from '../../ui/index.ts'
-import { bundleJson, bundleText } from './bundle.ts'
+import { evidenceInChinese, loadHelpStrings, useLocale } from '../../messages/index.ts'
+import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../ui/index.ts'
+import { evidenceAsJson, evidenceAsText } from './bundle.ts'
 
 /** The exact values and calls that a finding is based on, with an export for a forum post. */
 export function FindingEvidence({ row }: { row: FindingRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
     <div>
       <p className="text-sm font-medium">{t('findings:evidence')}</p>
@@ -19,7 +19,7 @@ export function FindingEvidence({ row }: { row: FindingRow }) {
             label: locale === 'zh-CN' ? evidenceInChinese(what) : what,
             value: (
               <>
-                <Quote text={value} max={300} mono />
+                <UntrustedText text={value} max={300} mono />
                 <span className="block text-xs text-ink-3">
                   <code>{call}</code> {readAt !== null && formatClock(readAt, true)}
                 </span>
@@ -28,25 +28,25 @@ export function FindingEvidence({ row }: { row: FindingRow }) {
           }))}
         />
       </div>
-      <BundleButtons rows={[row]} name={row.rule} />
+      <EvidenceExportButtons rows={[row]} name={row.rule} />
     </div>
   )
 }
 
-export function BundleButtons({ rows, name }: { rows: readonly FindingRow[]; name: string }) {
-  const { t, locale } = useSpeech()
+export function EvidenceExportButtons({ rows, name }: { rows: readonly FindingRow[]; name: string }) {
+  const { t, locale } = useLocale()
   const now = useNow()
   const cluster = useCluster()
   const [mask, setMask] = useState(true)
   const about = { version: cluster.clusterStatus?.version ?? null, at: Math.floor(now), mask }
   const saveText = async () => {
-    await loadHelpTexts(locale)
-    saveAs(`steward-${name}.txt`, bundleText(t, rows, about))
+    await loadHelpStrings(locale)
+    saveAs(`steward-${name}.txt`, evidenceAsText(t, rows, about))
   }
   return (
     <div className="flex flex-wrap items-center gap-2">
       <Button onClick={() => void saveText()}>{t('findings:bundle')}</Button>
-      <Button onClick={() => saveAs(`steward-${name}.json`, bundleJson(rows, about))}>
+      <Button onClick={() => saveAs(`steward-${name}.json`, evidenceAsJson(rows, about))}>
         {t('findings:bundleJson')}
       </Button>
       <CheckField label={t('findings:mask')} checked={mask} onChange={({ target }) => setMask(target.checked)} />

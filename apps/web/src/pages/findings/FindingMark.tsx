@@ -1,15 +1,15 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { toneOf, useClusterId } from '../../cluster/index.ts'
+import { worstFindingTone, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Mark } from '../../ui/index.ts'
+import { StatusIcon } from '../../ui/index.ts'
 
 /** An icon beside the name of an object that has problems. Notices are only shown on the object's page. */
 export function FindingMark({ rows }: { rows: readonly FindingRow[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const tone = toneOf(rows)
+  const tone = worstFindingTone(rows)
   const [worst] = rows
   if (!tone || !worst) return null
   const count = rows.filter(({ severity }) => severity !== 'notice').length
@@ -23,7 +23,7 @@ export function FindingMark({ rows }: { rows: readonly FindingRow[] }) {
       title={said}
       preload={false}
     >
-      <Mark name={tone} />
+      <StatusIcon name={tone} />
     </Link>
   )
 }

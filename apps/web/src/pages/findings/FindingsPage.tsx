@@ -5,16 +5,25 @@ import {
   ClusterFrame,
   openProblems,
   problemsOf,
-  sayRule,
-  shownState,
+  translateRuleString,
+  findingDisplayState,
   useClusterId,
   useFindings,
   worstCauseFirst,
 } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { paths, useAddress } from '../../routes/index.ts'
-import { ButtonLink, Button, Empty, FilterBar, PageHead, PickBox, RuleTexts, SearchBox } from '../../ui/index.ts'
-import { BundleButtons } from './FindingEvidence.tsx'
+import { paths, useUrlSearch } from '../../routes/index.ts'
+import {
+  ButtonLink,
+  Button,
+  EmptyState,
+  FilterBar,
+  PageHead,
+  FilterSelect,
+  WithRuleStrings,
+  SearchBox,
+} from '../../ui/index.ts'
+import { EvidenceExportButtons } from './FindingEvidence.tsx'
 import { ProblemItem } from './ProblemItem.tsx'
 
 const severities = ['critical', 'warning', 'notice'] as const
@@ -23,9 +32,9 @@ const states = ['open', 'pending', 'snoozed', 'on-purpose', 'resolved'] as const
 /** All findings, worst first, with consequences below their cause. */
 export function FindingsPage() {
   return (
-    <RuleTexts rows={8}>
+    <WithRuleStrings rows={8}>
       <Findings />
-    </RuleTexts>
+    </WithRuleStrings>
   )
 }
 
@@ -33,7 +42,7 @@ function Findings() {
   const t = useT()
   const cluster = useClusterId()
   const source = useFindings()
-  const { search, settled, change } = useAddress()
+  const { search, settled, change } = useUrlSearch()
   const now = useMinute()
   const roots = useMemo(() => arrange(source.rows, settled, { t, now }), [source.rows, settled, t, now])
   const problems = useMemo(() => worstCauseFirst(problemsOf(roots, now), source.rows), [roots, now, source.rows])
@@ -59,7 +68,7 @@ function Findings() {
       />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (
-          <Empty title={t('findings:none')}>{t('findings:noneWhy')}</Empty>
+          <EmptyState title={t('findings:none')}>{t('findings:noneWhy')}</EmptyState>
         ) : (
           <>
             <FilterBar>
@@ -69,30 +78,30 @@ function Findings() {
                 placeholder={t('findings:search')}
                 label={t('findings:searchLabel')}
               />
-              <PickBox
+              <FilterSelect
                 label={t('findings:severity')}
                 value={search.severity ?? ''}
                 any={t('findings:all')}
                 options={severities.map((value) => ({ value, label: t(`findings:severity-${value}`) }))}
                 onPick={(severity) => change({ severity })}
               />
-              <PickBox
+              <FilterSelect
                 label={t('findings:state')}
                 value={search.state ?? ''}
                 any={t('findings:all')}
                 options={states.map((value) => ({ value, label: t(`findings:state-${value}`) }))}
                 onPick={(state) => change({ state })}
               />
-              <PickBox
+              <FilterSelect
                 label={t('findings:area')}
                 value={search.area ?? ''}
                 any={t('findings:all')}
-                options={areas.map((value) => ({ value, label: sayArea(t, value) }))}
+                options={areas.map((value) => ({ value, label: areaLabel(t, value) }))}
                 onPick={(area) => change({ area })}
               />
             </FilterBar>
             {roots.length === 0 && (
-              <Empty
+              <EmptyState
                 title={t('findings:noneFits')}
                 action={
                   <Button
@@ -108,7 +117,7 @@ function Findings() {
                 <ProblemItem key={problem.id} problem={problem} all={source.rows} marked={search.id} />
               ))}
             </div>
-            {roots.length > 0 && <BundleButtons rows={roots} name="findings" />}
+            {roots.length > 0 && <EvidenceExportButtons rows={roots} name="findings" />}
           </>
         )}
       </ClusterFrame>
@@ -121,7 +130,7 @@ const useMinute = () => Math.floor(useNow() / 60) * 60
 
 // The area comes from the server; server and strings are from the same release and share the list.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-export const sayArea = (t: T, area: string) => (t as unknown as (key: string) => string)(`findings:area-${area}`)
+export const areaLabel = (t: T, area: string) => (t as unknown as (key: string) => string)(`findings:area-${area}`)
 
 type Search = { q?: string; severity?: string; state?: string; area?: string; id?: string }
 
@@ -132,14 +141,14 @@ function arrange(rows: readonly FindingRow[], search: Search, { t, now }: { t: T
     .filter((row) => search.severity === undefined || row.severity === search.severity)
     .filter((row) => {
       // A link to a finding that has since been resolved must still show it.
-      if (search.state === undefined) return shownState(row, now) !== 'resolved' || row.id === search.id
-      return shownState(row, now) === search.state
+      if (search.state === undefined) return findingDisplayState(row, now) !== 'resolved' || row.id === search.id
+      return findingDisplayState(row, now) === search.state
     })
     .filter((row) => search.area === undefined || row.area === search.area)
     .filter(
       (row) =>
         terms === '' ||
-        `${row.rule} ${row.subject.id} ${Object.values(row.params).join(' ')} ${sayRule(t, row.rule, 'says', row.params)}`
+        `${row.rule} ${row.subject.id} ${Object.values(row.params).join(' ')} ${translateRuleString(t, row.rule, 'says', row.params)}`
           .toLowerCase()
           .includes(terms),
     )

@@ -3,8 +3,8 @@ import { useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName } from '../../runs/index.ts'
-import { inSentence, Notice } from '../../ui/index.ts'
+import { runLabel } from '../../runs/index.ts'
+import { sanitizeInlineName, Notice } from '../../ui/index.ts'
 import { useNetworkChange } from './use-network-change.ts'
 
 /** A network change that has cut a node off is in no version, because the node can no longer be read. */
@@ -16,7 +16,7 @@ export function NetworkApplied({ node }: { node: string }) {
   const { run, isReturning } = change
   const { returnsAt = 0 } = run
   const textParams = {
-    node: inSentence(node),
+    node: sanitizeInlineName(node),
     time: formatClock(run.startedAt),
     until: formatClock(returnsAt, true),
   }
@@ -25,7 +25,7 @@ export function NetworkApplied({ node }: { node: string }) {
       <Notice tone="warn">
         {t(isReturning ? 'findings:networkReturns' : 'findings:networkApplied', textParams)}{' '}
         <Link {...paths.run(cluster, run.id)} className="link">
-          {runName(run.id)}
+          {runLabel(run.id)}
         </Link>
       </Notice>
     </div>

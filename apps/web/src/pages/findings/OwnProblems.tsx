@@ -6,7 +6,7 @@ import { Section } from '../../ui/index.ts'
 import { ProblemList } from './ProblemList.tsx'
 
 /** The findings about one guest, node or storage, for its page. Includes those caused by another problem. */
-export function OwnProblems({ rows }: { rows: readonly FindingRow[] }) {
+export function ObjectProblems({ rows }: { rows: readonly FindingRow[] }) {
   const t = useT()
   const all = useFindings().rows
   const now = useNow()

@@ -1,15 +1,15 @@
 import type { FindingRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
-import { flagOf, type Problem, sayProblem, sayRule } from '../../cluster/index.ts'
+import { badgeKindBySeverity, type Problem, problemTitleOf, translateRuleString } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Badge, Button, Clauses, HelpTexts, Loading } from '../../ui/index.ts'
+import { Badge, Button, HeadlineClauses, WithHelpStrings, Loading } from '../../ui/index.ts'
 import { FindingFrame } from './FindingFrame.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
-import { ProblemVerb } from './ProblemVerb.tsx'
+import { ProblemFixButton } from './ProblemVerb.tsx'
 import { useNamedProblem } from './use-named.ts'
-import { goneNodeOf } from './use-network-change.ts'
+import { unreachableNodeOf } from './use-network-change.ts'
 
 const loadDetails = () => import('./FindingDetails.tsx')
 const FindingDetails = lazy(async () => ({ default: (await loadDetails()).FindingDetails }))
@@ -37,7 +37,7 @@ export function ProblemItem({ problem, all, marked }: Props) {
   const [first] = rows
   if (!first) return null
   const isSingle = rows.length === 1
-  const goneNode = isSingle ? goneNodeOf(first) : null
+  const goneNode = isSingle ? unreachableNodeOf(first) : null
   const opener = { 'aria-expanded': open, onClick: () => setOpen(!open), onPointerEnter: () => void loadDetails() }
   const otherwise = isSingle
     ? t(state === 'resolved' ? 'findings:show' : 'findings:next')
@@ -46,25 +46,31 @@ export function ProblemItem({ problem, all, marked }: Props) {
     <>
       <FindingFrame
         {...(isMarked && isSingle && { marked: true, ref: intoView })}
-        flag={<Badge kind={state === 'resolved' ? 'ok' : flagOf[severity]}>{t(`findings:severity-${severity}`)}</Badge>}
+        flag={
+          <Badge kind={state === 'resolved' ? 'ok' : badgeKindBySeverity[severity]}>
+            {t(`findings:severity-${severity}`)}
+          </Badge>
+        }
         since={<ProblemAge row={first} />}
         title={
           <button type="button" className="tap link-quiet cursor-pointer text-start" {...opener}>
-            <Clauses text={sayProblem(t, named)} />
+            <HeadlineClauses text={problemTitleOf(t, named)} />
           </button>
         }
-        detail={sayRule(t, rule, 'cost', isSingle ? first.params : {})}
+        detail={translateRuleString(t, rule, 'cost', isSingle ? first.params : {})}
         essential={open}
-        action={<ProblemVerb problem={problem} variant="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />}
+        action={
+          <ProblemFixButton problem={problem} variant="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />
+        }
         menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}
       >
         {goneNode !== null && <NetworkApplied node={goneNode} />}
         {open && isSingle && (
-          <HelpTexts rows={4}>
+          <WithHelpStrings rows={4}>
             <Suspense fallback={<Loading rows={4} />}>
               <FindingDetails row={first} all={all} />
             </Suspense>
-          </HelpTexts>
+          </WithHelpStrings>
         )}
       </FindingFrame>
       {open && !isSingle && (

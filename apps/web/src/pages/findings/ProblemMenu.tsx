@@ -1,9 +1,9 @@
 import { lazy, Suspense, useState } from 'react'
-import { useAdministers, useSession } from '../../api/index.ts'
-import { type Problem, sayProblem, useClusterId } from '../../cluster/index.ts'
+import { useIsClusterAdmin, useSession } from '../../api/index.ts'
+import { type Problem, problemTitleOf, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Menu } from '../../ui/index.ts'
-import type { Choice } from './SnoozeDialog.tsx'
+import type { SnoozeChoice } from './SnoozeDialog.tsx'
 
 const SnoozeDialog = lazy(async () => ({ default: (await import('./SnoozeDialog.tsx')).SnoozeDialog }))
 
@@ -11,12 +11,12 @@ const SnoozeDialog = lazy(async () => ({ default: (await import('./SnoozeDialog.
 export function ProblemMenu({ problem }: { problem: Problem }) {
   const t = useT()
   const mode = useSession()?.session?.mode
-  const administers = useAdministers(useClusterId())
-  const [choice, setChoice] = useState<Choice | null>(null)
-  const title = sayProblem(t, problem)
+  const administers = useIsClusterAdmin(useClusterId())
+  const [choice, setChoice] = useState<SnoozeChoice | null>(null)
+  const title = problemTitleOf(t, problem)
   const off = administers ? null : t(mode === 'known' ? 'findings:needsSignIn' : 'findings:needsRight')
   const isHidden = problem.state === 'snoozed' || problem.state === 'on-purpose'
-  const choices: Choice[] = isHidden ? ['reopen'] : ['snooze', 'onPurpose']
+  const choices: SnoozeChoice[] = isHidden ? ['reopen'] : ['snooze', 'onPurpose']
   return (
     <>
       <Menu

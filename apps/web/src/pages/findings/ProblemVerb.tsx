@@ -2,11 +2,11 @@ import type { FindingRow } from '@steward/contracts'
 import { Link, useRouter } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useSession } from '../../api/index.ts'
-import { nameOf, type Problem, useClusterId } from '../../cluster/index.ts'
+import { subjectNameOf, type Problem, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { confirmRun, useOffered } from '../../runs/index.ts'
-import { Button, ButtonLink, inSentence } from '../../ui/index.ts'
-import { type Verb, verbOf } from './verbs.ts'
+import { confirmRun, useOfferedRunbooks } from '../../runs/index.ts'
+import { Button, ButtonLink, sanitizeInlineName } from '../../ui/index.ts'
+import { type ProblemFix, problemFixOf } from './verbs.ts'
 
 type Props = {
   problem: Pick<Problem, 'rows'>
@@ -17,7 +17,7 @@ type Props = {
 }
 
 /** The fix button of a problem. It opens a plan, a form or a page, and never changes anything by itself. */
-export function ProblemVerb({ problem: { rows }, variant, otherwise }: Props) {
+export function ProblemFixButton({ problem: { rows }, variant, otherwise }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const verb = useVerb(rows)
@@ -34,7 +34,7 @@ export function ProblemVerb({ problem: { rows }, variant, otherwise }: Props) {
         {label}
       </ButtonLink>
     )
-  const title = `${label} ${inSentence(nameOf(row), 63)}`
+  const title = `${label} ${sanitizeInlineName(subjectNameOf(row), 63)}`
   const props = { 'aria-label': title, onClick: () => confirmRun(cluster, verb.plan, title) }
   return variant === 'link' ? (
     <button type="button" className="tap link-action" {...props}>
@@ -48,12 +48,14 @@ export function ProblemVerb({ problem: { rows }, variant, otherwise }: Props) {
 }
 
 /** A group of findings only has a fix button if it is the same for all of them. */
-function useVerb(rows: readonly FindingRow[]): Verb | null {
+function useVerb(rows: readonly FindingRow[]): ProblemFix | null {
   const cluster = useClusterId()
   const router = useRouter()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
-  const [first, second] = [rows[0], rows.at(-1)].map((row) => (row?.resolvedAt === null ? verbOf(row, cluster) : null))
+  const [first, second] = [rows[0], rows.at(-1)].map((row) =>
+    row?.resolvedAt === null ? problemFixOf(row, cluster) : null,
+  )
   if (!first || JSON.stringify(first) !== JSON.stringify(second)) return null
   const runbook = 'plan' in first ? first.plan.runbook : first.runbook
   if (runbook !== undefined) return isSignedIn && offered.has(runbook) ? first : null

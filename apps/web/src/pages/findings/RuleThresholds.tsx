@@ -1,7 +1,7 @@
 import type { RuleRow, RuleSetting } from '@steward/contracts'
 import { useState } from 'react'
 import { useSubmit } from '../../api/index.ts'
-import { FormError, sayThreshold } from '../../cluster/index.ts'
+import { FormError, thresholdLabel } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
 import { useRuleChange } from './use-rule-change.ts'
@@ -11,7 +11,7 @@ export function RuleThresholds({ rule }: { rule: RuleRow }) {
   const t = useT()
   const [open, setOpen] = useState(false)
   const change = useRuleChange()
-  const labels = rule.settings.map((setting) => `${sayThreshold(t, setting.name)} ${sayUnit(t, setting)}`).join(' · ')
+  const labels = rule.settings.map((setting) => `${thresholdLabel(t, setting.name)} ${sayUnit(t, setting)}`).join(' · ')
   return (
     <div className="text-xs">
       <span className="text-ink-2">
@@ -40,7 +40,7 @@ function Threshold({ rule, setting }: { rule: string; setting: RuleSetting }) {
   return (
     <div className="grid content-start gap-4 max-w-120">
       <TextField
-        label={sayThreshold(t, setting.name)}
+        label={thresholdLabel(t, setting.name)}
         hint={t('findings:thresholdRange', {
           min: setting.min,
           max: setting.max,

@@ -1,28 +1,28 @@
 import type { RuleRow, RulesReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { q, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, sayRuleInput, sayRule, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, toApiError, useSubmit } from '../../api/index.ts'
+import { ErrorNotice, FormError, ruleInputLabel, translateRuleString, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import {
-  AreaField,
+  TextAreaField,
   Button,
   Loading,
-  type MarkName,
+  type StatusIconName,
   PageHead,
-  Quote,
-  RuleTexts,
+  UntrustedText,
+  WithRuleStrings,
   Section,
   Segmented,
-  State,
+  StatusLabel,
   saveAs,
 } from '../../ui/index.ts'
-import { sayArea } from './FindingsPage.tsx'
+import { areaLabel } from './FindingsPage.tsx'
 import { RuleThresholds } from './RuleThresholds.tsx'
 import { useRuleChange } from './use-rule-change.ts'
 
-const marks: Record<RuleRow['state'], MarkName> = {
+const marks: Record<RuleRow['state'], StatusIconName> = {
   ok: 'ok',
   found: 'warn',
   'not-checked': 'unknown',
@@ -33,16 +33,16 @@ const marks: Record<RuleRow['state'], MarkName> = {
 /** Every rule, what it needs, and whether it can run here. */
 export function RulesPage() {
   return (
-    <RuleTexts rows={8}>
+    <WithRuleStrings rows={8}>
       <Rules />
-    </RuleTexts>
+    </WithRuleStrings>
   )
 }
 
 function Rules() {
   const t = useT()
   const cluster = useClusterId()
-  const query = useQuery({ ...q('listRules', { params: { cluster } }), refetchInterval: 15_000 })
+  const query = useQuery({ ...apiQuery('listRules', { params: { cluster } }), refetchInterval: 15_000 })
   if (query.error) return <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
   if (!query.data) return <Loading rows={8} />
   const { rules, checkedAt } = query.data
@@ -69,7 +69,7 @@ function AreaRules({ area, rules }: { area: string; rules: readonly RuleRow[] })
   const [open, setOpen] = useState(odd.length > 0)
   const found = rules.reduce((sum, rule) => sum + (rule.state === 'found' ? rule.findings : 0), 0)
   return (
-    <Section label={<span className="inline-block first-letter:uppercase">{sayArea(t, area)}</span>}>
+    <Section label={<span className="inline-block first-letter:uppercase">{areaLabel(t, area)}</span>}>
       <div className="flex flex-wrap items-center gap-2">
         <Button variant="quiet" size="small" onClick={() => setOpen(!open)} aria-expanded={open}>
           {t('findings:rulesIn', { count: rules.length })}
@@ -98,26 +98,26 @@ function RuleLine({ rule }: { rule: RuleRow }) {
   return (
     <li className="grid grid-cols-[minmax(0,1fr)_auto] items-start gap-x-6 gap-y-2 border-t border-line py-3 max-sm:items-center sm:grid-cols-[minmax(0,1fr)_12rem_auto]">
       <div className="max-sm:col-span-full">
-        <p className="font-medium">{sayRule(t, rule.id, 'title')}</p>
+        <p className="font-medium">{translateRuleString(t, rule.id, 'title')}</p>
         <p className="text-xs text-ink-3">
           <code>{rule.id}</code> ·{' '}
-          {t('findings:needs', { parts: rule.needs.map((inputName) => sayRuleInput(t, inputName)).join(t('comma')) })}
+          {t('findings:needs', { parts: rule.needs.map((inputName) => ruleInputLabel(t, inputName)).join(t('comma')) })}
         </p>
         {rule.why && (
           <p className="text-sm text-ink-2">
-            {sayWhy(t, rule.why.reason)} <Quote text={rule.why.message} max={200} mono />
+            {sayWhy(t, rule.why.reason)} <UntrustedText text={rule.why.message} max={200} mono />
           </p>
         )}
         {rule.unseen.map((group) => (
           <p key={`${group.part} ${group.reason} ${group.message}`} className="text-sm text-ink-2">
             {t('findings:partly', { count: group.count })} · {sayWhy(t, group.reason)} ·{' '}
-            <Quote text={`${group.keys.join(', ')}${group.count > group.keys.length ? ', …' : ''}`} max={120} />
+            <UntrustedText text={`${group.keys.join(', ')}${group.count > group.keys.length ? ', …' : ''}`} max={120} />
           </p>
         ))}
         {rule.settings.length > 0 && <RuleThresholds rule={rule} />}
         <FormError error={switching.error} />
       </div>
-      <State mark={marks[rule.state]}>{word}</State>
+      <StatusLabel mark={marks[rule.state]}>{word}</StatusLabel>
       {change.allowed && (
         <Button onClick={switching.run} busy={switching.busy}>
           {t(rule.state === 'off' ? 'findings:switchOn' : 'findings:switchOff')}
@@ -159,7 +159,7 @@ function Choices({ reply }: { reply: RulesReply }) {
             { value: 'production', label: t('findings:profile-production') },
           ]}
         />
-        <AreaField
+        <TextAreaField
           label={t('findings:ignores')}
           hint={t('findings:ignoresHint')}
           mono

@@ -10,8 +10,8 @@ const spans = { snoozeDay: day, snoozeWeek: 7 * day, snoozeMonth: 30 * day } as 
 type Span = keyof typeof spans
 const isSpan = (text: string): text is Span => text in spans
 
-export type Choice = 'snooze' | 'onPurpose' | 'reopen'
-type Props = { choice: Choice; title: string; rows: readonly FindingRow[]; onClose: () => void }
+export type SnoozeChoice = 'snooze' | 'onPurpose' | 'reopen'
+type Props = { choice: SnoozeChoice; title: string; rows: readonly FindingRow[]; onClose: () => void }
 
 /** Hides a problem for a while or for good, or shows it again. All users see the reason. */
 export function SnoozeDialog({ choice, title, rows, onClose }: Props) {

@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
-import { nameOf, useClusterId } from '../../cluster/index.ts'
+import { subjectNameOf, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { inSentence } from '../../ui/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
 
 function pageOf({ subject: { kind, id }, params: { storage, node } }: FindingRow, cluster: string): LinkOptions | null {
   const [first = '', part] = id.split('/')
@@ -19,11 +19,11 @@ function pageOf({ subject: { kind, id }, params: { storage, node } }: FindingRow
 export function SubjectLink({ row }: { row: FindingRow }) {
   const t = useT()
   const page = pageOf(row, useClusterId())
-  const name = row.subject.kind === 'node' ? (row.subject.id.split('/')[0] ?? '') : nameOf(row)
+  const name = row.subject.kind === 'node' ? (row.subject.id.split('/')[0] ?? '') : subjectNameOf(row)
   return (
     page && (
       <Link className="tap link-action text-sm whitespace-normal" {...page}>
-        {t('findings:openSubject', { name: inSentence(name, 80) })}
+        {t('findings:openSubject', { name: sanitizeInlineName(name, 80) })}
       </Link>
     )
   )

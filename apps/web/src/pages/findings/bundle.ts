@@ -1,21 +1,21 @@
 import type { FindingRow } from '@steward/contracts'
-import { guideLines, sayRule } from '../../cluster/index.ts'
+import { guideLines, translateRuleString } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
-import { createMask, withoutWords } from './mask.ts'
+import { createMask, withoutFreeText } from './mask.ts'
 
 /** Evidence for a forum post. */
-export function bundleText(
+export function evidenceAsText(
   t: T,
   rows: readonly FindingRow[],
   about: { version: string | null; at: number; mask: boolean },
 ): string {
   const mask = about.mask ? createMask(rows) : (text: string) => text
   const head = `Steward, PVE ${about.version ?? '?'}, ${new Date(about.at * 1000).toISOString()}`
-  const blocks = (about.mask ? rows.map(withoutWords) : rows).map((row) =>
+  const blocks = (about.mask ? rows.map(withoutFreeText) : rows).map((row) =>
     [
-      `## ${sayRule(t, row.rule, 'title', row.params)} (${row.severity}, ${row.subject.kind} ${row.subject.id})`,
-      sayRule(t, row.rule, 'says', row.params),
-      sayRule(t, row.rule, 'detail', row.params),
+      `## ${translateRuleString(t, row.rule, 'title', row.params)} (${row.severity}, ${row.subject.kind} ${row.subject.id})`,
+      translateRuleString(t, row.rule, 'says', row.params),
+      translateRuleString(t, row.rule, 'detail', row.params),
       ...row.evidence.map(
         (item) =>
           `- ${item.what}: ${item.value}  [${item.call}${item.readAt === null ? '' : `, ${new Date(item.readAt * 1000).toISOString()}`}]`,
@@ -26,11 +26,11 @@ export function bundleText(
   return mask([head, ...blocks].join('\n\n'))
 }
 
-export function bundleJson(
+export function evidenceAsJson(
   rows: readonly FindingRow[],
   about: { version: string | null; at: number; mask: boolean },
 ): string {
   const mask = about.mask ? createMask(rows) : (text: string) => text
-  const findings = about.mask ? rows.map(withoutWords) : rows
+  const findings = about.mask ? rows.map(withoutFreeText) : rows
   return mask(JSON.stringify({ pve: about.version, at: about.at, findings }, null, 2))
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { logPlaces } from './log-places.ts'
+import { relevantLogsOf } from './log-places.ts'
 
 const nodes = [
   { name: 'alder', state: 'online', startedAt: 900 },
   { name: 'birch', state: 'offline', startedAt: null },
 ]
 const placesOf = (rule: string, id: string, params = {}) =>
-  logPlaces({ rule, subject: { kind: 'node', id }, params, since: 1000 }, nodes)
+  relevantLogsOf({ rule, subject: { kind: 'node', id }, params, since: 1000 }, nodes)
 
 test('a problem of a node leads to its unit at the time when it began', () => {
   expect(placesOf('node-service-down', 'alder/pvestatd', { service: 'pvestatd' })).toEqual([

@@ -35,7 +35,7 @@ type Node = { name: string; state: string; startedAt: number | null }
 type Place = { node: string; unit: string | null; at: number }
 
 /** The logs that may explain a problem. Only nodes that answer can be asked, so the others report about a lost one. */
-export function logPlaces({ rule, subject, params, since }: Problem, nodes: readonly Node[]): Place[] {
+export function relevantLogsOf({ rule, subject, params, since }: Problem, nodes: readonly Node[]): Place[] {
   const answering = nodes.filter(({ state }) => state !== 'offline')
   const name = subject.kind === 'node' ? subject.id.split('/')[0] : (params['node'] ?? params['nodes'])
   const own = answering.find((node) => node.name === String(name).split(', ')[0])

@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { createMask, withoutWords } from './mask.ts'
+import { createMask, withoutFreeText } from './mask.ts'
 
 const row = {
   subject: { kind: 'node', id: 'attic' },
@@ -32,5 +32,5 @@ test('names, accounts and hosts go, and the same one is always the same', () => 
 })
 
 test('text that users wrote is masked', () => {
-  expect(JSON.stringify(withoutWords(row))).not.toMatch(/Anna|lena/)
+  expect(JSON.stringify(withoutFreeText(row))).not.toMatch(/Anna|lena/)
 })

@@ -47,7 +47,7 @@ export function createMask(rows: readonly FindingRow[]): (text: string) => strin
 }
 
 /** Removes a finding's free-text values, which may contain anything. */
-export const withoutWords = (row: FindingRow): FindingRow => ({
+export const withoutFreeText = (row: FindingRow): FindingRow => ({
   ...row,
   snooze: row.snooze && { ...row.snooze, reason: '[text]', by: '[user]' },
   onPurpose: row.onPurpose && { ...row.onPurpose, reason: '[text]', by: '[user]' },

@@ -2,10 +2,10 @@ import type { FindingRow } from '@steward/contracts'
 import { rules } from '@steward/diagnostics'
 import { rules as english } from '@steward/diagnostics/messages/en/rules'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { sayProblem, sayRule, withGuestNames } from '../../cluster/index.ts'
+import { problemTitleOf, translateRuleString, withGuestNames } from '../../cluster/index.ts'
 import { testFinding } from '../../cluster/testing/world.ts'
-import { loadRuleTexts, loadTexts, type T } from '../../messages/index.ts'
-import { verbOf } from './verbs.ts'
+import { loadRuleStrings, loadStartupStrings, type T } from '../../messages/index.ts'
+import { problemFixOf } from './verbs.ts'
 
 const texts: Record<string, string> = { ...english }
 const guests = new Map([['111', 'paperless']])
@@ -31,14 +31,14 @@ describe.each(['en', 'zh-CN'] as const)('the rows of all rules in %s', (locale) 
   let t: T
   let rows: { rule: string; title: string; cost: string; detail: string }[]
   beforeAll(async () => {
-    t = await loadTexts(locale)
-    await loadRuleTexts(locale)
+    t = await loadStartupStrings(locale)
+    await loadRuleStrings(locale)
     rows = rules.flatMap(({ id: rule }) =>
       variantsOf(rule).map((row) => ({
         rule,
-        title: sayProblem(t, { rule, rows: [row] }),
-        cost: sayRule(t, rule, 'cost', row.params),
-        detail: sayRule(t, rule, 'detail', row.params),
+        title: problemTitleOf(t, { rule, rows: [row] }),
+        cost: translateRuleString(t, rule, 'cost', row.params),
+        detail: translateRuleString(t, rule, 'detail', row.params),
       })),
     )
     expect(rows.length).toBeGreaterThan(rules.length)
@@ -68,14 +68,14 @@ describe.each(['en', 'zh-CN'] as const)('the rows of all rules in %s', (locale) 
       testFinding('', { subject: { kind: 'node', id } }),
     )
     for (const { id: rule } of rules) {
-      expect(sayProblem(t, { rule, rows: members })).toMatch(/^[^{]{3,}[:：] ?alder.+birch.+cedar.+2/)
-      expect(sayRule(t, rule, 'cost'), rule).not.toContain('{{')
+      expect(problemTitleOf(t, { rule, rows: members })).toMatch(/^[^{]{3,}[:：] ?alder.+birch.+cedar.+2/)
+      expect(translateRuleString(t, rule, 'cost'), rule).not.toContain('{{')
     }
   })
 })
 
 const verb = (rule: string, more: Partial<FindingRow>) =>
-  verbOf(testFinding(rule, { fix: rules.find(({ id }) => id === rule)?.fix ?? '', ...more }), 'lab')
+  problemFixOf(testFinding(rule, { fix: rules.find(({ id }) => id === rule)?.fix ?? '', ...more }), 'lab')
 const guest = { kind: 'guest', id: '111' } as const
 
 test('a hanging shutdown has Force stop, also after it has timed out', () => {

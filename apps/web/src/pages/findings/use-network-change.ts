@@ -3,7 +3,7 @@ import { useNow } from '../../api/index.ts'
 import { useRuns } from '../../runs/index.ts'
 
 /** The node of a problem that a change of its network may have caused; null for other problems. */
-export const goneNodeOf = ({ subject, severity, rule, resolvedAt }: FindingRow): string | null =>
+export const unreachableNodeOf = ({ subject, severity, rule, resolvedAt }: FindingRow): string | null =>
   subject.kind === 'node' && (severity === 'critical' || rule === 'node-offline') && resolvedAt === null
     ? (subject.id.split('/')[0] ?? null)
     : null

@@ -1,5 +1,5 @@
 import type { FindingRow, RunbookId } from '@steward/contracts'
-import { type Offer, offersFor } from '@steward/runbooks/offers'
+import { type OfferedRun, offersFor } from '@steward/runbooks/offers'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { ActionName } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -10,9 +10,9 @@ type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' 
 type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 
 /** The fix button of a problem. `runbook`: the runbook that the user must be allowed to use. */
-export type Verb = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: RunbookId })
+export type ProblemFix = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: RunbookId })
 
-const offerLabels: Record<Offer['runbook'], Label> = {
+const offerLabels: Record<OfferedRun['runbook'], Label> = {
   'guest-rescue': 'actions:rescue',
   'guest-power': 'actions:rescue',
   'guest-clear-lock': 'actions:clear-lock',
@@ -32,7 +32,7 @@ const offerLabels: Record<Offer['runbook'], Label> = {
 /** Stop keeps the label of its runbook: in a problem, it is always a guest that does not shut down by itself. */
 const powerActions = ['start', 'resume', 'reboot'] as const
 
-function labelOf({ runbook, input }: Offer, rule: string): Label {
+function labelOf({ runbook, input }: OfferedRun, rule: string): Label {
   if (rule === 'container-mounted-long') return 'actions:unmount'
   const action = typeof input === 'object' && input !== null && 'action' in input ? input['action'] : null
   const power = powerActions.find((one) => one === action)
@@ -46,7 +46,7 @@ const investigateFirst = new Set(['guest-restarts-often', 'node-hangs'])
  * The fix button for a finding: a plan if there is one, else the form or page where the problem is solved. Null: only
  * the guide helps.
  */
-export function verbOf(row: FindingRow, cluster: string): Verb | null {
+export function problemFixOf(row: FindingRow, cluster: string): ProblemFix | null {
   const { fix: guide, subject, rule, params } = row
   const [offer] = investigateFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
   if (offer) return { label: labelOf(offer, rule), plan: offer }
@@ -55,7 +55,7 @@ export function verbOf(row: FindingRow, cluster: string): Verb | null {
   return (subject.kind === 'node' ? nodeVerb(row, cluster) : null) ?? clusterVerb(row, cluster)
 }
 
-const page = (label: Place, link: LinkOptions): Verb => ({ label: `findings:verb-${label}`, link })
+const page = (label: Place, link: LinkOptions): ProblemFix => ({ label: `findings:verb-${label}`, link })
 
 const inHardware = new Set([
   'add-firmware-disks',
@@ -70,7 +70,7 @@ const inHardware = new Set([
 ])
 const inOptions = new Set(['mend-cloud-init-network', 'rename-guest', 'set-cloud-init-login'])
 
-function guestVerb({ fix, rule, subject }: FindingRow, cluster: string): Verb | null {
+function guestVerb({ fix, rule, subject }: FindingRow, cluster: string): ProblemFix | null {
   const [vmid = ''] = subject.id.split('/')
   if (inHardware.has(fix)) return { label: 'actions:hardware', link: paths.guest(cluster, vmid, 'hardware') }
   if (inOptions.has(fix)) return { label: 'actions:options', link: paths.guest(cluster, vmid, 'options') }
@@ -81,7 +81,7 @@ function guestVerb({ fix, rule, subject }: FindingRow, cluster: string): Verb | 
   return { label: 'actions:backup', link: paths.askRun(cluster, { runbook, vmid }), runbook }
 }
 
-function nodeVerb({ rule, subject }: FindingRow, cluster: string): Verb | null {
+function nodeVerb({ rule, subject }: FindingRow, cluster: string): ProblemFix | null {
   const [node = ''] = subject.id.split('/')
   switch (rule) {
     case 'node-offline':
@@ -114,7 +114,7 @@ function nodeVerb({ rule, subject }: FindingRow, cluster: string): Verb | null {
 function clusterVerb(
   { fix, area, params: { node, storage }, subject, evidence }: FindingRow,
   cluster: string,
-): Verb | null {
+): ProblemFix | null {
   const task = subject.kind === 'task' ? subject.id : evidence.find(({ what }) => what.startsWith('UPID:'))?.what
   if (task !== undefined && (fix === 'look-at-task' || fix === 'look-at-backup'))
     return page('log', paths.task(cluster, task))
@@ -129,7 +129,7 @@ function clusterVerb(
   return area === 'quorum' ? page('wayOut', paths.quorum(cluster)) : null
 }
 
-function stewardVerb({ subject }: FindingRow, cluster: string): Verb | null {
+function stewardVerb({ subject }: FindingRow, cluster: string): ProblemFix | null {
   const [detail, id = ''] = subject.id.split('/')
   if (detail === 'notifications') return page('settings', paths.notificationTarget(id))
   if (detail === 'boards') return page('settings', paths.boards())

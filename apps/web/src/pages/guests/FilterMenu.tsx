@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import { bucketOf } from '../../cluster/index.ts'
+import { guestCountBucketOf } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { CheckField, sortRows } from '../../ui/index.ts'
-import { type FilterKey, filterKeys, stateFilters, valuesOf } from './filter.ts'
+import { type FilterKey, filterKeys, stateFilters, splitFilterValues } from './filter.ts'
 import type { GuestView } from './use-guest-view.ts'
-import { ValueWord } from './ValueWord.tsx'
+import { FilterValueLabel } from './ValueWord.tsx'
 
 /** The filter menu: every value that occurs, with its count and a checkbox. */
 export function FilterMenu({ view }: { view: GuestView }) {
@@ -17,7 +17,7 @@ export function FilterMenu({ view }: { view: GuestView }) {
       {filterKeys.map((key) => {
         const counts = choices[key]
         if (counts.size === 0) return null
-        const chosen = valuesOf(view.search[key])
+        const chosen = splitFilterValues(view.search[key])
         return (
           <fieldset key={key} className="max-h-56 min-w-0 overflow-y-auto">
             <legend className="font-medium">{t(`guests:key-${key}`)}</legend>
@@ -30,7 +30,8 @@ export function FilterMenu({ view }: { view: GuestView }) {
                 }
                 label={
                   <>
-                    <ValueWord name={key} value={value} /> <span className="text-ink-3">{formatCount(count)}</span>
+                    <FilterValueLabel name={key} value={value} />{' '}
+                    <span className="text-ink-3">{formatCount(count)}</span>
                   </>
                 }
               />
@@ -54,7 +55,7 @@ function countChoices(guests: GuestView['all'], hasProblem: GuestView['hasProble
   } satisfies Record<FilterKey, Counts>
   const add = (counts: Counts, value: string) => counts.set(value, (counts.get(value) ?? 0) + 1)
   for (const guest of guests) {
-    add(found.state, bucketOf(guest))
+    add(found.state, guestCountBucketOf(guest))
     if (hasProblem(guest)) add(found.state, 'problems')
     if (guest.lock !== null) add(found.state, 'locked')
     add(found.node, guest.node)

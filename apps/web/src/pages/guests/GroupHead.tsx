@@ -1,10 +1,10 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { nodeState, useClusterId } from '../../cluster/index.ts'
+import { nodeStateDisplay, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Quote, State } from '../../ui/index.ts'
+import { UntrustedText, StatusLabel } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
 import { stateFilters } from './filter.ts'
 
@@ -20,7 +20,7 @@ export type GroupHeadProps = {
 /** A group's name, its size, and why its values are unknown when they are. */
 export function GroupHead({ group, members, grouping, node }: GroupHeadProps) {
   const t = useT()
-  const said = node && grouping === 'node' ? nodeState(node, t) : null
+  const said = node && grouping === 'node' ? nodeStateDisplay(node, t) : null
   return (
     <span className="flex flex-wrap items-baseline gap-x-2.5 gap-y-0.5">
       <GroupName group={group} grouping={grouping} />
@@ -28,10 +28,10 @@ export function GroupHead({ group, members, grouping, node }: GroupHeadProps) {
         {t('guests:groupCount', { count: members.length, all: formatCount(members.length) })}
       </span>
       {said && said.mark !== 'ok' && (
-        <State mark={said.mark} tone={said.tone}>
+        <StatusLabel mark={said.mark} tone={said.tone}>
           {said.word}
           {said.reason !== null && `: ${said.reason}`}
-        </State>
+        </StatusLabel>
       )}
     </span>
   )
@@ -46,12 +46,12 @@ function GroupName({ group, grouping }: { group: string; grouping: Grouping }) {
   if (grouping !== 'node')
     return (
       <span className={nameClass}>
-        <Quote text={group} max={63} />
+        <UntrustedText text={group} max={63} />
       </span>
     )
   return (
     <Link {...paths.node(cluster, group)} className={`${nameClass} link-quiet`}>
-      <Quote text={group} max={63} />
+      <UntrustedText text={group} max={63} />
     </Link>
   )
 }

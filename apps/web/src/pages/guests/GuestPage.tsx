@@ -1,13 +1,13 @@
 import type { GuestRow } from '@steward/contracts'
-import { ClusterFrame, isAway, useOverdueShutdown, useOwnFindings } from '../../cluster/index.ts'
+import { ClusterFrame, isOnUnreachableNode, useOverdueShutdown, useFindingsBySubject } from '../../cluster/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
-import { RunsAtWork } from '../../runs/index.ts'
-import { HelpTexts, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
-import { OwnProblems } from '../findings/index.ts'
+import { ActiveRunList } from '../../runs/index.ts'
+import { WithHelpStrings, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
+import { ObjectProblems } from '../findings/index.ts'
 import { ActivityTab } from './guest/ActivityTab.tsx'
-import { Away } from './guest/Away.tsx'
+import { NodeUnreachableNotice } from './guest/Away.tsx'
 import { BackupsSection } from './guest/BackupsSection.tsx'
 import { GuestHead } from './guest/GuestHead.tsx'
 import { SettingsTab } from './guest/SettingsTab.tsx'
@@ -16,21 +16,21 @@ import { SummaryTab } from './guest/SummaryTab.tsx'
 import { useGuest, useGuestRuns } from './guest/use-guest.ts'
 import { useGuestTabs } from './guest/use-tabs.ts'
 
-export { readGuestAhead } from './guest/use-guest.ts'
+export { prefetchGuestPage } from './guest/use-guest.ts'
 
 export function GuestPage() {
   const t = useT()
   const { vmid, source, guest } = useGuest()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   if (guest) return <Guest key={guest.id} guest={guest} />
   return (
     <>
       <PageHead title={source.isLoading ? t('guest:title') : t('guest:missing', { id: vmid })} />
       <ClusterFrame source={source}>
         <p className="pb-4 text-ink-2">{t('guest:missingWhy')}</p>
-        <HelpTexts rows={2}>
-          <OwnProblems rows={findings.guest({ id: vmid })} />
-        </HelpTexts>
+        <WithHelpStrings rows={2}>
+          <ObjectProblems rows={findings.guest({ id: vmid })} />
+        </WithHelpStrings>
         <div className="pt-8">
           <HistorySection kind="guest" id={vmid} />
         </div>
@@ -52,7 +52,7 @@ function Guest({ guest }: { guest: GuestRow }) {
     <>
       <GuestHead guest={guest} />
       <PageTabs tabs={tabs} current={tab} hasRows />
-      <RunsAtWork runs={runs} />
+      <ActiveRunList runs={runs} />
       <Tab guest={guest} tab={tab} tabs={tabs} />
     </>
   )
@@ -62,6 +62,6 @@ function Tab({ guest, tab, tabs }: { guest: GuestRow; tab: GuestTab; tabs: reado
   if (tab === 'summary') return <SummaryTab guest={guest} tabs={tabs} />
   if (tab === 'backups') return <BackupsSection guest={guest} />
   if (tab === 'activity') return <ActivityTab guest={guest} />
-  if (isAway(guest)) return <Away guest={guest} />
+  if (isOnUnreachableNode(guest)) return <NodeUnreachableNotice guest={guest} />
   return tab === 'snapshots' ? <SnapshotsSection guest={guest} /> : <SettingsTab guest={guest} tab={tab} />
 }

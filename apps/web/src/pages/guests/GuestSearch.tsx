@@ -1,18 +1,18 @@
 import { type KeyboardEvent, type RefObject, useEffect } from 'react'
 import { useT } from '../../messages/index.ts'
-import { cx, Icon, searchFrame, searchInput, useTyped } from '../../ui/index.ts'
-import { type FilterKey, filterKeys, takeTokens, valuesOf, viewOf } from './filter.ts'
-import { nameLinks } from './guest-columns.tsx'
+import { cx, Icon, searchFrameClass, searchInputClass, useSearchInput } from '../../ui/index.ts'
+import { type FilterKey, filterKeys, extractFilterTokens, splitFilterValues, activeViewOf } from './filter.ts'
+import { nameLinkSelector } from './guest-columns.tsx'
 import type { GuestView } from './use-guest-view.ts'
-import { ValueWord } from './ValueWord.tsx'
+import { FilterValueLabel } from './ValueWord.tsx'
 
 /** The search field, with the active filters in it. */
 export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObject<HTMLInputElement | null> }) {
   const t = useT()
-  const [searchText, setSearchText] = useTyped(view.search.q ?? '')
+  const [searchText, setSearchText] = useSearchInput(view.search.q ?? '')
   useSlashKey(input)
   const type = (text: string) => {
-    const complete = text.endsWith(' ') ? takeTokens(text) : { rest: text, tokens: [] }
+    const complete = text.endsWith(' ') ? extractFilterTokens(text) : { rest: text, tokens: [] }
     const [token] = complete.tokens
     if (token) {
       setSearchText(complete.rest)
@@ -26,12 +26,12 @@ export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObj
     if (event.key === 'Enter') type(`${searchText} `)
     if (event.key === 'ArrowDown') {
       event.preventDefault()
-      document.querySelector<HTMLAnchorElement>(nameLinks)?.focus()
+      document.querySelector<HTMLAnchorElement>(nameLinkSelector)?.focus()
     }
     if (event.key === 'Backspace' && searchText === '') takeLast(view)
   }
   return (
-    <div className={cx(searchFrame, 'flex-wrap gap-y-0 sm:min-h-control')}>
+    <div className={cx(searchFrameClass, 'flex-wrap gap-y-0 sm:min-h-control')}>
       <Icon name="search" size={14} />
       {filterKeys.map((key) => (
         <Token key={key} name={key} view={view} />
@@ -39,7 +39,7 @@ export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObj
       <input
         ref={input}
         type="search"
-        className={searchInput}
+        className={searchInputClass}
         value={searchText}
         placeholder={t('guests:placeholder')}
         aria-label={t('guests:searchLabel')}
@@ -56,22 +56,22 @@ export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObj
 }
 
 function takeLast(view: GuestView) {
-  const last = filterKeys.findLast((key) => valuesOf(view.search[key]).length > 0)
-  if (last) view.setValues(last, valuesOf(view.search[last]).slice(0, -1))
+  const last = filterKeys.findLast((key) => splitFilterValues(view.search[key]).length > 0)
+  if (last) view.setValues(last, splitFilterValues(view.search[last]).slice(0, -1))
 }
 
 function Token({ name, view }: { name: FilterKey; view: GuestView }) {
   const t = useT()
-  const values = valuesOf(view.search[name])
+  const values = splitFilterValues(view.search[name])
   // A view shows its own filter.
-  if (values.length === 0 || (name === 'state' && viewOf(view.search) !== undefined)) return null
+  if (values.length === 0 || (name === 'state' && activeViewOf(view.search) !== undefined)) return null
   return (
     <span className="inline-flex h-6 max-w-full items-center gap-1.25 overflow-hidden rounded-sm bg-sunk px-1.75 whitespace-nowrap">
       <span className="text-ink-3">{t(`guests:key-${name}`)}</span>
       {values.map((value, index) => (
         <span key={value}>
           {index > 0 && ', '}
-          <ValueWord name={name} value={value} />
+          <FilterValueLabel name={name} value={value} />
         </span>
       ))}
       <button

@@ -4,16 +4,16 @@ import { useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable } from '../../ui/index.ts'
 import { groupOf } from './arrange.ts'
-import type { Layout } from './column-choice.ts'
+import type { ColumnLayout } from './column-choice.ts'
 import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
-import { guestColumns, nameLinks, phoneColumns, pickColumn, pickInputs } from './guest-columns.tsx'
+import { guestColumns, nameLinkSelector, phoneColumns, checkboxColumn, checkboxSelector } from './guest-columns.tsx'
 import type { GuestView } from './use-guest-view.ts'
-import type { Picks } from './use-picks.ts'
+import type { GuestSelection } from './use-picks.ts'
 
 const denseAbove = 50
 
 /** `picks` is null for users who may not change guests. */
-type Props = { view: GuestView; layout: Layout; isPhone: boolean; picks: Picks | null }
+type Props = { view: GuestView; layout: ColumnLayout; isPhone: boolean; picks: GuestSelection | null }
 
 export function GuestTable({ view, layout, isPhone, picks }: Props) {
   const t = useT()
@@ -24,7 +24,7 @@ export function GuestTable({ view, layout, isPhone, picks }: Props) {
   const columns = useMemo(() => {
     const around = { t, grouping, hasPages, canAct: picking !== undefined }
     return [
-      ...(picking ? [pickColumn(t, picking)] : []),
+      ...(picking ? [checkboxColumn(t, picking)] : []),
       ...(isPhone ? phoneColumns(around) : guestColumns(layout, around)),
     ]
   }, [t, grouping, picking, hasPages, layout, isPhone])
@@ -72,7 +72,7 @@ const groupHead = (props: GroupHeadProps) => <GroupHead {...props} />
 function walkRows(event: KeyboardEvent<HTMLDivElement>) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
   if (step === undefined) return
-  const among = document.activeElement instanceof HTMLInputElement ? pickInputs : nameLinks
+  const among = document.activeElement instanceof HTMLInputElement ? checkboxSelector : nameLinkSelector
   const stops = [...event.currentTarget.querySelectorAll<HTMLElement>(among)]
   const at = stops.findIndex((stop) => stop === document.activeElement)
   const next = at < 0 ? undefined : stops[at + step]

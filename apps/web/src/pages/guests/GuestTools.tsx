@@ -1,10 +1,10 @@
 import { type ReactNode, type RefObject, useState } from 'react'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { buttonClass, CheckField, cx, Icon, Popover, popoverItem } from '../../ui/index.ts'
+import { buttonClass, CheckField, cx, Icon, Popover, popoverItemClass } from '../../ui/index.ts'
 import { groupingsFor } from './arrange.ts'
-import { type ColumnChoice, columnNames, type Layout } from './column-choice.ts'
-import { filterKeys, valuesOf, viewNames, viewOf, views } from './filter.ts'
+import { type ColumnChoice, columnNames, type ColumnLayout } from './column-choice.ts'
+import { filterKeys, splitFilterValues, viewNames, activeViewOf, guestListViews } from './filter.ts'
 import { FilterMenu } from './FilterMenu.tsx'
 import { GuestSearch } from './GuestSearch.tsx'
 import type { GuestView } from './use-guest-view.ts'
@@ -12,7 +12,7 @@ import type { GuestView } from './use-guest-view.ts'
 type Props = {
   view: GuestView
   columns: ColumnChoice
-  layout: Layout
+  layout: ColumnLayout
   isPhone: boolean
   /** On a phone, the search field is hidden until its button is pressed. */
   isSearching: boolean
@@ -24,7 +24,7 @@ export function GuestTools({ view, columns, layout, isPhone, isSearching, search
   const t = useT()
   const { search } = view
   const isFiltered =
-    Boolean(search.q) || viewOf(search) === undefined || filterKeys.some((key) => key !== 'state' && search[key])
+    Boolean(search.q) || activeViewOf(search) === undefined || filterKeys.some((key) => key !== 'state' && search[key])
   // The field stays when its last letter is deleted.
   const [wasFiltered, setWasFiltered] = useState(false)
   if (isFiltered && !wasFiltered) setWasFiltered(true)
@@ -82,7 +82,7 @@ function Dropdown({ label, children }: { label: string; children: (close: () => 
 
 function Views({ view }: { view: GuestView }) {
   const t = useT()
-  const current = viewOf(view.search)
+  const current = activeViewOf(view.search)
   return (
     <div className="flex gap-1 text-sm">
       {viewNames.map((name) => (
@@ -94,7 +94,7 @@ function Views({ view }: { view: GuestView }) {
             'tap relative flex h-7 cursor-pointer items-center gap-1.5 rounded-md px-2.5 whitespace-nowrap max-sm:h-9',
             name === current ? 'bg-selected font-medium forced-colors:border' : 'text-ink-2 hover:bg-hover',
           )}
-          onClick={() => view.setValues('state', valuesOf(views[name]))}
+          onClick={() => view.setValues('state', splitFilterValues(guestListViews[name]))}
         >
           {t(`guests:view-${name}`)}{' '}
           <span className="text-xs font-normal text-ink-2 tabular-nums">{formatCount(view.counts[name])}</span>
@@ -110,7 +110,7 @@ export function Groupings({ view, onChosen }: { view: GuestView; onChosen: () =>
     <button
       key={grouping}
       type="button"
-      className={cx(popoverItem, 'justify-between')}
+      className={cx(popoverItemClass, 'justify-between')}
       aria-current={grouping === view.grouping || undefined}
       onClick={() => {
         view.setGrouping(grouping)
@@ -123,7 +123,7 @@ export function Groupings({ view, onChosen }: { view: GuestView; onChosen: () =>
   ))
 }
 
-function Columns({ choice, layout }: { choice: ColumnChoice; layout: Layout }) {
+function Columns({ choice, layout }: { choice: ColumnChoice; layout: ColumnLayout }) {
   const t = useT()
   return (
     <div className="px-2.5 py-1">

@@ -7,18 +7,18 @@ import { useSession } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { useOffered } from '../../runs/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
 import {
   Button,
   buttonClass,
   ButtonLink,
-  Empty,
+  EmptyState,
   Icon,
   IconButton,
   PageHead,
   Popover,
-  popoverItem,
-  RunTexts,
+  popoverItemClass,
+  WithRunStrings,
 } from '../../ui/index.ts'
 import { fitColumns, useColumnChoice } from './column-choice.ts'
 import { FilterMenu } from './FilterMenu.tsx'
@@ -26,13 +26,13 @@ import { GuestTable } from './GuestTable.tsx'
 import { Groupings, GuestTools } from './GuestTools.tsx'
 import { savePointGuests } from './save-point-guests.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
-import { type Picks, usePicks } from './use-picks.ts'
+import { type GuestSelection, useGuestSelection } from './use-picks.ts'
 import { useIsPhone, useWidth } from './use-room.ts'
 
 export function GuestsPage() {
   const t = useT()
   const view = useGuestView()
-  const picks = usePicks(view)
+  const picks = useGuestSelection(view)
   const columns = useColumnChoice()
   const isPhone = useIsPhone()
   const [head, width] = useWidth()
@@ -76,7 +76,7 @@ export function GuestsPage() {
       </div>
       <ClusterFrame source={view.source}>
         {isEmpty ? (
-          <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
+          <EmptyState title={t('guests:none')}>{t('guests:noneWhy')}</EmptyState>
         ) : (
           <>
             <GuestTools
@@ -88,16 +88,19 @@ export function GuestsPage() {
               searchField={searchField}
             />
             {view.rows.length === 0 ? (
-              <Empty title={t('guests:noneFits')} action={<Button onClick={view.clear}>{t('guests:clear')}</Button>} />
+              <EmptyState
+                title={t('guests:noneFits')}
+                action={<Button onClick={view.clear}>{t('guests:clear')}</Button>}
+              />
             ) : (
               width !== null && (
                 <GuestTable view={view} layout={layout} isPhone={isPhone} picks={canPick ? picks : null} />
               )
             )}
             {picks.chosen.length > 0 && (
-              <RunTexts>
+              <WithRunStrings>
                 <BulkBar chosen={picks.chosen} hidden={picks.hidden} onClear={picks.clear} />
-              </RunTexts>
+              </WithRunStrings>
             )}
           </>
         )}
@@ -108,10 +111,10 @@ export function GuestsPage() {
 
 function useIsOffered(runbook: RunbookId): boolean {
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
-  return useOffered().has(runbook) && isSignedIn
+  return useOfferedRunbooks().has(runbook) && isSignedIn
 }
 
-type MenuProps = { view: GuestView; picks: Picks | null; savePoint: ReturnType<typeof paths.askRun> | null }
+type MenuProps = { view: GuestView; picks: GuestSelection | null; savePoint: ReturnType<typeof paths.askRun> | null }
 
 /** The overflow menu on phones, with everything that is rarely needed. */
 function PhoneMenu({ view, picks, savePoint }: MenuProps) {
@@ -129,7 +132,7 @@ function PhoneMenu({ view, picks, savePoint }: MenuProps) {
             {picks && !picks.selecting && (
               <button
                 type="button"
-                className={popoverItem}
+                className={popoverItemClass}
                 onClick={() => {
                   picks.setSelecting(true)
                   close()
@@ -139,7 +142,7 @@ function PhoneMenu({ view, picks, savePoint }: MenuProps) {
               </button>
             )}
             {savePoint && (
-              <Link {...savePoint} className={popoverItem}>
+              <Link {...savePoint} className={popoverItemClass}>
                 {t('guests:savePoint')}
               </Link>
             )}

@@ -6,8 +6,17 @@ import { useSession } from '../../api/index.ts'
 import { countGuests, ClusterFrame, GuestStateText, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { RunsNow } from '../../runs/index.ts'
-import { cleanText, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
+import { ActiveRuns } from '../../runs/index.ts'
+import {
+  cleanText,
+  EmptyState,
+  Entries,
+  Entry,
+  PageHead,
+  UntrustedText,
+  WithRunStrings,
+  Section,
+} from '../../ui/index.ts'
 
 /** A simple guest list for users who own guests but do not administer the cluster: their state and actions. */
 export function OwnGuestsPage() {
@@ -28,19 +37,21 @@ export function OwnGuestsPage() {
               : t(count > 0 ? 'guests:mineUnknown' : 'guests:mineRunning', { running, all: guests.length, count })
         }
       />
-      <RunsNow />
+      <ActiveRuns />
       <ClusterFrame source={source}>
         {guests.length === 0 ? (
-          <Empty title={t('guests:mineNone')}>{t('guests:mineNoneWhy', { user: cleanText(user, 80).plain })}</Empty>
+          <EmptyState title={t('guests:mineNone')}>
+            {t('guests:mineNoneWhy', { user: cleanText(user, 80).plain })}
+          </EmptyState>
         ) : (
           <Section label="">
-            <RunTexts>
+            <WithRunStrings>
               <Entries>
                 {guests.map((guest) => (
                   <OwnGuest key={guest.id} guest={guest} />
                 ))}
               </Entries>
-            </RunTexts>
+            </WithRunStrings>
           </Section>
         )}
       </ClusterFrame>
@@ -60,7 +71,7 @@ function OwnGuest({ guest }: { guest: GuestRow }) {
     >
       <p className="text-lg font-medium wrap-anywhere">
         <Link {...paths.guest(cluster, guest.id)}>
-          <Quote text={guest.name ?? guest.id} max={63} />
+          <UntrustedText text={guest.name ?? guest.id} max={63} />
         </Link>
       </p>
       <p className="flex flex-wrap items-center gap-x-4 text-sm text-ink-2">

@@ -1,11 +1,11 @@
 import { useT } from '../../messages/index.ts'
-import { Quote } from '../../ui/index.ts'
+import { UntrustedText } from '../../ui/index.ts'
 import { type FilterKey, stateFilters } from './filter.ts'
 
 /** The display label of a filter value. */
-export function ValueWord({ name, value }: { name: FilterKey; value: string }) {
+export function FilterValueLabel({ name, value }: { name: FilterKey; value: string }) {
   const t = useT()
   if (name === 'kind') return t(value === 'lxc' || value === 'ct' ? 'facts:kindLxc' : 'facts:kindQemu')
   const state = name === 'state' ? stateFilters.find((one) => one === value) : undefined
-  return state ? t(`guests:state-${state}`) : <Quote text={value} max={40} />
+  return state ? t(`guests:state-${state}`) : <UntrustedText text={value} max={40} />
 }

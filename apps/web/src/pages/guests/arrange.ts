@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { bucketOf } from '../../cluster/index.ts'
+import { guestCountBucketOf } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 const groupings = ['node', 'pool', 'tag', 'state', 'none'] as const
@@ -22,7 +22,7 @@ export function groupOf(guest: GuestRow, grouping: Grouping): string {
     case 'tag':
       return guest.tags[0] ?? ''
     case 'state':
-      return bucketOf(guest)
+      return guestCountBucketOf(guest)
     case 'none':
       return ''
   }
@@ -33,7 +33,7 @@ const stateRank = ['trouble', 'unknown', 'busy', 'paused', 'running', 'stopped',
 const values: Readonly<Record<string, (guest: GuestRow) => SortValue>> = {
   name: (guest) => guest.name ?? guest.id,
   id: (guest) => guest.vmid,
-  state: (guest) => stateRank.indexOf(bucketOf(guest)),
+  state: (guest) => stateRank.indexOf(guestCountBucketOf(guest)),
   node: (guest) => guest.node,
   pool: (guest) => guest.pool,
   // 192.168.1.9 comes before 192.168.1.10.
@@ -60,7 +60,7 @@ export const fromSort = ({ column, descending }: Sort): string | undefined =>
   column === 'name' && !descending ? undefined : `${descending ? '-' : ''}${column}`
 
 /** Sorts the guests within groups. The order of the groups is fixed, and guests without one come last. */
-export function arrangeGuests(guests: readonly GuestRow[], sort: Sort, grouping: Grouping): GuestRow[] {
+export function sortAndGroupGuests(guests: readonly GuestRow[], sort: Sort, grouping: Grouping): GuestRow[] {
   const valueOf = values[sort.column] ?? values['name']
   const sorted = valueOf ? sortRows(guests, valueOf, sort.descending) : [...guests]
   if (grouping === 'none') return sorted

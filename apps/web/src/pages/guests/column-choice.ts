@@ -52,7 +52,7 @@ export const columnWidths = {
 /** The width of the CPU and memory columns without their meters. */
 export const slimWidth = 4.25
 
-export type Layout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean }
+export type ColumnLayout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean }
 
 /**
  * The order in which columns are dropped for lack of room. Those that a user has switched on outlast the default ones.
@@ -60,14 +60,14 @@ export type Layout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean 
 const leastNeededFirst = ['cpu', 'memory', 'node', 'backup', 'web', 'disk', 'pool', 'tags', 'id', 'address'] as const
 
 /** The columns that fit into this width (rem). The meters are the first to go. */
-export function fitColumns(requested: Layout['names'], width: number): Layout {
+export function fitColumns(requested: ColumnLayout['names'], width: number): ColumnLayout {
   const { pick, name, state, acts } = columnWidths
-  const fits = ({ names, isSlim }: Layout) =>
+  const fits = ({ names, isSlim }: ColumnLayout) =>
     names.reduce(
       (sum, one) => sum + (isSlim && (one === 'cpu' || one === 'memory') ? slimWidth : columnWidths[one]),
       pick + name + state + acts,
     ) <= width
-  let layout: Layout = { names: requested, isSlim: false }
+  let layout: ColumnLayout = { names: requested, isSlim: false }
   if (!fits(layout)) layout = { names: requested, isSlim: true }
   for (const dropped of leastNeededFirst)
     if (!fits(layout)) layout = { names: layout.names.filter((one) => one !== dropped), isSlim: true }

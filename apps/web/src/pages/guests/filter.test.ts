@@ -1,8 +1,8 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { arrangeGuests, toGrouping, toSort } from './arrange.ts'
-import { asksForTemplates, filterGuests, takeTokens } from './filter.ts'
+import { sortAndGroupGuests, toGrouping, toSort } from './arrange.ts'
+import { asksForTemplates, filterGuests, extractFilterTokens } from './filter.ts'
 
 const guests = [
   guest(100, { name: 'web', tags: ['prod'] }),
@@ -48,14 +48,14 @@ test('a single node has no heading', () => {
 })
 
 test('complete key:value terms become tokens', () => {
-  expect(takeTokens('web node:alder lock:backup state:')).toEqual({
+  expect(extractFilterTokens('web node:alder lock:backup state:')).toEqual({
     rest: 'web lock:backup state:',
     tokens: [{ key: 'node', value: 'alder' }],
   })
 })
 
 test('groups keep their order in every sort, and guests without a group come last', () => {
-  expect(ids(arrangeGuests(guests, toSort('-id'), 'node'))).toEqual(['103', '102', '100', '101'])
-  expect(ids(arrangeGuests(guests, toSort(undefined), 'tag'))).toEqual(['101', '100', '102', '103'])
-  expect(ids(arrangeGuests(guests, toSort('nonsense'), 'none'))).toEqual(['101', '102', '103', '100'])
+  expect(ids(sortAndGroupGuests(guests, toSort('-id'), 'node'))).toEqual(['103', '102', '100', '101'])
+  expect(ids(sortAndGroupGuests(guests, toSort(undefined), 'tag'))).toEqual(['101', '100', '102', '103'])
+  expect(ids(sortAndGroupGuests(guests, toSort('nonsense'), 'none'))).toEqual(['101', '102', '103', '100'])
 })

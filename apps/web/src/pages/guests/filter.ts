@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { bucketOf } from '../../cluster/index.ts'
+import { guestCountBucketOf } from '../../cluster/index.ts'
 
 /** The guest filter in the URL: free text, and for each key a comma-separated list of values. */
 export type GuestFilter = {
@@ -27,7 +27,7 @@ export const stateFilters = [
   'templates',
 ] as const
 
-export const valuesOf = (text: string | undefined): string[] =>
+export const splitFilterValues = (text: string | undefined): string[] =>
   text === undefined ? [] : text.split(',').filter((value) => value !== '')
 
 // Caches each row's searchable text. Rows keep their identity until they change.
@@ -57,12 +57,12 @@ function haystackOf(guest: GuestRow): string {
 
 /** Templates have their own page, but saved addresses may still ask for them here. */
 export const asksForTemplates = ({ state, q = '' }: GuestFilter): boolean =>
-  valuesOf(state).includes('templates') || /(^|\s)state:\S*templates/i.test(q)
+  splitFilterValues(state).includes('templates') || /(^|\s)state:\S*templates/i.test(q)
 
 /** The views above the list, each with its filter of states. */
-export const views = { all: undefined, problems: 'problems', stopped: 'stopped,off' } as const
+export const guestListViews = { all: undefined, problems: 'problems', stopped: 'stopped,off' } as const
 export const viewNames = ['all', 'problems', 'stopped'] as const
-export const viewOf = ({ state }: GuestFilter) => viewNames.find((name) => views[name] === state)
+export const activeViewOf = ({ state }: GuestFilter) => viewNames.find((name) => guestListViews[name] === state)
 
 type Test = (guest: GuestRow) => boolean
 
@@ -77,7 +77,7 @@ export function filterGuests(
 ): readonly GuestRow[] {
   const terms = (filter.q ?? '').toLowerCase().split(/\s+/)
   const tests = [
-    ...filterKeys.flatMap((key) => keyTest(key, valuesOf(filter[key]), hasProblem)),
+    ...filterKeys.flatMap((key) => keyTest(key, splitFilterValues(filter[key]), hasProblem)),
     ...terms.flatMap((word) => wordTest(word, hasProblem)),
   ]
   if (tests.length === 0) return guests
@@ -97,7 +97,7 @@ function keyTest(key: FilterKey | 'lock', values: readonly string[], hasProblem:
 function fieldsOf(guest: GuestRow, key: FilterKey | 'lock'): readonly string[] {
   switch (key) {
     case 'state': {
-      const bucket = bucketOf(guest)
+      const bucket = guestCountBucketOf(guest)
       return guest.lock === null ? [bucket, guest.state] : [bucket, guest.state, 'locked']
     }
     case 'node':
@@ -123,7 +123,7 @@ function wordTest(word: string, hasProblem: Test): Test[] {
     return [(guest) => !inner.every((test) => test(guest))]
   }
   const [key, value] = splitOnce(word)
-  if (value !== '' && isKey(key)) return keyTest(key, valuesOf(value), hasProblem)
+  if (value !== '' && isKey(key)) return keyTest(key, splitFilterValues(value), hasProblem)
   return [(guest) => haystackOf(guest).includes(word)]
 }
 
@@ -133,7 +133,7 @@ function splitOnce(word: string): [string, string] {
 }
 
 /** Extracts the completed `key:value` terms that have a filter key from the search text. */
-export function takeTokens(text: string): { rest: string; tokens: { key: FilterKey; value: string }[] } {
+export function extractFilterTokens(text: string): { rest: string; tokens: { key: FilterKey; value: string }[] } {
   const tokens: { key: FilterKey; value: string }[] = []
   const rest = text.split(/\s+/).filter((word) => {
     const [key, value] = splitOnce(word)

@@ -1,44 +1,69 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useAsTimeGoes } from '../../api/index.ts'
-import { sayMemory, share, toneOf, useClusterId, useGuestState, useOwnFindings } from '../../cluster/index.ts'
-import { formatAge, formatMoment, formatPercent, formatSize, percentFigure, sizeFigure } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useTimeDerivedValue } from '../../api/index.ts'
+import {
+  formatGuestMemory,
+  usageFraction,
+  worstFindingTone,
+  useClusterId,
+  useGuestState,
+  useFindingsBySubject,
+} from '../../cluster/index.ts'
+import {
+  formatAge,
+  formatDateTime,
+  formatPercent,
+  formatSize,
+  percentQuantity,
+  sizeQuantity,
+} from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { cleanText, cx, FigureText, Icon, Mark, Meter, Quote, State, Tag, toneText } from '../../ui/index.ts'
+import {
+  cleanText,
+  cx,
+  QuantityText,
+  Icon,
+  StatusIcon,
+  Meter,
+  UntrustedText,
+  StatusLabel,
+  Tag,
+  toneTextClasses,
+} from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 
 type Props = { guest: GuestRow }
 
 /** The placeholder for a value that does not apply. An unknown value is shown as "?". */
-export const Nothing = () => <span className="text-ink-3">–</span>
+export const NotApplicable = () => <span className="text-ink-3">–</span>
 
 const isOff = ({ state, unknown, template }: GuestRow) =>
   unknown === null && (state === 'stopped' || state === 'suspended' || template)
 
 /** The time since then in its largest unit. From one minute on, it is rendered once a minute. */
 function useAge(since: number | null): string | null {
-  const { locale } = useSpeech()
-  const seconds = useAsTimeGoes((now) => {
+  const { locale } = useLocale()
+  const seconds = useTimeDerivedValue((now) => {
     const age = since === null ? 0 : now - since
     return age < 60 ? age : age - (age % 60)
   })
   return since === null ? null : formatAge(seconds, locale)
 }
 
-export function Name({ guest }: Props) {
+export function GuestNameCell({ guest }: Props) {
   const t = useT()
   const { mark, tone } = useGuestState(guest)
-  const findings = useOwnFindings().guest(guest)
+  const findings = useFindingsBySubject().guest(guest)
   return (
     <span className="flex items-center gap-x-1.75 whitespace-nowrap *:shrink-0">
-      <Mark name={mark} />
+      <StatusIcon name={mark} />
       <Link
         {...paths.guest(useClusterId(), guest.id)}
         data-name
         className="shrink! truncate hover:underline max-sm:text-base max-sm:after:absolute max-sm:after:inset-0"
       >
-        <Quote text={guest.name ?? guest.id} max={63} />
+        <UntrustedText text={guest.name ?? guest.id} max={63} />
       </Link>
       <span className="text-xs font-normal text-ink-3 tabular-nums">
         {t(guest.kind === 'qemu' ? 'guests:vm' : 'guests:ct')} {guest.id}
@@ -49,7 +74,7 @@ export function Name({ guest }: Props) {
         </span>
       )}
       {/* The mark of the state already shows this tone. */}
-      {toneOf(findings) !== tone && <FindingMark rows={findings} />}
+      {worstFindingTone(findings) !== tone && <FindingMark rows={findings} />}
     </span>
   )
 }
@@ -65,7 +90,10 @@ export function StateAndAge({ guest, inNode }: StateProps) {
   const detail = age ?? (guest.unknown === null ? (guest.lock ?? reason) : reason)
   return (
     <span
-      className={cx('block truncate', tone !== 'plain' ? toneText[tone] : isOff(guest) ? 'text-ink-3' : 'text-ink-2')}
+      className={cx(
+        'block truncate',
+        tone !== 'plain' ? toneTextClasses[tone] : isOff(guest) ? 'text-ink-3' : 'text-ink-2',
+      )}
       title={cleanText(why === null ? word : `${word} · ${why}`, 200).plain}
     >
       {guest.lock !== null && (
@@ -73,11 +101,11 @@ export function StateAndAge({ guest, inNode }: StateProps) {
           <Icon name="lock" size={12} />
         </span>
       )}
-      <Quote text={word} max={60} />
+      <UntrustedText text={word} max={60} />
       {detail !== null && (
         <span className="text-xs text-ink-3">
           {age === null ? ' · ' : ' '}
-          <Quote text={detail} max={160} />
+          <UntrustedText text={detail} max={160} />
         </span>
       )}
     </span>
@@ -85,12 +113,14 @@ export function StateAndAge({ guest, inNode }: StateProps) {
 }
 
 /** A guest's second line on phones: its address and load if it runs, or else its state. */
-export function PhoneLine({ guest, inNode }: StateProps) {
+export function GuestPhoneSummary({ guest, inNode }: StateProps) {
   const t = useT()
   const { mark, reason } = useGuestState(guest)
   const { address, cpu, memory, memoryMax, lastBackup } = guest
   const load =
-    cpu === null ? null : t('guests:load', { cpu: formatPercent(cpu), memory: sayMemory(share(memory, memoryMax), t) })
+    cpu === null
+      ? null
+      : t('guests:load', { cpu: formatPercent(cpu), memory: formatGuestMemory(usageFraction(memory, memoryMax), t) })
   const isPlain = mark === 'run' && reason === null && (load !== null || lastBackup?.failed === true)
   return (
     <span className="flex gap-x-1 ps-4.75 text-xs font-normal whitespace-nowrap text-ink-3">
@@ -113,7 +143,7 @@ function Load({ guest, isSlim, fraction, label }: LoadProps & { fraction: number
   return (
     <>
       <span className="w-9.5 shrink-0 text-end whitespace-nowrap">
-        {isIdle ? <Nothing /> : <FigureText quantity={fraction === null ? null : percentFigure(fraction)} />}
+        {isIdle ? <NotApplicable /> : <QuantityText quantity={fraction === null ? null : percentQuantity(fraction)} />}
       </span>
       {!isSlim && (
         <span className="flex w-12.5" aria-hidden="true">
@@ -124,7 +154,7 @@ function Load({ guest, isSlim, fraction, label }: LoadProps & { fraction: number
   )
 }
 
-export function Cpu({ guest, isSlim }: LoadProps) {
+export function CpuCell({ guest, isSlim }: LoadProps) {
   const t = useT()
   return (
     <span className="flex items-center gap-2">
@@ -133,13 +163,13 @@ export function Cpu({ guest, isSlim }: LoadProps) {
   )
 }
 
-export function Memory({ guest, isSlim }: LoadProps) {
+export function MemoryCell({ guest, isSlim }: LoadProps) {
   const t = useT()
-  const fraction = share(guest.memory, guest.memoryMax)
+  const fraction = usageFraction(guest.memory, guest.memoryMax)
   if (fraction !== null && fraction > 1)
     return (
-      <span className="block truncate" title={sayMemory(fraction, t)}>
-        {sayMemory(fraction, t)}
+      <span className="block truncate" title={formatGuestMemory(fraction, t)}>
+        {formatGuestMemory(fraction, t)}
       </span>
     )
   return (
@@ -153,16 +183,16 @@ export function Memory({ guest, isSlim }: LoadProps) {
 }
 
 /** PVE says 0 for a guest without a boot disk. */
-export const Disk = ({ guest: { diskMax } }: Props) =>
-  diskMax === 0 ? <Nothing /> : <FigureText quantity={diskMax === null ? null : sizeFigure(diskMax)} />
+export const DiskCell = ({ guest: { diskMax } }: Props) =>
+  diskMax === 0 ? <NotApplicable /> : <QuantityText quantity={diskMax === null ? null : sizeQuantity(diskMax)} />
 
-export function Backup({ guest }: Props) {
+export function BackupCell({ guest }: Props) {
   const t = useT()
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const { lastBackup } = guest
   const at = lastBackup?.at ?? null
   const age = useAge(at)
-  const tooOld = useOwnFindings()
+  const tooOld = useFindingsBySubject()
     .guest(guest)
     .find(({ rule }) => rule === 'guest-backup-old')
   if (lastBackup === null)
@@ -176,16 +206,16 @@ export function Backup({ guest }: Props) {
     : age === null
       ? t('guests:backupNone')
       : t('addresses:age', { age })
-  const tone = lastBackup.failed ? 'warn' : tooOld && (toneOf([tooOld]) ?? 'notice')
+  const tone = lastBackup.failed ? 'warn' : tooOld && (worstFindingTone([tooOld]) ?? 'notice')
   return (
     <span
       className={cx('whitespace-nowrap', age === null ? 'text-ink-3' : 'text-ink-2')}
-      title={at === null ? undefined : t('guests:backupAt', { time: formatMoment(at, locale) })}
+      title={at === null ? undefined : t('guests:backupAt', { time: formatDateTime(at, locale) })}
     >
       {tone ? (
-        <State mark={tone} tone={tone === 'notice' ? 'plain' : tone}>
+        <StatusLabel mark={tone} tone={tone === 'notice' ? 'plain' : tone}>
           {text}
-        </State>
+        </StatusLabel>
       ) : (
         text
       )}
@@ -195,7 +225,7 @@ export function Backup({ guest }: Props) {
 
 const tagsShown = 2
 
-export function Tags({ tags }: { tags: readonly string[] }) {
+export function TagsCell({ tags }: { tags: readonly string[] }) {
   return (
     <span className="flex gap-1 overflow-hidden whitespace-nowrap" title={cleanText(tags.join(', '), 400).plain}>
       {tags.slice(0, tagsShown).map((tag) => (

@@ -3,17 +3,27 @@ import type { ChangeEvent, ReactNode } from 'react'
 import { GuestRowActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink, GuestWebPage } from '../../addresses/index.ts'
 import type { T } from '../../messages/index.ts'
-import { cleanText, type Column, Quote } from '../../ui/index.ts'
+import { cleanText, type Column, UntrustedText } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
-import { columnWidths, type Layout, slimWidth } from './column-choice.ts'
-import { Backup, Cpu, Disk, Memory, Name, Nothing, PhoneLine, StateAndAge, Tags } from './guest-cells.tsx'
+import { columnWidths, type ColumnLayout, slimWidth } from './column-choice.ts'
+import {
+  BackupCell,
+  CpuCell,
+  DiskCell,
+  MemoryCell,
+  GuestNameCell,
+  NotApplicable,
+  GuestPhoneSummary,
+  StateAndAge,
+  TagsCell,
+} from './guest-cells.tsx'
 
 const rem = (width: number) => `${width}rem`
 
 /** The rows are already in order; this only makes the heading clickable. */
 const sorted = () => null
 
-export type Picking = {
+export type RowSelection = {
   selected: ReadonlySet<string>
   onPick: (id: string, range: boolean) => void
   allSelected: boolean
@@ -24,14 +34,14 @@ const shiftHeld = ({ nativeEvent }: ChangeEvent): boolean =>
   (nativeEvent instanceof MouseEvent || nativeEvent instanceof KeyboardEvent) && nativeEvent.shiftKey
 
 /** The elements that the arrow keys move between. */
-export const nameLinks = 'tbody a[data-name]'
-export const pickInputs = 'tbody input[type="checkbox"]'
+export const nameLinkSelector = 'tbody a[data-name]'
+export const checkboxSelector = 'tbody input[type="checkbox"]'
 
 const pickClass =
   'grid min-h-4 cursor-pointer place-items-center justify-start *:size-4 *:accent-accent max-sm:h-full *:max-sm:size-5.5'
 
 /** The checkbox column. Shift-click selects a range. */
-export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picking): Column<GuestRow> {
+export function checkboxColumn(t: T, { selected, onPick, allSelected, onAll }: RowSelection): Column<GuestRow> {
   return {
     id: 'pick',
     head: t('guests:selectAll'),
@@ -59,18 +69,21 @@ type Around = { t: T; grouping: Grouping; canAct: boolean; hasPages: boolean }
 
 const cut = (text: string) => (
   <span className="block truncate">
-    <Quote text={text} max={63} />
+    <UntrustedText text={text} max={63} />
   </span>
 )
 
-export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct, hasPages }: Around): Column<GuestRow>[] {
+export function guestColumns(
+  { names, isSlim }: ColumnLayout,
+  { t, grouping, canAct, hasPages }: Around,
+): Column<GuestRow>[] {
   // Names get the room of an empty column.
   const widths = {
     ...columnWidths,
     ...(isSlim && { cpu: slimWidth, memory: slimWidth }),
     ...(!hasPages && { web: 5.5 }),
   }
-  const cells: Record<Layout['names'][number], (guest: GuestRow) => ReactNode> = {
+  const cells: Record<ColumnLayout['names'][number], (guest: GuestRow) => ReactNode> = {
     node: ({ node }) => cut(node),
     id: ({ id }) => id,
     address: (guest) => <GuestAddress guest={guest} copy="hover" />,
@@ -80,14 +93,14 @@ export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct, h
       ) : guest.proposedWebPage !== null ? (
         <GuestWebPage guest={guest} />
       ) : (
-        <Nothing />
+        <NotApplicable />
       ),
-    tags: ({ tags }) => <Tags tags={tags} />,
-    pool: ({ pool }) => (pool === null ? <Nothing /> : cut(pool)),
-    cpu: (guest) => <Cpu guest={guest} isSlim={isSlim} />,
-    memory: (guest) => <Memory guest={guest} isSlim={isSlim} />,
-    disk: (guest) => <Disk guest={guest} />,
-    backup: (guest) => <Backup guest={guest} />,
+    tags: ({ tags }) => <TagsCell tags={tags} />,
+    pool: ({ pool }) => (pool === null ? <NotApplicable /> : cut(pool)),
+    cpu: (guest) => <CpuCell guest={guest} isSlim={isSlim} />,
+    memory: (guest) => <MemoryCell guest={guest} isSlim={isSlim} />,
+    disk: (guest) => <DiskCell guest={guest} />,
+    backup: (guest) => <BackupCell guest={guest} />,
   }
   const acts: Column<GuestRow> = {
     id: 'acts',
@@ -107,7 +120,7 @@ export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct, h
       id: 'name',
       head: t('guests:name'),
       sortBy: sorted,
-      cell: (guest) => <Name guest={guest} />,
+      cell: (guest) => <GuestNameCell guest={guest} />,
     },
     {
       id: 'state',
@@ -136,8 +149,8 @@ export const phoneColumns = ({ t, grouping, canAct }: Around): Column<GuestRow>[
     head: t('guests:name'),
     cell: (guest) => (
       <>
-        <Name guest={guest} />
-        <PhoneLine guest={guest} inNode={grouping === 'node'} />
+        <GuestNameCell guest={guest} />
+        <GuestPhoneSummary guest={guest} inNode={grouping === 'node'} />
       </>
     ),
   },

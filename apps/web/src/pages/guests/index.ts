@@ -1,1 +1,1 @@
-export { Backup as LastBackup } from './guest-cells.tsx'
+export { BackupCell as LastBackup } from './guest-cells.tsx'

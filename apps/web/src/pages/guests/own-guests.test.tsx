@@ -2,9 +2,9 @@
 import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
-import { q, queryClient } from '../../api/index.ts'
+import { apiQuery, queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider, withPageTexts } from '../../messages/index.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider, withPageStrings } from '../../messages/index.ts'
 import { OwnGuestsPage } from './OwnGuestsPage.tsx'
 
 afterEach(() => {
@@ -15,8 +15,8 @@ afterEach(() => {
 
 test('no guest is counted before the first response, of Steward or of PVE', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}))
-  await Promise.all([loadRunTexts('en'), withPageTexts(async () => ({}))()])
-  const t = await loadTexts('en')
+  await Promise.all([loadRunStrings('en'), withPageStrings(async () => ({}))()])
+  const t = await loadStartupStrings('en')
   const params = { params: { cluster: 'home' } }
   const show = () =>
     render(
@@ -30,8 +30,8 @@ test('no guest is counted before the first response, of Steward or of PVE', asyn
     )
   const told = (state: string, readAt: number | null) => {
     cleanup()
-    queryClient.setQueryData(q('readCluster', params).queryKey, { connection: { state }, parts: [] } as never)
-    queryClient.setQueryData(q('listGuests', params).queryKey, { version: 1, readAt, rows: [] })
+    queryClient.setQueryData(apiQuery('readCluster', params).queryKey, { connection: { state }, parts: [] } as never)
+    queryClient.setQueryData(apiQuery('listGuests', params).queryKey, { version: 1, readAt, rows: [] })
     show()
     return screen.queryByText('0 of 0 running') !== null
   }

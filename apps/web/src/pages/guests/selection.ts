@@ -1,9 +1,9 @@
 /** The ids of the selected guests, and the anchor of a range selection. */
 export type Selection = { ids: ReadonlySet<string>; anchor: string | null }
-export const nothingSelected: Selection = { ids: new Set(), anchor: null }
+export const emptySelection: Selection = { ids: new Set(), anchor: null }
 
 /** Selects or deselects a guest. With `range`, all guests between the anchor and this one get the same state. */
-export function toggle(
+export function toggleSelection(
   { ids, anchor }: Selection,
   order: readonly string[],
   { id, range }: { id: string; range: boolean },
@@ -34,7 +34,7 @@ export function toggleAll({ ids }: Selection, shown: readonly string[]): Selecti
 /**
  * The selected guests in list order. Those hidden by the filter come last, and those that no longer exist are omitted.
  */
-export function inOrder(
+export function selectedInListOrder(
   { ids }: Selection,
   shown: readonly string[],
   all: readonly string[],

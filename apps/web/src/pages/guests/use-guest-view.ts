@@ -1,11 +1,24 @@
 import type { GuestRow } from '@steward/contracts'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useCallback, useDeferredValue, useMemo } from 'react'
-import { bucketOf, toneOf, useClusterId, useGuests, useOwnFindings } from '../../cluster/index.ts'
+import {
+  guestCountBucketOf,
+  worstFindingTone,
+  useClusterId,
+  useGuests,
+  useFindingsBySubject,
+} from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
-import { arrangeGuests, fromSort, type Grouping, toGrouping, toSort } from './arrange.ts'
-import { asksForTemplates, filterGuests, type FilterKey, type GuestFilter, valuesOf, views } from './filter.ts'
+import { sortAndGroupGuests, fromSort, type Grouping, toGrouping, toSort } from './arrange.ts'
+import {
+  asksForTemplates,
+  filterGuests,
+  type FilterKey,
+  type GuestFilter,
+  splitFilterValues,
+  guestListViews,
+} from './filter.ts'
 
 type Search = GuestFilter & { sort?: string; group?: string }
 
@@ -25,10 +38,12 @@ export function useGuestView() {
   // Do not defer the first rows, or the list would briefly claim to be empty.
   const rows = settledRows.length === 0 ? source.rows : settledRows
   const { q, state, node, tag, pool, kind } = useDeferredValue(search)
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   const hasProblem = useCallback(
     (guest: GuestRow) =>
-      bucketOf(guest) === 'trouble' || guest.lastBackup?.failed === true || toneOf(findings.guest(guest)) !== undefined,
+      guestCountBucketOf(guest) === 'trouble' ||
+      guest.lastBackup?.failed === true ||
+      worstFindingTone(findings.guest(guest)) !== undefined,
     [findings],
   )
   const withTemplates = asksForTemplates(withoutEmpty({ q, state }))
@@ -45,14 +60,14 @@ export function useGuestView() {
     () => ({
       all: inAnyState.length,
       problems: inAnyState.filter(hasProblem).length,
-      stopped: filterGuests(inAnyState, { state: views.stopped }).length,
+      stopped: filterGuests(inAnyState, { state: guestListViews.stopped }).length,
     }),
     [inAnyState, hasProblem],
   )
   const nodes = useMemo(() => new Set(source.rows.map((guest) => guest.node)).size, [source.rows])
   const grouping = toGrouping(search.group, nodes)
   const sort = useMemo(() => toSort(search.sort), [search.sort])
-  const arranged = useMemo(() => arrangeGuests(shown, sort, grouping), [shown, sort, grouping])
+  const arranged = useMemo(() => sortAndGroupGuests(shown, sort, grouping), [shown, sort, grouping])
   const setValues = (key: FilterKey, values: readonly string[]) =>
     change({ [key]: values.length === 0 ? undefined : [...new Set(values)].join(',') })
   return {
@@ -71,7 +86,7 @@ export function useGuestView() {
     setWords: (searchText: string) => change({ q: searchText }),
     add: (key: FilterKey, value: string, searchText?: string) =>
       change({
-        [key]: [...new Set([...valuesOf(search[key]), value])].join(','),
+        [key]: [...new Set([...splitFilterValues(search[key]), value])].join(','),
         ...(searchText === undefined ? {} : { q: searchText }),
       }),
     setValues,

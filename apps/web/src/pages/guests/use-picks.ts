@@ -1,20 +1,20 @@
 import { useMemo, useState } from 'react'
-import { inOrder, nothingSelected, toggle, toggleAll } from './selection.ts'
+import { selectedInListOrder, emptySelection, toggleSelection, toggleAll } from './selection.ts'
 import type { GuestView } from './use-guest-view.ts'
 
 /**
  * The selection of guests, which survives filtering and sorting. On a phone, checkboxes are shown only in selection
  * mode.
  */
-export function usePicks({ rows, source }: GuestView) {
-  const [selection, setSelection] = useState(nothingSelected)
+export function useGuestSelection({ rows, source }: GuestView) {
+  const [selection, setSelection] = useState(emptySelection)
   const [selecting, setSelecting] = useState(false)
   const order = useMemo(() => rows.map(({ id }) => id), [rows])
   const { chosen, hidden } = useMemo(
     () =>
       selection.ids.size === 0
         ? { chosen: [], hidden: 0 }
-        : inOrder(
+        : selectedInListOrder(
             selection,
             order,
             source.rows.map(({ id }) => id),
@@ -24,13 +24,13 @@ export function usePicks({ rows, source }: GuestView) {
   const picking = useMemo(
     () => ({
       selected: selection.ids,
-      onPick: (id: string, range: boolean) => setSelection((held) => toggle(held, order, { id, range })),
+      onPick: (id: string, range: boolean) => setSelection((held) => toggleSelection(held, order, { id, range })),
       allSelected: order.length > 0 && order.every((id) => selection.ids.has(id)),
       onAll: () => setSelection((held) => toggleAll(held, order)),
     }),
     [selection, order],
   )
-  const clear = () => setSelection(nothingSelected)
+  const clear = () => setSelection(emptySelection)
   return {
     picking,
     chosen,
@@ -43,4 +43,4 @@ export function usePicks({ rows, source }: GuestView) {
     },
   }
 }
-export type Picks = ReturnType<typeof usePicks>
+export type GuestSelection = ReturnType<typeof useGuestSelection>

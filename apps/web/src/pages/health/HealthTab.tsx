@@ -5,18 +5,18 @@ import {
   ClusterFrame,
   openProblems,
   type Problem,
-  sayProblem,
+  problemTitleOf,
   useClusterId,
   useFindings,
   useNodes,
 } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type MarkName, Quote, RuleTexts, Section, State, type Tone } from '../../ui/index.ts'
-import { type Layer, layerOf, layers } from './layers.ts'
+import { type StatusIconName, UntrustedText, WithRuleStrings, Section, StatusLabel, type Tone } from '../../ui/index.ts'
+import { type HealthLayer, healthLayerOf, healthLayers } from './layers.ts'
 import { ComputeLines, NetworkLines, StorageLines } from './lines.tsx'
 
-const lines: Readonly<Record<Layer, () => ReactNode>> = {
+const lines: Readonly<Record<HealthLayer, () => ReactNode>> = {
   compute: ComputeLines,
   network: NetworkLines,
   storage: StorageLines,
@@ -26,10 +26,10 @@ const lines: Readonly<Record<Layer, () => ReactNode>> = {
 export function HealthTab({ children }: { children: ReactNode }) {
   return (
     <ClusterFrame source={useNodes()}>
-      <RuleTexts rows={4}>
+      <WithRuleStrings rows={4}>
         <Layers />
         {children}
-      </RuleTexts>
+      </WithRuleStrings>
     </ClusterFrame>
   )
 }
@@ -42,16 +42,16 @@ function Layers() {
   const open = [...grave, ...notices]
   return (
     <div className="grid gap-x-10 pt-3 lg:grid-cols-3">
-      {layers.map((layer) => {
-        const own = open.filter(({ rows: [first] }) => first !== undefined && layerOf(first) === layer)
+      {healthLayers.map((layer) => {
+        const own = open.filter(({ rows: [first] }) => first !== undefined && healthLayerOf(first) === layer)
         const Lines = lines[layer]
         return (
           <Section key={layer} label={t(`health:${layer}`)} bare>
             <div className="grid gap-4">
               {findings.isLoading ? (
-                <State mark="unknown" tone="unknown">
+                <StatusLabel mark="unknown" tone="unknown">
                   {t('health:checking')}
-                </State>
+                </StatusLabel>
               ) : (
                 <Problems problems={own} />
               )}
@@ -64,7 +64,7 @@ function Layers() {
   )
 }
 
-const drawn: Readonly<Record<Problem['severity'], { mark: MarkName; tone: Tone }>> = {
+const drawn: Readonly<Record<Problem['severity'], { mark: StatusIconName; tone: Tone }>> = {
   critical: { mark: 'critical', tone: 'critical' },
   warning: { mark: 'warn', tone: 'warn' },
   notice: { mark: 'notice', tone: 'notice' },
@@ -78,11 +78,11 @@ function Problems({ problems }: { problems: readonly Problem[] }) {
     <ul className="grid gap-2 text-sm">
       {problems.map((problem) => (
         <li key={problem.id}>
-          <State {...drawn[problem.severity]} wrap>
+          <StatusLabel {...drawn[problem.severity]} wrap>
             <Link {...paths.finding(cluster, problem.rows[0]?.id ?? '')} className="text-ink">
-              <Quote text={sayProblem(t, problem)} max={200} />
+              <UntrustedText text={problemTitleOf(t, problem)} max={200} />
             </Link>
-          </State>
+          </StatusLabel>
         </li>
       ))}
     </ul>

@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 
-export const layers = ['compute', 'network', 'storage'] as const
-export type Layer = (typeof layers)[number]
+export const healthLayers = ['compute', 'network', 'storage'] as const
+export type HealthLayer = (typeof healthLayers)[number]
 
-const areas: Readonly<Record<string, Layer>> = {
+const areas: Readonly<Record<string, HealthLayer>> = {
   network: 'network',
   quorum: 'network',
   storage: 'storage',
@@ -12,4 +12,4 @@ const areas: Readonly<Record<string, Layer>> = {
 }
 
 /** Each problem belongs to one column. Those about neither network nor storage concern the machines. */
-export const layerOf = ({ area }: Pick<FindingRow, 'area'>): Layer => areas[area] ?? 'compute'
+export const healthLayerOf = ({ area }: Pick<FindingRow, 'area'>): HealthLayer => areas[area] ?? 'compute'

@@ -1,22 +1,22 @@
 import { useQueries } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import {
-  foldByName,
-  foldStorages,
+  groupStoragesByName,
+  mergeSharedStorages,
   NodeStateText,
-  share,
+  usageFraction,
   useCluster,
   useClusterId,
   useGuests,
   useNodes,
-  useOwnFindings,
+  useFindingsBySubject,
   useStorages,
 } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { inSentence, MeterPair, Quote, sortRows, Unknown } from '../../ui/index.ts'
+import { sanitizeInlineName, MeterWithPercent, UntrustedText, sortRows, UnknownValue } from '../../ui/index.ts'
 
 const byName = <Row extends { name: string }>(rows: readonly Row[]) => sortRows(rows, ({ name }) => name, false)
 
@@ -34,7 +34,7 @@ export function ComputeLines() {
   const cluster = useClusterId()
   const nodes = useNodes()
   const guests = useGuests()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   return (
     <ul className="text-sm">
       {byName(nodes.rows).map((node) => (
@@ -42,14 +42,14 @@ export function ComputeLines() {
           key={node.id}
           name={
             <Link {...paths.node(cluster, node.name)}>
-              <Quote text={node.name} max={63} />
+              <UntrustedText text={node.name} max={63} />
             </Link>
           }
         >
           {node.state === 'online' ? (
-            <MeterPair
-              {...findings.meter('memory', share(node.memory, node.memoryMax))}
-              label={t('overview:memoryUsed', { node: inSentence(node.name) })}
+            <MeterWithPercent
+              {...findings.meter('memory', usageFraction(node.memory, node.memoryMax))}
+              label={t('overview:memoryUsed', { node: sanitizeInlineName(node.name) })}
             />
           ) : (
             <NodeStateText node={node} />
@@ -75,7 +75,7 @@ export function NetworkLines() {
   const nodes = byName(useNodes().rows.filter(({ ghost }) => !ghost))
   const read = useQueries({
     queries: nodes.map(({ name: node, state }) => ({
-      ...pve(cluster, 'nodeNetwork', { node }),
+      ...pveQuery(cluster, 'nodeNetwork', { node }),
       enabled: state === 'online',
       staleTime: 60_000,
     })),
@@ -94,18 +94,18 @@ export function NetworkLines() {
             key={name}
             name={
               <Link {...paths.node(cluster, name)}>
-                <Quote text={name} max={63} />
+                <UntrustedText text={name} max={63} />
               </Link>
             }
           >
             {node.state !== 'online' ? (
               <NodeStateText node={node} />
             ) : error ? (
-              <Unknown why={t('common:failedTitle')} />
+              <UnknownValue why={t('common:failedTitle')} />
             ) : (
               bridges.map(({ iface, active }) => (
                 <span key={iface} className="block">
-                  <Quote text={iface} max={40} /> {t(active === 1 ? 'node:linkUp' : 'node:linkDown')}
+                  <UntrustedText text={iface} max={40} /> {t(active === 1 ? 'node:linkUp' : 'node:linkDown')}
                 </span>
               ))
             )}
@@ -119,22 +119,22 @@ export function NetworkLines() {
 export function StorageLines() {
   const t = useT()
   const cluster = useClusterId()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   return (
     <ul className="text-sm">
-      {foldByName(foldStorages(useStorages().rows)).map((storage) => (
+      {groupStoragesByName(mergeSharedStorages(useStorages().rows)).map((storage) => (
         <Line
           key={storage.id}
           name={
             <Link {...paths.storage(cluster, storage.node, storage.storage)}>
-              <Quote text={storage.storage} max={63} />
+              <UntrustedText text={storage.storage} max={63} />
             </Link>
           }
         >
-          <MeterPair
+          <MeterWithPercent
             {...findings.meter('storage', storage.fraction)}
             isMinimum={!storage.isExact}
-            label={t('health:used', { storage: inSentence(storage.storage) })}
+            label={t('health:used', { storage: sanitizeInlineName(storage.storage) })}
           />
         </Line>
       ))}

@@ -1,15 +1,15 @@
-import type { Changes, HistoryProblem } from '@steward/contracts'
+import type { RecentEvents, HistoryProblem } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { q, toApiError, useAsTimeGoes, useNow } from '../../api/index.ts'
+import { apiQuery, toApiError, useTimeDerivedValue, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
+import { formatDateTime } from '../../format/index.ts'
 import { ProblemLine } from '../../history/index.ts'
-import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
+import { loadHistoryStrings, useLocale, useT } from '../../messages/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
 import { useRuns } from '../../runs/index.ts'
-import { LateTexts, Loading, RuleTexts, RunTexts, Section, Segmented } from '../../ui/index.ts'
+import { WithLazyStrings, Loading, WithRuleStrings, WithRunStrings, Section, Segmented } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
-import { RecentList } from '../overview/index.ts'
+import { RecentEventList } from '../overview/index.ts'
 import { StorageGrowth } from './StorageGrowth.tsx'
 
 const periods = [
@@ -21,22 +21,22 @@ const periods = [
 /** All changes in the cluster, by Steward or others, including those of removed guests and nodes. */
 export function HistoryPage() {
   return (
-    <LateTexts load={loadHistoryTexts} fallback={<Loading rows={6} />}>
-      <RuleTexts rows={6}>
+    <WithLazyStrings load={loadHistoryStrings} fallback={<Loading rows={6} />}>
+      <WithRuleStrings rows={6}>
         <Loaded />
-      </RuleTexts>
-    </LateTexts>
+      </WithRuleStrings>
+    </WithLazyStrings>
   )
 }
 
 function Loaded() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const period = periods.find(({ value }) => value === search.days)?.value ?? '7'
   const changes = useQuery({
-    ...q('listEvents', { params: { cluster }, query: { days: Number(period) } }),
+    ...apiQuery('listEvents', { params: { cluster }, query: { days: Number(period) } }),
     refetchInterval: 60_000,
     placeholderData: keepPreviousData,
   })
@@ -45,7 +45,7 @@ function Loaded() {
     <>
       <ActivityHead
         tab="all"
-        lead={changes.data && t('history:lead', { time: formatMoment(changes.data.since, locale, now) })}
+        lead={changes.data && t('history:lead', { time: formatDateTime(changes.data.since, locale, now) })}
         aside={
           <Segmented label={t('history:span')} value={period} options={options} onChange={(days) => change({ days })} />
         }
@@ -63,17 +63,17 @@ function Loaded() {
 
 const shownAtMost = 500
 
-function All({ found, days }: { found: Changes; days: number }) {
+function All({ found, days }: { found: RecentEvents; days: number }) {
   const t = useT()
   const runs = useRuns().rows
-  const now = useAsTimeGoes((time) => Math.floor(time / 60) * 60)
+  const now = useTimeDerivedValue((time) => Math.floor(time / 60) * 60)
   return (
     <>
       <Section label={t('history:changes')}>
         <div className="text-sm">
-          <RunTexts>
-            <RecentList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} runs={runs} />
-          </RunTexts>
+          <WithRunStrings>
+            <RecentEventList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} runs={runs} />
+          </WithRunStrings>
         </div>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
       </Section>
@@ -88,7 +88,7 @@ function All({ found, days }: { found: Changes; days: number }) {
 }
 
 function Problems({ problems }: { problems: readonly HistoryProblem[] }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   return (
     <Section label={t('history:problems')}>
@@ -99,7 +99,7 @@ function Problems({ problems }: { problems: readonly HistoryProblem[] }) {
             className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 py-1 max-sm:grid-cols-1"
           >
             <ProblemLine problem={problem} />
-            <time className="text-ink-3">{formatMoment(problem.at, locale, now)}</time>
+            <time className="text-ink-3">{formatDateTime(problem.at, locale, now)}</time>
           </li>
         ))}
       </ul>

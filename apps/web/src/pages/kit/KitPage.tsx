@@ -1,7 +1,7 @@
 import { PageHead } from '../../ui/index.ts'
-import { Buttons, Fields, Floating } from './controls.tsx'
-import { Figures, States, Tables } from './readings.tsx'
-import { InOrder, Remarks } from './texts.tsx'
+import { ButtonExamples, FieldExamples, OverlayExamples } from './controls.tsx'
+import { MetricExamples, StateExamples, TableExamples } from './readings.tsx'
+import { StepExamples, NoticeExamples } from './texts.tsx'
 
 /** A gallery of all UI components in both themes, for developers. Only the demo and the development server have it. */
 export function KitPage() {
@@ -27,14 +27,14 @@ export function KitPage() {
 function Gallery() {
   return (
     <>
-      <Buttons />
-      <States />
-      <Fields />
-      <Figures />
-      <Tables />
-      <Floating />
-      <Remarks />
-      <InOrder />
+      <ButtonExamples />
+      <StateExamples />
+      <FieldExamples />
+      <MetricExamples />
+      <TableExamples />
+      <OverlayExamples />
+      <NoticeExamples />
+      <StepExamples />
     </>
   )
 }

@@ -11,4 +11,4 @@ export function KitSection({ name, children }: { name: string; children: ReactNo
 }
 
 /** The classes for components shown side by side. */
-export const row = 'flex flex-wrap items-center gap-3'
+export const galleryRowClass = 'flex flex-wrap items-center gap-3'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { useT } from '../../messages/index.ts'
 import {
-  AreaField,
+  TextAreaField,
   Button,
   ButtonLink,
   CheckField,
@@ -9,7 +9,7 @@ import {
   FilterBar,
   IconButton,
   Menu,
-  PickBox,
+  FilterSelect,
   SearchBox,
   Segmented,
   SelectField,
@@ -19,13 +19,13 @@ import {
   TextField,
   Tooltip,
 } from '../../ui/index.ts'
-import { KitSection, row } from './KitSection.tsx'
+import { KitSection, galleryRowClass } from './KitSection.tsx'
 
-export function Buttons() {
+export function ButtonExamples() {
   const t = useT()
   return (
     <KitSection name="Button, ButtonLink, IconButton">
-      <div className={row}>
+      <div className={galleryRowClass}>
         <Button variant="primary">{t('again')}</Button>
         <Button icon="restart">{t('again')}</Button>
         <Button variant="danger">{t('again')}</Button>
@@ -40,12 +40,12 @@ export function Buttons() {
   )
 }
 
-export function Fields() {
+export function FieldExamples() {
   const t = useT()
   const [view, setView] = useState('map')
   const [searchText, setSearchText] = useState('')
   return (
-    <KitSection name="TextField, SelectField, AreaField, CheckField, SwitchField, Segmented, FilterBar">
+    <KitSection name="TextField, SelectField, TextAreaField, CheckField, SwitchField, Segmented, FilterBar">
       <div className="grid gap-4 sm:grid-cols-2">
         <TextField label={t('guests:name')} defaultValue="jellyfin" hint={t('guests:placeholder')} />
         <TextField label={t('overview:memory')} defaultValue="8" unit="GiB" mono />
@@ -55,8 +55,8 @@ export function Fields() {
           <option>birch</option>
         </SelectField>
       </div>
-      <AreaField label={t('guests:tags')} rows={2} />
-      <div className={row}>
+      <TextAreaField label={t('guests:tags')} rows={2} />
+      <div className={galleryRowClass}>
         <CheckField label={t('guests:state-running')} defaultChecked />
         <SwitchField label={t('guests:state-running')} defaultChecked />
         <SwitchField label={t('guests:state-stopped')} />
@@ -79,7 +79,7 @@ export function Fields() {
           placeholder={t('guests:placeholder')}
           label={t('guests:searchLabel')}
         />
-        <PickBox
+        <FilterSelect
           label={t('guests:groupBy')}
           value="node"
           options={[{ value: 'node', label: t('guests:key-node') }]}
@@ -90,7 +90,7 @@ export function Fields() {
   )
 }
 
-export function Floating() {
+export function OverlayExamples() {
   const t = useT()
   const [open, setOpen] = useState<'dialog' | 'sheet' | null>(null)
   const [tab, setTab] = useState('node')
@@ -102,7 +102,7 @@ export function Floating() {
   )
   return (
     <KitSection name="Dialog, Sheet, Menu, Tooltip, Tabs">
-      <div className={row}>
+      <div className={galleryRowClass}>
         <Button onClick={() => setOpen('dialog')}>Dialog</Button>
         <Button onClick={() => setOpen('sheet')}>Sheet</Button>
         <Menu

@@ -3,54 +3,54 @@ import {
   Badge,
   type Column,
   DataTable,
-  Empty,
+  EmptyState,
   KeyValues,
-  Level,
+  SpiritLevel,
   Loading,
-  MeterPair,
+  MeterWithPercent,
   Progress,
   Readout,
   Readouts,
   Sparkline,
-  State,
+  StatusLabel,
   Tag,
-  Unknown,
+  UnknownValue,
 } from '../../ui/index.ts'
-import { KitSection, row } from './KitSection.tsx'
+import { KitSection, galleryRowClass } from './KitSection.tsx'
 
-export function States() {
+export function StateExamples() {
   const t = useT()
   return (
     <KitSection name="Level, Badge, State, Tag">
-      <Level worst="fine" />
-      <Level worst="warn" />
-      <Level worst="critical" />
-      <Level worst="unknown" />
-      <div className={row}>
+      <SpiritLevel worst="fine" />
+      <SpiritLevel worst="warn" />
+      <SpiritLevel worst="critical" />
+      <SpiritLevel worst="unknown" />
+      <div className={galleryRowClass}>
         {(['critical', 'warn', 'notice', 'ok', 'unknown', 'frozen', 'live'] as const).map((kind) => (
           <Badge key={kind} kind={kind}>
             {kind}
           </Badge>
         ))}
       </div>
-      <div className={row}>
-        <State mark="run">{t('guests:state-running')}</State>
-        <State mark="stop">{t('guests:state-stopped')}</State>
-        <State mark="busy">{t('guests:state-busy')}</State>
-        <State mark="warn" tone="warn">
+      <div className={galleryRowClass}>
+        <StatusLabel mark="run">{t('guests:state-running')}</StatusLabel>
+        <StatusLabel mark="stop">{t('guests:state-stopped')}</StatusLabel>
+        <StatusLabel mark="busy">{t('guests:state-busy')}</StatusLabel>
+        <StatusLabel mark="warn" tone="warn">
           {t('findings:severity-warning')}
-        </State>
-        <State mark="critical" tone="critical">
+        </StatusLabel>
+        <StatusLabel mark="critical" tone="critical">
           {t('findings:severity-critical')}
-        </State>
-        <Unknown why={t('guests:state-unknown')} />
+        </StatusLabel>
+        <UnknownValue why={t('guests:state-unknown')} />
         <Tag text="smart-home" />
       </div>
     </KitSection>
   )
 }
 
-export function Figures() {
+export function MetricExamples() {
   const t = useT()
   return (
     <KitSection name="Readouts, Meter, Progress, Sparkline, KeyValues">
@@ -58,13 +58,13 @@ export function Figures() {
         <Readout label={t('overview:guests')} value="12" unit={t('overview:running')} />
         <Readout label={t('overview:memory')} value="97" unit="%" tone="critical" />
         <Readout label={t('overview:memory')} value={null}>
-          <Unknown why={t('guests:state-unknown')} />
+          <UnknownValue why={t('guests:state-unknown')} />
         </Readout>
       </Readouts>
-      <MeterPair fraction={0.42} mark={0.9} label={t('overview:memory')} />
-      <MeterPair fraction={0.93} tone="warn" mark={0.9} label={t('overview:memory')} />
-      <MeterPair fraction={0.99} tone="critical" mark={0.9} label={t('overview:memory')} />
-      <MeterPair fraction={null} label={t('overview:memory')} />
+      <MeterWithPercent fraction={0.42} mark={0.9} label={t('overview:memory')} />
+      <MeterWithPercent fraction={0.93} tone="warn" mark={0.9} label={t('overview:memory')} />
+      <MeterWithPercent fraction={0.99} tone="critical" mark={0.9} label={t('overview:memory')} />
+      <MeterWithPercent fraction={null} label={t('overview:memory')} />
       <Progress fraction={0.6} label={t('asking')} />
       <Progress fraction={null} label={t('asking')} />
       <Sparkline values={[0.2, 0.3, 0.25, null, null, 0.6, 0.4]} label={t('guests:cpu')} />
@@ -91,17 +91,17 @@ const columnsOf = (t: T): Column<Line>[] => [
     id: 'load',
     head: t('guests:cpu'),
     onPhone: 'below',
-    cell: ({ load, name }) => <MeterPair fraction={load} label={name} />,
+    cell: ({ load, name }) => <MeterWithPercent fraction={load} label={name} />,
   },
 ]
 
-export function Tables() {
+export function TableExamples() {
   const t = useT()
   return (
     <KitSection name="DataTable, Loading, Empty">
       <DataTable label={t('guests:title')} columns={columnsOf(t)} rows={lines} keyOf={({ name }) => name} />
       <Loading />
-      <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
+      <EmptyState title={t('guests:none')}>{t('guests:noneWhy')}</EmptyState>
     </KitSection>
   )
 }

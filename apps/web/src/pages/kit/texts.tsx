@@ -8,19 +8,19 @@ import {
   Disclosure,
   Entries,
   Entry,
-  Failed,
+  PveErrorNotice,
   Forbidden,
   Notice,
-  Point,
-  Points,
+  StatusListItem,
+  StatusList,
   Section,
-  State,
+  StatusLabel,
   Step,
   Steps,
 } from '../../ui/index.ts'
 import { KitSection } from './KitSection.tsx'
 
-export function Remarks() {
+export function NoticeExamples() {
   const t = useT()
   return (
     <KitSection name="Notice, Card, Forbidden, Failed, CodeLine, CallLine, CodeBlock, Disclosure, Section">
@@ -29,7 +29,7 @@ export function Remarks() {
       <Notice tone="critical">{t('guests:noneWhy')}</Notice>
       <Card variant="next">{t('findings:next')}</Card>
       <Forbidden commands={['pveum acl modify / --users mia@pve --roles PVEAuditor']} />
-      <Failed call="GET /nodes/alder/status" said="500 got timeout" />
+      <PveErrorNotice call="GET /nodes/alder/status" said="500 got timeout" />
       <CodeLine command="qm unlock 103" />
       <CallLine method="PUT" path="/nodes/alder/qemu/103/config" parameters={['cores=4', 'delete=tags']} />
       <CodeBlock label="interfaces" text={'auto vmbr0\niface vmbr0 inet static'} />
@@ -41,20 +41,20 @@ export function Remarks() {
   )
 }
 
-export function InOrder() {
+export function StepExamples() {
   const t = useT()
   return (
     <KitSection name="Entries, Points, Steps">
-      <Points>
-        <Point mark="ok">{t('guests:noneWhy')}</Point>
-        <Point mark="critical" small={t('guests:noneWhy')}>
+      <StatusList>
+        <StatusListItem mark="ok">{t('guests:noneWhy')}</StatusListItem>
+        <StatusListItem mark="critical" small={t('guests:noneWhy')}>
           {t('guests:noneWhy')}
-        </Point>
-      </Points>
+        </StatusListItem>
+      </StatusList>
       <Entries>
         <Entry aside={<Button>{t('save')}</Button>}>{t('guests:noneWhy')}</Entry>
         <Entry
-          aside={<State mark="off">{t('guests:state-unknown')}</State>}
+          aside={<StatusLabel mark="off">{t('guests:state-unknown')}</StatusLabel>}
           below={<CodeLine command="pvecm status" />}
         >
           {t('guests:noneWhy')}
@@ -67,7 +67,7 @@ export function InOrder() {
             number={index + 1}
             variant={variant}
             title={variant}
-            aside={<State mark="ok">12:04:10</State>}
+            aside={<StatusLabel mark="ok">12:04:10</StatusLabel>}
           >
             <p className="text-ink-2">{t('guests:noneWhy')}</p>
           </Step>

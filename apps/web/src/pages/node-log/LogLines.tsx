@@ -1,7 +1,7 @@
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { formatClock, formatDay } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
-import { cx, Quote } from '../../ui/index.ts'
+import { useLocale } from '../../messages/index.ts'
+import { cx, UntrustedText } from '../../ui/index.ts'
 import type { ShownLine } from './use-log.ts'
 
 type Props = { lines: readonly ShownLine[]; at: number | undefined; before: ReactNode; after: ReactNode }
@@ -9,11 +9,11 @@ type Props = { lines: readonly ShownLine[]; at: number | undefined; before: Reac
 /** Matches lines that indicate trouble, because PVE 8 does not report a line's priority. */
 const trouble = /\b(error|fail(ed|ure)?|fatal|unable|timeout|timed out|out of memory|segfault|is down)\b/i
 
-export const logFrame = 'h-[max(20rem,calc(100dvh-24.5rem))] rounded-md border border-line bg-sunk'
+export const logFrameClass = 'h-[max(20rem,calc(100dvh-24.5rem))] rounded-md border border-line bg-sunk'
 
 /** Opens at the chosen time or at the end, and stays at the end while lines arrive, unless the user has scrolled away. */
 export function LogLines({ lines, at, before, after }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const box = useRef<HTMLDivElement>(null)
   const marker = useRef<HTMLParagraphElement>(null)
   const seen = useRef<{ first: number | undefined; height: number; isAtEnd: boolean } | null>(null)
@@ -40,7 +40,7 @@ export function LogLines({ lines, at, before, after }: Props) {
       aria-label={t('nodeLog:title')}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a box that scrolls must be reachable by keyboard
       tabIndex={0}
-      className={cx(logFrame, 'relative overflow-y-auto py-2 text-xs [overflow-anchor:none]')}
+      className={cx(logFrameClass, 'relative overflow-y-auto py-2 text-xs [overflow-anchor:none]')}
       onScroll={({ currentTarget }) => {
         if (seen.current) seen.current.isAtEnd = isAtEnd(currentTarget)
       }}
@@ -62,7 +62,7 @@ const isAtEnd = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): boolea
   scrollHeight - scrollTop - clientHeight < 24
 
 const Line = memo(function Line({ line: { at, source, text } }: { line: ShownLine }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   return (
     <p
       className={cx(
@@ -73,11 +73,11 @@ const Line = memo(function Line({ line: { at, source, text } }: { line: ShownLin
       {at !== null && (
         <span className="text-ink-2 max-sm:block">
           {`${formatDay(at, locale)} ${formatClock(at, true)}  `}
-          <Quote text={source} max={60} />
+          <UntrustedText text={source} max={60} />
           {'  '}
         </span>
       )}
-      <Quote text={text} max={3000} />
+      <UntrustedText text={text} max={3000} />
     </p>
   )
 })

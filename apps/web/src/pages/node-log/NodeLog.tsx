@@ -1,11 +1,21 @@
 import { useMemo, useState } from 'react'
-import { ErrorNotice, FormError, MissingRight, Resting, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, FormError, MissingPermission, SlowCallsPausedNotice, useClusterId } from '../../cluster/index.ts'
 import { fromDateField, toDateField } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { Button, buttonClass, cx, FilterBar, inSentence, Loading, PickBox, SearchBox, State } from '../../ui/index.ts'
-import { logFrame, LogLines } from './LogLines.tsx'
-import { isRefusal, type Log, type LogSource, useLog } from './use-log.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import {
+  Button,
+  buttonClass,
+  cx,
+  FilterBar,
+  sanitizeInlineName,
+  Loading,
+  FilterSelect,
+  SearchBox,
+  StatusLabel,
+} from '../../ui/index.ts'
+import { logFrameClass, LogLines } from './LogLines.tsx'
+import { isPermissionError, type LoadedLog, type LogSource, useNodeLog } from './use-log.ts'
 
 /** The units of a PVE node that write to the journal. The URL may name any other. */
 const units = [
@@ -34,7 +44,7 @@ const units = [
 export function NodeLog({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()
-  const { search, settled, change } = useAddress()
+  const { search, settled, change } = useUrlSearch()
   const { unit } = search
   const at = /^[1-9]\d{0,10}$/.test(search.at ?? '') ? Number(search.at) : undefined
   const options = [{ value: 'kernel', label: t('nodeLog:kernel') }, ...units.map((value) => ({ value, label: value }))]
@@ -48,7 +58,7 @@ export function NodeLog({ node }: { node: string }) {
           label={t('nodeLog:search')}
           placeholder={t('nodeLog:search')}
         />
-        <PickBox
+        <FilterSelect
           label={t('nodeLog:unit')}
           any={t('nodeLog:all')}
           value={unit}
@@ -97,7 +107,7 @@ function TimeField({ at, onChange }: { at: number | undefined; onChange: (at: nu
 function OneLog({ source, searchText }: { source: LogSource; searchText: string }) {
   const t = useT()
   const [isPaused, setPaused] = useState(false)
-  const { log, error, busy, follows, more } = useLog(source, isPaused)
+  const { log, error, busy, follows, more } = useNodeLog(source, isPaused)
   const all = log?.lines
   const lines = useMemo(() => {
     const terms = searchText.toLowerCase().split(/\s+/)
@@ -107,13 +117,14 @@ function OneLog({ source, searchText }: { source: LogSource; searchText: string 
   }, [all, searchText])
 
   const right = { privilege: 'Sys.Syslog', path: `/nodes/${source.node}` }
-  if (error && isRefusal(error)) return <MissingRight right={right}>{t('node:right', right)}</MissingRight>
+  if (error && isPermissionError(error))
+    return <MissingPermission right={right}>{t('node:right', right)}</MissingPermission>
   if (!log && error?.code === 'pve-resting')
-    return <Resting node={inSentence(source.node)} onAgain={() => more('later')} />
+    return <SlowCallsPausedNotice node={sanitizeInlineName(source.node)} onAgain={() => more('later')} />
   if (!log && error) return <ErrorNotice error={error} onAgain={() => more('later')} />
   if (!log)
     return (
-      <div className={cx(logFrame, 'mt-10 p-3')}>
+      <div className={cx(logFrameClass, 'mt-10 p-3')}>
         <Loading />
       </div>
     )
@@ -130,7 +141,7 @@ function OneLog({ source, searchText }: { source: LogSource; searchText: string 
     <div className="-mt-2 grid grid-cols-1 gap-1">
       <div className="flex min-h-control flex-wrap items-center gap-x-3 text-sm text-ink-2">
         <span role="status">
-          {follows && !error ? <State mark="ok">{t('nodeLog:live')}</State> : t('nodeLog:notLive')}
+          {follows && !error ? <StatusLabel mark="ok">{t('nodeLog:live')}</StatusLabel> : t('nodeLog:notLive')}
         </span>
         <span className="me-auto">{t('nodeLog:shown', { shown: lines.length, loaded: log.lines.length })}</span>
         {(follows || isPaused) && (
@@ -156,7 +167,7 @@ function OneLog({ source, searchText }: { source: LogSource; searchText: string 
   )
 }
 
-function beginningOf(log: Log, { unit }: LogSource): 'trimmed' | 'beginning' | 'beginningOfUnit' {
+function beginningOf(log: LoadedLog, { unit }: LogSource): 'trimmed' | 'beginning' | 'beginningOfUnit' {
   if (log.isTrimmed) return 'trimmed'
   return unit === undefined || unit === 'kernel' || log.later === null ? 'beginning' : 'beginningOfUnit'
 }

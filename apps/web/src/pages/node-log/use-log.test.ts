@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withPage } from './use-log.ts'
+import { withLogPage } from './use-log.ts'
 
 const page = (texts: string[], earlier: string | null, later: string | null) => ({
   lines: texts.map((text) => ({ at: 1, source: 'cron', text })),
@@ -9,15 +9,19 @@ const page = (texts: string[], earlier: string | null, later: string | null) => 
 })
 
 test('a page at one end keeps the ids of the lines and the position at the other end', () => {
-  const first = withPage(null, page(['b'], 'before b', 'after b'), 'later')
-  const log = withPage(withPage(first, page(['a'], 'before a', null), 'earlier'), page(['c'], null, 'after c'), 'later')
+  const first = withLogPage(null, page(['b'], 'before b', 'after b'), 'later')
+  const log = withLogPage(
+    withLogPage(first, page(['a'], 'before a', null), 'earlier'),
+    page(['c'], null, 'after c'),
+    'later',
+  )
   expect(log.lines.map(({ id, text }) => `${id}${text}`)).toEqual(['-1a', '0b', '1c'])
   expect(log).toMatchObject({ earlier: 'before a', later: 'after c', isTrimmed: false })
 })
 
 test('a log that keeps growing drops its oldest lines, and no longer offers a page that would leave a gap', () => {
-  const first = withPage(null, page(['old'], 'before', 'after'), 'later')
-  const log = withPage(first, page(Array.from({ length: 5000 }, String), null, 'after'), 'later')
+  const first = withLogPage(null, page(['old'], 'before', 'after'), 'later')
+  const log = withLogPage(first, page(Array.from({ length: 5000 }, String), null, 'after'), 'later')
   expect(log.lines).toHaveLength(5000)
   expect(log).toMatchObject({ earlier: null, isTrimmed: true })
 })

@@ -9,14 +9,14 @@ const keptLines = 5000
 
 /** `id` stays the same when lines are added at either end. */
 export type ShownLine = LogLine & { id: number }
-export type Log = Omit<NodeLogReply, 'lines'> & { lines: ShownLine[]; isTrimmed: boolean }
-export type Direction = 'earlier' | 'later'
+export type LoadedLog = Omit<NodeLogReply, 'lines'> & { lines: ShownLine[]; isTrimmed: boolean }
+export type LogDirection = 'earlier' | 'later'
 export type LogSource = { cluster: string; node: string; unit: string | undefined; at: number | undefined }
 
 const numbered = (lines: readonly LogLine[], first: number): ShownLine[] =>
   lines.map((line, index) => ({ ...line, id: first + index }))
 
-export function withPage(log: Log | null, page: NodeLogReply, direction: Direction): Log {
+export function withLogPage(log: LoadedLog | null, page: NodeLogReply, direction: LogDirection): LoadedLog {
   if (!log) return { ...page, lines: numbered(page.lines, 0), isTrimmed: false }
   if (direction === 'earlier') {
     const lines = [...numbered(page.lines, (log.lines[0]?.id ?? 0) - page.lines.length), ...log.lines]
@@ -32,25 +32,25 @@ export function withPage(log: Log | null, page: NodeLogReply, direction: Directi
     : { ...next, lines }
 }
 
-export const isRefusal = ({ code }: ApiError): boolean => code === 'forbidden' || code === 'pve-refused'
-const isFinal = (error: ApiError): boolean => isRefusal(error) || error.code === 'bad-input'
+export const isPermissionError = ({ code }: ApiError): boolean => code === 'forbidden' || code === 'pve-refused'
+const isFinal = (error: ApiError): boolean => isPermissionError(error) || error.code === 'bad-input'
 
 /** Reads a log and follows its end. The component needs a new key when the source changes. */
-export function useLog({ cluster, node, unit, at }: LogSource, isPaused: boolean) {
-  const [log, setLog] = useState<Log | null>(null)
+export function useNodeLog({ cluster, node, unit, at }: LogSource, isPaused: boolean) {
+  const [log, setLog] = useState<LoadedLog | null>(null)
   const [error, setError] = useState<ApiError | null>(null)
-  const [busy, setBusy] = useState<Direction | null>(null)
-  const reading = useRef(new Set<Direction>())
+  const [busy, setBusy] = useState<LogDirection | null>(null)
+  const reading = useRef(new Set<LogDirection>())
 
   const read = useCallback(
-    async (direction: Direction, page: string | null) => {
+    async (direction: LogDirection, page: string | null) => {
       // The same page must not be added twice.
       if (reading.current.has(direction)) return
       reading.current.add(direction)
       try {
         const query = page === null ? { unit, at } : { unit, page }
         const reply = await api.readNodeLog({ params: { cluster, node }, query })
-        setLog((known) => withPage(page === null ? null : known, reply, direction))
+        setLog((known) => withLogPage(page === null ? null : known, reply, direction))
         setError(null)
       } catch (failure) {
         setError(toApiError(failure))
@@ -71,7 +71,7 @@ export function useLog({ cluster, node, unit, at }: LogSource, isPaused: boolean
     return () => clearInterval(timer)
   }, [follows, later, waitMs, read])
 
-  const more = (direction: Direction) => {
+  const more = (direction: LogDirection) => {
     setBusy(direction)
     void read(direction, log?.[direction] ?? null).then(() => setBusy(null))
   }

@@ -1,19 +1,19 @@
 import type { Certificate } from '@steward/pve-format'
 import { useMemo } from 'react'
 import { serverNow } from '../../api/index.ts'
-import { PveAnswer } from '../../cluster/index.ts'
+import { NodeQueryBoundary } from '../../cluster/index.ts'
 import { formatDay } from '../../format/index.ts'
-import { type T, useSpeech, useT } from '../../messages/index.ts'
-import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts'
+import { type T, useLocale, useT } from '../../messages/index.ts'
+import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { certificateState } from './certificates.ts'
-import { type NodeQueries, nodeRight } from './use-node-queries.ts'
+import { type NodeQueries, nodeAuditPermission } from './use-node-queries.ts'
 
 export function CertificatesSection({ queries, node }: { queries: NodeQueries; node: string }) {
   const t = useT()
   const columns = useMemo(() => toColumns(t), [t])
   return (
     <Section label={t('node:certificates')}>
-      <PveAnswer query={queries.certificates} right={nodeRight(node)} node={node}>
+      <NodeQueryBoundary query={queries.certificates} right={nodeAuditPermission(node)} node={node}>
         {(certificates) => (
           <DataTable
             label={t('node:certificates')}
@@ -22,7 +22,7 @@ export function CertificatesSection({ queries, node }: { queries: NodeQueries; n
             keyOf={({ filename }) => filename}
           />
         )}
-      </PveAnswer>
+      </NodeQueryBoundary>
     </Section>
   )
 }
@@ -33,15 +33,15 @@ function Left({ notAfter }: { notAfter: number | undefined }) {
   if (state === 'fine') return <>{t('node:certDays', { count: days })}</>
   const tone = ({ over: 'critical', soon: 'warn', unknown: 'unknown' } as const)[state]
   return (
-    <State mark={tone} tone={tone}>
+    <StatusLabel mark={tone} tone={tone}>
       {t(`node:cert-${state}`)}
       {state === 'soon' && ` · ${t('node:certDays', { count: days })}`}
-    </State>
+    </StatusLabel>
   )
 }
 
 function Until({ at }: { at: number | undefined }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return at === undefined ? null : (
     <span className="text-ink-3">{t('node:certUntil', { day: formatDay(at, locale) })}</span>
   )
@@ -52,7 +52,7 @@ const toColumns = (t: T): Column<Certificate>[] => [
     id: 'file',
     head: t('node:certFile'),
     width: '13rem',
-    cell: ({ filename }) => <Quote text={filename} max={60} mono />,
+    cell: ({ filename }) => <UntrustedText text={filename} max={60} mono />,
   },
   {
     id: 'end',
@@ -68,7 +68,7 @@ const toColumns = (t: T): Column<Certificate>[] => [
     onPhone: 'below',
     cell: ({ subject }) => (
       <span className="text-ink-2">
-        <Quote text={subject ?? '?'} max={140} />
+        <UntrustedText text={subject ?? '?'} max={140} />
       </span>
     ),
   },
@@ -80,7 +80,7 @@ const toColumns = (t: T): Column<Certificate>[] => [
     width: '15rem',
     cell: ({ fingerprint }) => (
       <span className="font-mono text-xs wrap-anywhere text-ink-3">
-        <Quote text={fingerprint ?? '?'} max={29} />
+        <UntrustedText text={fingerprint ?? '?'} max={29} />
       </span>
     ),
   },

@@ -1,10 +1,10 @@
 import type { NodeDisk } from '@steward/pve-format'
 import { useMemo } from 'react'
-import { PveAnswer, rootRight } from '../../cluster/index.ts'
-import { formatPercent, sizeFigure } from '../../format/index.ts'
+import { NodeQueryBoundary, clusterAuditPermission } from '../../cluster/index.ts'
+import { formatPercent, sizeQuantity } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { Button, type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
-import { isFailing } from './disk-health.ts'
+import { Button, type Column, DataTable, QuantityText, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { isDiskFailing } from './disk-health.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
 export function DisksSection({ queries, node }: { queries: NodeQueries; node: string }) {
@@ -12,7 +12,7 @@ export function DisksSection({ queries, node }: { queries: NodeQueries; node: st
   const columns = useMemo(() => toColumns(t), [t])
   return (
     <Section label={t('node:disks')}>
-      <PveAnswer query={queries.disks} right={rootRight} node={node}>
+      <NodeQueryBoundary query={queries.disks} right={clusterAuditPermission} node={node}>
         {(disks) =>
           disks.length === 0 ? (
             <p className="text-sm text-ink-2">{t('node:disksNone')}</p>
@@ -30,7 +30,7 @@ export function DisksSection({ queries, node }: { queries: NodeQueries; node: st
             </>
           )
         }
-      </PveAnswer>
+      </NodeQueryBoundary>
     </Section>
   )
 }
@@ -40,18 +40,18 @@ const isUnread = ({ health }: NodeDisk) => health === undefined || /^unknown$/i.
 function Health({ disk, t }: { disk: NodeDisk; t: T }) {
   if (isUnread(disk))
     return (
-      <State mark="unknown" tone="unknown">
+      <StatusLabel mark="unknown" tone="unknown">
         {t('node:healthUnread')}
-      </State>
+      </StatusLabel>
     )
-  const isFine = !isFailing(disk.health)
+  const isFine = !isDiskFailing(disk.health)
   return (
-    <State mark={isFine ? 'ok' : 'critical'} tone={isFine ? 'plain' : 'critical'}>
+    <StatusLabel mark={isFine ? 'ok' : 'critical'} tone={isFine ? 'plain' : 'critical'}>
       {t(isFine ? 'node:healthOk' : 'node:healthBad')}{' '}
       <span className="font-mono text-xs wrap-anywhere text-ink-3">
-        <Quote text={disk.health ?? ''} max={24} />
+        <UntrustedText text={disk.health ?? ''} max={24} />
       </span>
-    </State>
+    </StatusLabel>
   )
 }
 
@@ -62,9 +62,9 @@ function Wear({ disk, t }: { disk: NodeDisk; t: T }) {
   const said = t('node:wearLeft', { percent: formatPercent(Math.max(0, left) / 100) })
   if (left > 10) return said
   return (
-    <State mark={left <= 3 ? 'critical' : 'warn'} tone={left <= 3 ? 'critical' : 'warn'}>
+    <StatusLabel mark={left <= 3 ? 'critical' : 'warn'} tone={left <= 3 ? 'critical' : 'warn'}>
       {said}
-    </State>
+    </StatusLabel>
   )
 }
 
@@ -75,9 +75,9 @@ const toColumns = (t: T): Column<NodeDisk>[] => [
     width: '18rem',
     cell: ({ devpath, model }) => (
       <>
-        <Quote text={devpath} max={40} mono />{' '}
+        <UntrustedText text={devpath} max={40} mono />{' '}
         <span className="font-normal text-ink-2">
-          {model !== undefined && model !== 'unknown' && <Quote text={model} max={50} />}
+          {model !== undefined && model !== 'unknown' && <UntrustedText text={model} max={50} />}
         </span>
       </>
     ),
@@ -94,13 +94,15 @@ const toColumns = (t: T): Column<NodeDisk>[] => [
     id: 'kind',
     head: t('node:kind'),
     onPhone: 'never',
-    cell: ({ type }) => (type === undefined || type === 'unknown' ? '?' : <Quote text={type.toUpperCase()} max={12} />),
+    cell: ({ type }) =>
+      type === undefined || type === 'unknown' ? '?' : <UntrustedText text={type.toUpperCase()} max={12} />,
   },
   {
     id: 'used',
     head: t('node:usedAs'),
     onPhone: 'never',
-    cell: ({ used }) => (used === undefined ? <span className="text-ink-3">–</span> : <Quote text={used} max={30} />),
+    cell: ({ used }) =>
+      used === undefined ? <span className="text-ink-3">–</span> : <UntrustedText text={used} max={30} />,
   },
   {
     id: 'serial',
@@ -112,7 +114,7 @@ const toColumns = (t: T): Column<NodeDisk>[] => [
         <span className="text-ink-3">?</span>
       ) : (
         <span className="font-mono text-xs wrap-anywhere text-ink-2">
-          <Quote text={serial} max={40} />
+          <UntrustedText text={serial} max={40} />
         </span>
       ),
   },
@@ -121,6 +123,6 @@ const toColumns = (t: T): Column<NodeDisk>[] => [
     head: t('node:size'),
     onPhone: 'never',
     align: 'end',
-    cell: ({ size }) => <FigureText quantity={size === undefined ? null : sizeFigure(size)} />,
+    cell: ({ size }) => <QuantityText quantity={size === undefined ? null : sizeQuantity(size)} />,
   },
 ]

@@ -1,8 +1,8 @@
 import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { ButtonLink, inSentence } from '../../ui/index.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import { ButtonLink, sanitizeInlineName } from '../../ui/index.ts'
 
 /** When HA restarts the guests of a lost node. It waits for as long as all other nodes are in maintenance mode. */
 export function HaRecovery({ alive }: { alive: readonly string[] }) {
@@ -18,9 +18,9 @@ export function HaRecovery({ alive }: { alive: readonly string[] }) {
       <div className="pt-3">
         <ButtonLink
           wrap
-          {...paths.planRun(cluster, toSearch({ runbook: 'node-maintenance', input: { node, on: false } }))}
+          {...paths.planRun(cluster, toPlanSearch({ runbook: 'node-maintenance', input: { node, on: false } }))}
         >
-          {t('node:lostEndMaintenance', { node: inSentence(node) })}
+          {t('node:lostEndMaintenance', { node: sanitizeInlineName(node) })}
         </ButtonLink>
       </div>
     </>

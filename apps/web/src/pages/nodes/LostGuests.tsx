@@ -3,11 +3,20 @@ import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatDuration } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { Button, ButtonLink, inSentence, Point, Points, Quote, Section, State } from '../../ui/index.ts'
-import { canStart, isGone, isManaged, restoreForm } from './lost-guest.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import {
+  Button,
+  ButtonLink,
+  sanitizeInlineName,
+  StatusListItem,
+  StatusList,
+  UntrustedText,
+  Section,
+  StatusLabel,
+} from '../../ui/index.ts'
+import { canStartElsewhere, isNodeInstallationGone, isHaManaged, restoreFormSearch } from './lost-guest.ts'
 
 type Props = { node: string; loss: NodeLoss; ghost: boolean }
 
@@ -25,9 +34,9 @@ export function LostGuests({ node, loss, ghost }: Props) {
       </ul>
       {unread.length > 0 && (
         <p className="pt-2.5 text-sm">
-          <State mark="unknown" tone="unknown" wrap>
-            {t('node:lostUnread', { storages: inSentence(unread.join(', ')) })}
-          </State>
+          <StatusLabel mark="unknown" tone="unknown" wrap>
+            {t('node:lostUnread', { storages: sanitizeInlineName(unread.join(', ')) })}
+          </StatusLabel>
         </p>
       )}
     </Section>
@@ -41,14 +50,14 @@ function Guest({ guest, node, loss, ghost }: Props & { guest: LostGuest }) {
       <div className="min-w-0">
         <p className="pb-1">
           <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium" preload={false}>
-            <Quote text={guest.name ?? guest.id} max={63} />
+            <UntrustedText text={guest.name ?? guest.id} max={63} />
           </Link>{' '}
           <span className="text-sm text-ink-3">{guest.id}</span>
         </p>
-        <Points>
+        <StatusList>
           <Disks guest={guest} node={node} />
           <Backup guest={guest} />
-        </Points>
+        </StatusList>
       </div>
       <Acts guest={guest} loss={loss} ghost={ghost} />
     </li>
@@ -56,40 +65,48 @@ function Guest({ guest, node, loss, ghost }: Props & { guest: LostGuest }) {
 }
 
 function Disks({ guest, node }: { guest: LostGuest; node: string }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { template, ha, local, targets } = guest
-  if (template) return <Point mark="off">{t('node:lostTemplate')}</Point>
-  if (ha === 'error') return <Point mark="stop">{t('node:lostHaError')}</Point>
-  if (ha !== null && isManaged(ha)) return <Point mark="busy">{t('node:lostByHa', { state: ha })}</Point>
-  if (local === null) return <Point mark="unknown">{t('node:lostDisksUnknown')}</Point>
+  if (template) return <StatusListItem mark="off">{t('node:lostTemplate')}</StatusListItem>
+  if (ha === 'error') return <StatusListItem mark="stop">{t('node:lostHaError')}</StatusListItem>
+  if (ha !== null && isHaManaged(ha))
+    return <StatusListItem mark="busy">{t('node:lostByHa', { state: ha })}</StatusListItem>
+  if (local === null) return <StatusListItem mark="unknown">{t('node:lostDisksUnknown')}</StatusListItem>
   const [target] = targets
   if (target?.replica)
     return (
-      <Point mark="warn">
+      <StatusListItem mark="warn">
         {target.replica.syncedAt === null
           ? t('node:lostReplicaUnknown', { node: target.node })
           : t('node:lostReplica', { node: target.node, age: formatDuration(now - target.replica.syncedAt, locale) })}
-      </Point>
+      </StatusListItem>
     )
-  if (target) return <Point mark="ok">{t('node:lostShared')}</Point>
+  if (target) return <StatusListItem mark="ok">{t('node:lostShared')}</StatusListItem>
   return local.length > 0 ? (
-    <Point mark="stop">
-      {t('node:lostLocal', { volid: inSentence(local[0] ?? '', 80), node: inSentence(node), count: local.length })}
-    </Point>
+    <StatusListItem mark="stop">
+      {t('node:lostLocal', {
+        volid: sanitizeInlineName(local[0] ?? '', 80),
+        node: sanitizeInlineName(node),
+        count: local.length,
+      })}
+    </StatusListItem>
   ) : (
-    <Point mark="stop">{t('node:lostNoTarget')}</Point>
+    <StatusListItem mark="stop">{t('node:lostNoTarget')}</StatusListItem>
   )
 }
 
 function Backup({ guest: { backup } }: { guest: LostGuest }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
-  if (!backup) return <Point mark="unknown">{t('node:lostNoBackup')}</Point>
+  if (!backup) return <StatusListItem mark="unknown">{t('node:lostNoBackup')}</StatusListItem>
   return (
-    <Point mark="ok">
-      {t('node:lostBackup', { storage: inSentence(backup.storage), age: formatDuration(now - backup.takenAt, locale) })}
-    </Point>
+    <StatusListItem mark="ok">
+      {t('node:lostBackup', {
+        storage: sanitizeInlineName(backup.storage),
+        age: formatDuration(now - backup.takenAt, locale),
+      })}
+    </StatusListItem>
   )
 }
 
@@ -104,39 +121,39 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
   if (off !== null) return <Button off={off}>{t('node:lostStart')}</Button>
   return (
     <div className="flex flex-wrap gap-2">
-      {canStart(guest) && target && isGone(life) && (
+      {canStartElsewhere(guest) && target && isNodeInstallationGone(life) && (
         <ButtonLink
           wrap
           {...paths.planRun(
             cluster,
-            toSearch({ runbook: 'guest-start-elsewhere', input: { vmid, target: target.node } }),
+            toPlanSearch({ runbook: 'guest-start-elsewhere', input: { vmid, target: target.node } }),
           )}
         >
-          {t('node:lostStartOn', { node: inSentence(target.node) })}
+          {t('node:lostStartOn', { node: sanitizeInlineName(target.node) })}
         </ButtonLink>
       )}
       {guest.ha === 'error' && (
         <ButtonLink
           wrap
-          {...paths.planRun(cluster, toSearch({ runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }))}
+          {...paths.planRun(cluster, toPlanSearch({ runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }))}
         >
           {t('node:lostHaClear')}
         </ButtonLink>
       )}
-      {local === null && isGone(life) && (
+      {local === null && isNodeInstallationGone(life) && (
         <ButtonLink wrap {...paths.askRun(cluster, { runbook: 'guest-start-elsewhere', vmid: guest.id })}>
           {t('node:lostStart')}
         </ButtonLink>
       )}
-      {backup && !template && !isManaged(guest.ha) && (
-        <ButtonLink wrap {...paths.askRun(cluster, restoreForm(guest.id, backup))}>
+      {backup && !template && !isHaManaged(guest.ha) && (
+        <ButtonLink wrap {...paths.askRun(cluster, restoreFormSearch(guest.id, backup))}>
           {t('node:lostRestore')}
         </ButtonLink>
       )}
-      {ghost && alive[0] !== undefined && isGone(life) && (
+      {ghost && alive[0] !== undefined && isNodeInstallationGone(life) && (
         <ButtonLink
           wrap
-          {...paths.planRun(cluster, toSearch({ runbook: 'guest-discard', input: { vmid, by: alive[0] } }))}
+          {...paths.planRun(cluster, toPlanSearch({ runbook: 'guest-discard', input: { vmid, by: alive[0] } }))}
         >
           {t('node:ghostDiscard')}
         </ButtonLink>

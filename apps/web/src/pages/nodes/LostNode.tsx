@@ -1,17 +1,17 @@
 import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { currentAppPath, q, toApiError, useSession, signInHere } from '../../api/index.ts'
+import { currentAppPath, apiQuery, toApiError, useSession, openSignInDialog } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { ButtonLink, inSentence, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import { ButtonLink, sanitizeInlineName, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
 import { useNetworkChange } from '../findings/index.ts'
-import { ChangedMeanwhile } from './ChangedMeanwhile.tsx'
+import { ChangesWhileOffline } from './ChangedMeanwhile.tsx'
 import { HaRecovery } from './HaRecovery.tsx'
-import { canStart, isGone, isManaged, spread } from './lost-guest.ts'
+import { canStartElsewhere, isNodeInstallationGone, isHaManaged, assignTargetNodes } from './lost-guest.ts'
 import { LostGuests } from './LostGuests.tsx'
 
 /**
@@ -23,7 +23,7 @@ export function LostNode({ node }: { node: NodeRow }) {
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const { data, error, refetch } = useQuery({
-    ...q('readNodeLoss', { params: { cluster, node: node.name } }),
+    ...apiQuery('readNodeLoss', { params: { cluster, node: node.name } }),
     enabled: signedIn,
     refetchInterval: 20_000,
     // The response of an earlier outage must not be shown for this one.
@@ -35,7 +35,7 @@ export function LostNode({ node }: { node: NodeRow }) {
   if (!signedIn)
     return (
       <Section label={t('node:lostTodo')}>
-        <Link {...paths.signIn({ cluster, from: currentAppPath() })} onClick={signInHere} className="link">
+        <Link {...paths.signIn({ cluster, from: currentAppPath() })} onClick={openSignInDialog} className="link">
           {t('shell:signIn')}
         </Link>
       </Section>
@@ -49,7 +49,7 @@ export function LostNode({ node }: { node: NodeRow }) {
   return (
     <>
       {node.ghost ? <Leftover node={node.name} loss={data} /> : <WhatToDo node={node.name} loss={data} />}
-      {data.since !== null && <ChangedMeanwhile node={node.name} since={data.since} isRemoved={node.ghost} />}
+      {data.since !== null && <ChangesWhileOffline node={node.name} since={data.since} isRemoved={node.ghost} />}
       <LostGuests node={node.name} loss={data} ghost={node.ghost} />
     </>
   )
@@ -58,20 +58,20 @@ export function LostNode({ node }: { node: NodeRow }) {
 type Props = { node: string; loss: NodeLoss }
 
 function WhatToDo({ node, loss }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const { life, since, quorate, guests, stopped } = loss
   // Guests that were off stay off.
-  const able = guests.filter((guest) => guest.ran === true && canStart(guest))
-  const managed = guests.filter(({ ha }) => isManaged(ha))
-  const name = inSentence(node)
+  const able = guests.filter((guest) => guest.ran === true && canStartElsewhere(guest))
+  const managed = guests.filter(({ ha }) => isHaManaged(ha))
+  const name = sanitizeInlineName(node)
   return (
     <Section
       label={t('node:lostTodo')}
       heavy
-      small={since === null ? null : t('node:lostSince', { time: formatMoment(since, locale) })}
+      small={since === null ? null : t('node:lostSince', { time: formatDateTime(since, locale) })}
     >
-      {!isGone(life) && <Notice tone="warn">{t('node:lostAlive', { node: name })}</Notice>}
+      {!isNodeInstallationGone(life) && <Notice tone="warn">{t('node:lostAlive', { node: name })}</Notice>}
       {quorate === false && (
         <Notice tone="critical">
           {t('node:lostNoQuorum')}{' '}
@@ -84,7 +84,7 @@ function WhatToDo({ node, loss }: Props) {
         <Step number={1} variant="now" title={t('node:lostBack', { node: name })}>
           {life === 'silent' && <p className="text-ink-2">{t('node:lostBackWhy')}</p>}
           {life === 'reinstalled' && <p className="text-ink-2">{t('node:lostReinstalled', { node: name })}</p>}
-          {!isGone(life) && (
+          {!isNodeInstallationGone(life) && (
             <p className="text-ink-2">
               {stopped ? t('node:lostService', { service: stopped }) : t('node:lostAliveWhy')}
             </p>
@@ -96,7 +96,7 @@ function WhatToDo({ node, loss }: Props) {
                 variant="primary"
                 {...paths.planRun(
                   cluster,
-                  toSearch({ runbook: 'node-start-service', input: { node, service: stopped } }),
+                  toPlanSearch({ runbook: 'node-start-service', input: { node, service: stopped } }),
                 )}
               >
                 {t('node:lostServiceDo', { service: stopped })}
@@ -105,7 +105,7 @@ function WhatToDo({ node, loss }: Props) {
           )}
           {life === 'silent' && (
             <div className="pt-3">
-              <ButtonLink wrap {...paths.planRun(cluster, toSearch({ runbook: 'node-wake', input: { node } }))}>
+              <ButtonLink wrap {...paths.planRun(cluster, toPlanSearch({ runbook: 'node-wake', input: { node } }))}>
                 {t('node:lostWake')}
               </ButtonLink>
             </div>
@@ -118,16 +118,16 @@ function WhatToDo({ node, loss }: Props) {
         )}
         <Step number={managed.length > 0 ? 3 : 2} title={t('node:lostElsewhere')}>
           <p className="text-ink-2">{t('node:lostElsewhereWhy', { node: name })}</p>
-          {able.length > 1 && isGone(life) && quorate === true && (
+          {able.length > 1 && isNodeInstallationGone(life) && quorate === true && (
             <div className="pt-3">
               <ButtonLink
                 wrap
                 variant="primary"
                 {...paths.planRun(
                   cluster,
-                  toSearch({
+                  toPlanSearch({
                     runbook: 'node-start-elsewhere',
-                    input: { node, guests: spread(able) },
+                    input: { node, guests: assignTargetNodes(able) },
                   }),
                 )}
               >
@@ -138,9 +138,9 @@ function WhatToDo({ node, loss }: Props) {
         </Step>
         <Step number={managed.length > 0 ? 4 : 3} variant="late" title={t('node:lostRemove', { node: name })}>
           <p className="text-ink-2">{t('node:lostRemoveWhy', { node: name })}</p>
-          {isGone(life) && quorate === true && (
+          {isNodeInstallationGone(life) && quorate === true && (
             <div className="pt-3">
-              <ButtonLink wrap {...paths.planRun(cluster, toSearch({ runbook: 'node-remove', input: { node } }))}>
+              <ButtonLink wrap {...paths.planRun(cluster, toPlanSearch({ runbook: 'node-remove', input: { node } }))}>
                 {t('node:lostRemoveDo')}
               </ButtonLink>
             </div>
@@ -155,10 +155,10 @@ function WhatToDo({ node, loss }: Props) {
 function Leftover({ node, loss: { life, quorate } }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const name = inSentence(node)
+  const name = sanitizeInlineName(node)
   return (
     <Section label={t('node:lostTodo')} heavy>
-      {!isGone(life) && <Notice tone="critical">{t('node:ghostAlive', { node: name })}</Notice>}
+      {!isNodeInstallationGone(life) && <Notice tone="critical">{t('node:ghostAlive', { node: name })}</Notice>}
       {life === 'reinstalled' && <Notice tone="warn">{t('node:ghostReinstalled', { node: name })}</Notice>}
       <Steps>
         <Step number={1} variant="now" title={t('node:ghostGuests')}>
@@ -166,11 +166,11 @@ function Leftover({ node, loss: { life, quorate } }: Props) {
         </Step>
         <Step number={2} title={t('node:ghostFolder')}>
           <p className="text-ink-2">{t('node:ghostFolderWhy', { node: name })}</p>
-          {isGone(life) && quorate === true && (
+          {isNodeInstallationGone(life) && quorate === true && (
             <div className="pt-3">
               <ButtonLink
                 wrap
-                {...paths.planRun(cluster, toSearch({ runbook: 'node-folder-remove', input: { node } }))}
+                {...paths.planRun(cluster, toPlanSearch({ runbook: 'node-folder-remove', input: { node } }))}
               >
                 {t('node:ghostFolderDo')}
               </ButtonLink>

@@ -1,9 +1,9 @@
-import { readNetworkChanges } from '@steward/pve-format'
+import { parseNetworkDiff } from '@steward/pve-format'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { Badge, ButtonLink, cx, Disclosure, Quote } from '../../ui/index.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import { Badge, ButtonLink, cx, Disclosure, UntrustedText } from '../../ui/index.ts'
 
 type Props = { node: string; changes: string; canChange: boolean }
 
@@ -12,16 +12,16 @@ export function NetworkChanges({ node, changes, canChange }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const planOf = (runbook: 'network-apply' | 'network-discard') =>
-    paths.planRun(cluster, toSearch({ runbook, input: { node } }))
+    paths.planRun(cluster, toPlanSearch({ runbook, input: { node } }))
   return (
     <div className="grid content-start gap-3">
       <p className="text-sm">
         <Badge kind="notice">{t('node:changes')}</Badge> <span className="text-ink-2">{t('node:changesWhy')}</span>
       </p>
       <ul className="grid gap-1 text-sm">
-        {readNetworkChanges(changes).map(({ name, before, after }) => (
+        {parseNetworkDiff(changes).map(({ name, before, after }) => (
           <li key={name} className="wrap-anywhere">
-            <Quote text={name ?? '/etc/network/interfaces'} max={40} mono />: <Lines lines={before} /> →{' '}
+            <UntrustedText text={name ?? '/etc/network/interfaces'} max={40} mono />: <Lines lines={before} /> →{' '}
             <Lines lines={after} />
           </li>
         ))}
@@ -44,7 +44,7 @@ export function NetworkChanges({ node, changes, canChange }: Props) {
 function Lines({ lines }: { lines: readonly string[] }) {
   const t = useT()
   if (lines.length === 0) return <span className="text-ink-3">{t('node:changesNothing')}</span>
-  return <Quote text={lines.join(' · ')} max={300} mono />
+  return <UntrustedText text={lines.join(' · ')} max={300} mono />
 }
 
 const linesAtMost = 400
@@ -63,7 +63,7 @@ function Diff({ text, label }: { text: string; label: string }) {
       {lines.map((line, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- the lines of one text have no identity but their place
         <div key={index} className={cx('px-4 whitespace-pre-wrap', lineClassOf(line))}>
-          <Quote text={line === '' ? ' ' : line} max={400} />
+          <UntrustedText text={line === '' ? ' ' : line} max={400} />
         </div>
       ))}
     </div>

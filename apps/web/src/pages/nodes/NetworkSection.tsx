@@ -1,35 +1,35 @@
 import type { BridgeGuests } from '@steward/contracts'
-import { ownValue, type Interface } from '@steward/pve-format'
+import { getOwnProperty, type NodeInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, useSession } from '../../api/index.ts'
-import { PveAnswer, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useSession } from '../../api/index.ts'
+import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch, useOffered } from '../../runs/index.ts'
-import { ButtonLink, Entries, Entry, inSentence, Quote, Section, State } from '../../ui/index.ts'
-import { adviceFor, type Layout, layoutOf, nextName } from './network-layout.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink, Entries, Entry, sanitizeInlineName, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { interfaceAdviceOf, type NetworkLayout, networkLayoutOf, nextInterfaceName } from './network-layout.ts'
 import { NetworkChanges } from './NetworkChanges.tsx'
-import { type NodeQueries, nodeRight } from './use-node-queries.ts'
+import { type NodeQueries, nodeAuditPermission } from './use-node-queries.ts'
 
 /** `name` is the raw node name; `node` is sanitised for use in a sentence. */
 export function NetworkSection({ queries, node, name }: { queries: NodeQueries; node: string; name: string }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const canChange = signedIn && offered.has('network-edit')
   const { data: guests = {} } = useQuery({
-    ...q('readBridgeGuests', { params: { cluster, node: name } }),
+    ...apiQuery('readBridgeGuests', { params: { cluster, node: name } }),
     enabled: queries.network.isSuccess,
     // Poll, because the guests' configurations are read one by one.
     refetchInterval: 5_000,
   })
   return (
     <Section label={t('node:network')}>
-      <PveAnswer query={queries.network} right={nodeRight(node)} node={node}>
+      <NodeQueryBoundary query={queries.network} right={nodeAuditPermission(node)} node={node}>
         {(rows, { changes }) => {
-          const layout = layoutOf(rows, changes)
+          const layout = networkLayoutOf(rows, changes)
           return (
             <div className="grid content-start gap-5">
               {changes !== undefined && changes.trim() !== '' && (
@@ -38,7 +38,7 @@ export function NetworkSection({ queries, node, name }: { queries: NodeQueries; 
               <Entries>
                 {layout.roots.map((one) => (
                   <Entry key={one.name} aside={canChange && <Acts one={one} node={name} />}>
-                    <Shown one={one} layout={layout} guests={ownValue(guests, one.name) ?? []} />
+                    <Shown one={one} layout={layout} guests={getOwnProperty(guests, one.name) ?? []} />
                     <Advice one={one} layout={layout} node={name} canChange={canChange} />
                   </Entry>
                 ))}
@@ -47,7 +47,7 @@ export function NetworkSection({ queries, node, name }: { queries: NodeQueries; 
             </div>
           )
         }}
-      </PveAnswer>
+      </NodeQueryBoundary>
     </Section>
   )
 }
@@ -65,30 +65,30 @@ const typeLabels = [
   'vnet',
 ] as const
 
-function kindLabels({ name, type, device, settings }: Interface, t: T): string {
+function kindLabels({ name, type, device, settings }: NodeInterface, t: T): string {
   const known = typeLabels.find((word) => word === type)
-  const labels = [known ? t(`node:net-${known}`) : inSentence(type, 24)]
-  if (settings['bond_mode'] !== undefined) labels.push(inSentence(settings['bond_mode'], 24))
+  const labels = [known ? t(`node:net-${known}`) : sanitizeInlineName(type, 24)]
+  if (settings['bond_mode'] !== undefined) labels.push(sanitizeInlineName(settings['bond_mode'], 24))
   const tag = settings['vlan-id'] ?? /\.(\d+)$/.exec(name)?.[1]
-  if (device !== null && tag !== undefined) labels.push(t('node:vlan', { tag, device: inSentence(device, 24) }))
+  if (device !== null && tag !== undefined) labels.push(t('node:vlan', { tag, device: sanitizeInlineName(device, 24) }))
   if (settings['bridge_vlan_aware'] === '1') labels.push(t('node:vlanAware'))
-  if (settings['mtu'] !== undefined) labels.push(`MTU ${inSentence(settings['mtu'], 6)}`)
+  if (settings['mtu'] !== undefined) labels.push(`MTU ${sanitizeInlineName(settings['mtu'], 6)}`)
   return labels.join(', ')
 }
 
 /** A port in the configuration that the kernel does not know has no `active` and says that it does not exist. */
-function LinkState({ one, layout, t }: { one: Interface; layout: Layout; t: T }) {
-  if (one.active) return <State mark="run">{t('node:linkUp')}</State>
-  if (layout.pending.has(one.name)) return <State mark="notice">{t('node:linkPending')}</State>
+function LinkState({ one, layout, t }: { one: NodeInterface; layout: NetworkLayout; t: T }) {
+  if (one.active) return <StatusLabel mark="run">{t('node:linkUp')}</StatusLabel>
+  if (layout.pending.has(one.name)) return <StatusLabel mark="notice">{t('node:linkPending')}</StatusLabel>
   const isMissed = one.settings['autostart'] === '1'
   return (
-    <State mark={isMissed ? 'warn' : 'stop'} tone={isMissed ? 'warn' : 'plain'}>
+    <StatusLabel mark={isMissed ? 'warn' : 'stop'} tone={isMissed ? 'warn' : 'plain'}>
       {t(one.missing ? 'node:linkMissing' : 'node:linkDown')}
-    </State>
+    </StatusLabel>
   )
 }
 
-type ShownProps = { one: Interface; layout: Layout; guests: BridgeGuests[string] }
+type ShownProps = { one: NodeInterface; layout: NetworkLayout; guests: BridgeGuests[string] }
 
 /** One interface, with its ports below it and the guests attached to it. */
 function Shown({ one, layout, guests }: ShownProps) {
@@ -98,7 +98,7 @@ function Shown({ one, layout, guests }: ShownProps) {
     <div className="grid gap-1 text-sm">
       <p className="flex flex-wrap items-center gap-x-4 gap-y-1">
         <span className="font-medium">
-          <Quote text={one.name} max={40} mono />
+          <UntrustedText text={one.name} max={40} mono />
         </span>
         <LinkState one={one} layout={layout} t={t} />
         <span className="text-ink-3">{kindLabels(one, t)}</span>
@@ -117,13 +117,13 @@ function Shown({ one, layout, guests }: ShownProps) {
   )
 }
 
-function Port({ name, layout }: { name: string; layout: Layout }) {
+function Port({ name, layout }: { name: string; layout: NetworkLayout }) {
   const t = useT()
   const one = layout.all.find((row) => row.name === name)
   return (
     <div>
       <p className="flex flex-wrap items-center gap-x-4">
-        <Quote text={name} max={40} mono />
+        <UntrustedText text={name} max={40} mono />
         {one && <LinkState one={one} layout={layout} t={t} />}
         {one && one.type !== 'eth' && <span className="text-ink-3">{kindLabels(one, t)}</span>}
       </p>
@@ -134,7 +134,7 @@ function Port({ name, layout }: { name: string; layout: Layout }) {
             const card = layout.all.find((row) => row.name === port)
             return (
               <p key={port} className="flex flex-wrap items-center gap-x-4">
-                <Quote text={port} max={40} mono />
+                <UntrustedText text={port} max={40} mono />
                 {card && <LinkState one={card} layout={layout} t={t} />}
               </p>
             )
@@ -145,7 +145,7 @@ function Port({ name, layout }: { name: string; layout: Layout }) {
   )
 }
 
-function Addresses({ one, t }: { one: Interface; t: T }) {
+function Addresses({ one, t }: { one: NodeInterface; t: T }) {
   const { settings } = one
   const automatic = one.automatic || one.automatic6
   const found = [settings['cidr'], settings['cidr6']].filter((address) => address !== undefined)
@@ -155,17 +155,17 @@ function Addresses({ one, t }: { one: Interface; t: T }) {
   return (
     <p className="flex flex-wrap gap-x-4 gap-y-1">
       {found.map((address) => (
-        <Quote key={address} text={address} max={60} mono />
+        <UntrustedText key={address} text={address} max={60} mono />
       ))}
       {automatic && <span className="text-ink-2">{t('node:dhcp')}</span>}
       {gateways.map((address) => (
         <span key={address} className="text-ink-3">
-          {t('node:gateway', { address: inSentence(address, 45) })}
+          {t('node:gateway', { address: sanitizeInlineName(address, 45) })}
         </span>
       ))}
       {comment !== undefined && (
         <span className="text-ink-3">
-          <Quote text={comment} max={80} />
+          <UntrustedText text={comment} max={80} />
         </span>
       )}
     </p>
@@ -182,7 +182,7 @@ function Guests({ guests }: { guests: BridgeGuests[string] }) {
       <span className="text-ink-3">{t('node:netGuests', { count: guests.length })}</span>
       {guests.slice(0, guestsAtMost).map(({ id, name }) => (
         <Link key={id} {...paths.guest(cluster, id)} className="link">
-          <Quote text={name ?? id} max={63} />
+          <UntrustedText text={name ?? id} max={63} />
         </Link>
       ))}
       {guests.length > guestsAtMost && (
@@ -192,7 +192,7 @@ function Guests({ guests }: { guests: BridgeGuests[string] }) {
   )
 }
 
-type OfProps = { one: Interface; node: string }
+type OfProps = { one: NodeInterface; node: string }
 
 const editable = new Set(['bridge', 'bond', 'vlan', 'eth'])
 const removable = new Set(['bridge', 'bond', 'vlan'])
@@ -205,7 +205,7 @@ function Acts({ one: { name, type }, node }: OfProps) {
     <span className="inline-flex flex-wrap gap-2">
       <ButtonLink
         size="small"
-        aria-label={t('node:netEditOf', { name: inSentence(name) })}
+        aria-label={t('node:netEditOf', { name: sanitizeInlineName(name) })}
         {...paths.askRun(cluster, { runbook: 'network-edit', given: { node, name } })}
       >
         {t('node:netEdit')}
@@ -213,8 +213,8 @@ function Acts({ one: { name, type }, node }: OfProps) {
       {removable.has(type) && (
         <ButtonLink
           size="small"
-          aria-label={t('node:netRemoveOf', { name: inSentence(name) })}
-          {...paths.planRun(cluster, toSearch({ runbook: 'network-remove', input: { node, name } }))}
+          aria-label={t('node:netRemoveOf', { name: sanitizeInlineName(name) })}
+          {...paths.planRun(cluster, toPlanSearch({ runbook: 'network-remove', input: { node, name } }))}
         >
           {t('node:netRemove')}
         </ButtonLink>
@@ -224,10 +224,10 @@ function Acts({ one: { name, type }, node }: OfProps) {
 }
 
 /** A card that was just plugged in is offered to a bridge; a wireless one says why it cannot be in one. */
-function Advice({ one, layout, node, canChange }: OfProps & { layout: Layout; canChange: boolean }) {
+function Advice({ one, layout, node, canChange }: OfProps & { layout: NetworkLayout; canChange: boolean }) {
   const t = useT()
   const cluster = useClusterId()
-  const advice = adviceFor(one, layout)
+  const advice = interfaceAdviceOf(one, layout)
   if (advice === null) return null
   const { bridge } = layout
   const ports = [...(bridge?.ports ?? []), one.name].join(' ')
@@ -240,19 +240,19 @@ function Advice({ one, layout, node, canChange }: OfProps & { layout: Layout; ca
           icon="plus"
           {...paths.askRun(cluster, { runbook: 'network-edit', given: { node, name: bridge.name, ports } })}
         >
-          {t('node:netAddTo', { name: inSentence(bridge.name) })}
+          {t('node:netAddTo', { name: sanitizeInlineName(bridge.name) })}
         </ButtonLink>
       )}
     </div>
   )
 }
 
-function Create({ node, layout: { all } }: { node: string; layout: Layout }) {
+function Create({ node, layout: { all } }: { node: string; layout: NetworkLayout }) {
   const t = useT()
   const cluster = useClusterId()
   const made = [
-    { runbook: 'network-bridge', words: t('node:netBridge'), given: { node, name: nextName('vmbr', all) } },
-    { runbook: 'network-bond', words: t('node:netBond'), given: { node, name: nextName('bond', all) } },
+    { runbook: 'network-bridge', words: t('node:netBridge'), given: { node, name: nextInterfaceName('vmbr', all) } },
+    { runbook: 'network-bond', words: t('node:netBond'), given: { node, name: nextInterfaceName('bond', all) } },
     { runbook: 'network-vlan', words: t('node:netVlan'), given: { node } },
   ] as const
   return (

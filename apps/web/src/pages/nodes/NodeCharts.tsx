@@ -1,43 +1,46 @@
 import type { NodeRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import {
   Chart,
   ChartGrid,
-  type Reading,
-  type Span,
-  spans,
-  toSpan,
-  toTable,
+  type ChartPoint,
+  type ChartSpan,
+  chartSpans,
+  parseChartSpan,
+  toChartTable,
   useBackupEvents,
 } from '../../charts/index.ts'
-import { PveAnswer, useClusterId } from '../../cluster/index.ts'
-import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { inSentence, Section, Segmented } from '../../ui/index.ts'
-import { nodeRight } from './use-node-queries.ts'
+import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
+import { formatClock, formatDay, formatPercent, formatSize, formatQuantity, rateQuantity } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { sanitizeInlineName, Section, Segmented } from '../../ui/index.ts'
+import { nodeAuditPermission } from './use-node-queries.ts'
 
-const none: readonly Reading[] = []
+const none: readonly ChartPoint[] = []
 const minute = 60_000
 
 export function NodeCharts({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { search, change } = useAddress()
-  const span = toSpan(search.span)
+  const { search, change } = useUrlSearch()
+  const span = parseChartSpan(search.span)
   const history = useQuery({
-    ...pve(cluster, 'nodeHistory', { node: node.name }, { timeframe: span, cf: 'AVERAGE' }),
+    ...pveQuery(cluster, 'nodeHistory', { node: node.name }, { timeframe: span, cf: 'AVERAGE' }),
     refetchInterval: ({ state }) => (state.error !== null ? false : span === 'hour' ? minute : 10 * minute),
     placeholderData: keepPreviousData,
   })
   return (
-    <Section label={t('node:charts')} action={<SpanPick span={span} onPick={(next) => change({ span: next })} />}>
+    <Section
+      label={t('node:charts')}
+      action={<ChartSpanPicker span={span} onPick={(next) => change({ span: next })} />}
+    >
       {history.isPending ? (
         <Charts readings={none} node={node} span={span} />
       ) : (
-        <PveAnswer query={history} right={nodeRight(node.name)} node={inSentence(node.name)}>
+        <NodeQueryBoundary query={history} right={nodeAuditPermission(node.name)} node={sanitizeInlineName(node.name)}>
           {(data) =>
             data.length === 0 ? (
               <p className="text-sm text-ink-2">{t('node:noHistory')}</p>
@@ -45,21 +48,21 @@ export function NodeCharts({ node }: { node: NodeRow }) {
               <Charts readings={data} node={node} span={span} />
             )
           }
-        </PveAnswer>
+        </NodeQueryBoundary>
       )}
     </Section>
   )
 }
 
-export function SpanPick({ span, onPick }: { span: Span; onPick: (span: Span) => void }) {
+export function ChartSpanPicker({ span, onPick }: { span: ChartSpan; onPick: (span: ChartSpan) => void }) {
   const t = useT()
-  const options = spans.map((value) => ({ value, label: t(`node:span-${value}`) }))
+  const options = chartSpans.map((value) => ({ value, label: t(`node:span-${value}`) }))
   return <Segmented label={t('node:span')} value={span} options={options} onChange={onPick} />
 }
 
 /** Formats a chart's time labels: the time of day for short spans, the date for long ones. */
-export function useChartTime(span: Span): (time: number) => string {
-  const { locale } = useSpeech()
+export function useChartTime(span: ChartSpan): (time: number) => string {
+  const { locale } = useLocale()
   return useCallback(
     (time: number) => {
       if (span === 'hour' || span === 'day') return formatClock(time)
@@ -70,24 +73,24 @@ export function useChartTime(span: Span): (time: number) => string {
 }
 
 const bytes = (value: number) => formatSize(value)
-const rate = (value: number) => join(rateFigure(value))
+const rate = (value: number) => formatQuantity(rateQuantity(value))
 const plain = (value: number) => value.toFixed(2)
 
 /** Subtracts the ZFS cache from the used memory, because ZFS frees it when memory is needed. */
-function withoutArc(reading: Reading): Reading {
+function withoutArc(reading: ChartPoint): ChartPoint {
   const { memused, arcsize } = reading
   return memused === undefined || !arcsize ? reading : { ...reading, memused: Math.max(0, memused - arcsize) }
 }
 
-function Charts({ readings, node, span }: { readings: readonly Reading[]; node: NodeRow; span: Span }) {
+function Charts({ readings, node, span }: { readings: readonly ChartPoint[]; node: NodeRow; span: ChartSpan }) {
   const t = useT()
   const tables = useMemo(
     () => ({
-      cpu: toTable(readings, ['cpu']),
-      wait: toTable(readings, ['iowait']),
-      load: toTable(readings, ['loadavg']),
-      memory: toTable(readings.map(withoutArc), ['memused']),
-      net: toTable(readings, ['netin', 'netout']),
+      cpu: toChartTable(readings, ['cpu']),
+      wait: toChartTable(readings, ['iowait']),
+      load: toChartTable(readings, ['loadavg']),
+      memory: toChartTable(readings.map(withoutArc), ['memused']),
+      net: toChartTable(readings, ['netin', 'netout']),
     }),
     [readings],
   )

@@ -2,18 +2,18 @@ import type { GuestRow, NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import {
-  bucketOf,
+  guestCountBucketOf,
   countGuests,
   ClusterFrame,
   GuestStateText,
   useClusterId,
   useGuests,
-  whyUnknown,
+  unknownReasonLabel,
 } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Quote, Section, sortRows, Unknown } from '../../ui/index.ts'
+import { UntrustedText, Section, sortRows, UnknownValue } from '../../ui/index.ts'
 
 const shownAtMost = 12
 const order = ['trouble', 'unknown', 'busy', 'paused', 'running', 'stopped', 'off', 'templates']
@@ -25,7 +25,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
   const own = useMemo(() => {
     const here = source.rows.filter((guest) => guest.node === node.name)
     const byName = sortRows(here, (guest) => guest.name ?? guest.id, false)
-    return byName.toSorted((a, b) => order.indexOf(bucketOf(a)) - order.indexOf(bucketOf(b)))
+    return byName.toSorted((a, b) => order.indexOf(guestCountBucketOf(a)) - order.indexOf(guestCountBucketOf(b)))
   }, [source.rows, node.name])
   const counts = countGuests(own)
   const small =
@@ -41,7 +41,11 @@ export function NodeGuests({ node }: { node: NodeRow }) {
         {own.length === 0 ? (
           // The node may have guests that this user cannot see.
           <p className="text-sm text-ink-2">
-            {node.unknown === 'no-right' ? <Unknown why={whyUnknown('no-right', t)} /> : t('node:guestsNone')}
+            {node.unknown === 'no-right' ? (
+              <UnknownValue why={unknownReasonLabel('no-right', t)} />
+            ) : (
+              t('node:guestsNone')
+            )}
           </p>
         ) : (
           <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(20rem,100%),1fr))] gap-x-8 text-sm">
@@ -67,7 +71,7 @@ function Line({ guest }: { guest: GuestRow }) {
   return (
     <li className="grid min-h-row grid-cols-[minmax(0,1fr)_auto_minmax(5.5rem,auto)] items-center gap-3 border-b border-line">
       <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium">
-        <Quote text={guest.name ?? guest.id} max={48} />
+        <UntrustedText text={guest.name ?? guest.id} max={48} />
       </Link>
       <span className="text-ink-3">{guest.id}</span>
       <GuestStateText guest={guest} />

@@ -2,34 +2,43 @@ import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { NodeActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
-import { nodeState, useClusterId } from '../../cluster/index.ts'
-import { formatDuration, formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { nodeStateDisplay, useClusterId } from '../../cluster/index.ts'
+import { formatDuration, formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch, useOffered } from '../../runs/index.ts'
-import { ButtonLink, CopyButton, Crumbs, Icon, inSentence, ObjectHead, Quote, State } from '../../ui/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
+import {
+  ButtonLink,
+  CopyButton,
+  Crumbs,
+  Icon,
+  sanitizeInlineName,
+  ObjectHead,
+  UntrustedText,
+  StatusLabel,
+} from '../../ui/index.ts'
 
 export function NodeHead({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { mark, tone, word } = nodeState(node, t)
-  const quoted = (text: string | null) => (text === null ? '?' : <Quote text={text} max={60} />)
+  const { mark, tone, word } = nodeStateDisplay(node, t)
+  const quoted = (text: string | null) => (text === null ? '?' : <UntrustedText text={text} max={60} />)
   return (
     <>
       <Crumbs label={t('node:title')}>
         <Link {...paths.nodes(cluster)}>{t('nodes:title')}</Link>
         <Icon name="right" size={12} />
-        <Quote text={node.name} max={63} />
+        <UntrustedText text={node.name} max={63} />
       </Crumbs>
       <ObjectHead
         name={node.name}
         state={
-          <State mark={mark} tone={tone}>
+          <StatusLabel mark={mark} tone={tone}>
             {word}{' '}
             {node.startedAt !== null && node.state === 'online' && node.unknown === null && (
               <Up since={node.startedAt} />
             )}
-          </State>
+          </StatusLabel>
         }
         actions={<NodeActions node={node} />}
         values={[
@@ -54,20 +63,22 @@ export function NodeHead({ node }: { node: NodeRow }) {
 }
 
 function Remarks({ node }: { node: NodeRow }) {
-  const { t, locale } = useSpeech()
-  const { reason } = nodeState(node, t)
+  const { t, locale } = useLocale()
+  const { reason } = nodeStateDisplay(node, t)
   return (
     <div className="grid gap-1 pb-3 text-sm empty:hidden">
       {reason !== null && <p className="text-ink-2">{node.state === 'offline' ? t('nodes:awayWhy') : reason}</p>}
       {node.ghost && <p>{t('node:ghostLead')}</p>}
       {!node.ghost && node.state === 'offline' && (
         <p>
-          {node.unknown === 'node-silent' ? t('node:silentLead', { node: inSentence(node.name) }) : t('node:awayLead')}
+          {node.unknown === 'node-silent'
+            ? t('node:silentLead', { node: sanitizeInlineName(node.name) })
+            : t('node:awayLead')}
         </p>
       )}
       {node.state === 'cut-off' && <CutOff node={node.name} />}
       {node.state === 'online' && node.stalledSince !== null && (
-        <p>{t('node:stalledLead', { time: formatMoment(node.stalledSince, locale) })}</p>
+        <p>{t('node:stalledLead', { time: formatDateTime(node.stalledSince, locale) })}</p>
       )}
     </div>
   )
@@ -77,15 +88,15 @@ function Remarks({ node }: { node: NodeRow }) {
 function CutOff({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   return (
     <>
-      <p className="text-sm">{t('node:cutOffLead', { node: inSentence(node) })}</p>
+      <p className="text-sm">{t('node:cutOffLead', { node: sanitizeInlineName(node) })}</p>
       {offered.has('corosync-repair') && (
         <p className="pt-2">
           <ButtonLink
             size="small"
-            {...paths.planRun(cluster, toSearch({ runbook: 'corosync-repair', input: { node } }))}
+            {...paths.planRun(cluster, toPlanSearch({ runbook: 'corosync-repair', input: { node } }))}
           >
             {t('node:corosyncRepair')}
           </ButtonLink>
@@ -96,7 +107,7 @@ function CutOff({ node }: { node: string }) {
 }
 
 function Up({ since }: { since: number }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   return <span>{t('node:upFor', { age: formatDuration(now - since, locale) })}</span>
 }

@@ -1,15 +1,15 @@
 import type { MeterKind, NodeRow } from '@steward/contracts'
 import type { ReactNode } from 'react'
-import { share, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
-import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
+import { usageFraction, useFindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
+import { formatPercent, formatSize, percentQuantity } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
+import { DotSeparated, Meter, Readout, Readouts, UnknownValue } from '../../ui/index.ts'
 import type { NodeQueries } from './use-node-queries.ts'
 
 /** The four main metrics. Some come with the live list of nodes, the others only from the node itself. */
 type Props = { node: NodeRow; queries: NodeQueries }
 
-export function NodeNow({ node, queries }: Props) {
+export function NodeKeyMetrics({ node, queries }: Props) {
   const t = useT()
   // Earlier replies no longer apply once the node is unreachable.
   const told = queries.mayAsk && queries.status.error === null ? queries.status.data?.data : undefined
@@ -30,7 +30,7 @@ export function NodeNow({ node, queries }: Props) {
           ioWait !== null && t('node:ioWait', { percent: formatPercent(ioWait) }),
         ]}
       </Share>
-      <Share name={t('node:memory')} fraction={share(node.memory, node.memoryMax)} kind="memory">
+      <Share name={t('node:memory')} fraction={usageFraction(node.memory, node.memoryMax)} kind="memory">
         {[
           used(node.memory, node.memoryMax),
           node.arc !== undefined && t('nodes:arc', { size: formatSize(node.arc) }),
@@ -40,7 +40,7 @@ export function NodeNow({ node, queries }: Props) {
             t('node:swap', { used: swapUsed === null ? '?' : formatSize(swapUsed), max: formatSize(swapMax) }),
         ]}
       </Share>
-      <Share name={t('node:root')} fraction={share(node.rootUsed, node.rootMax)} kind="root">
+      <Share name={t('node:root')} fraction={usageFraction(node.rootUsed, node.rootMax)} kind="root">
         {[used(node.rootUsed, node.rootMax)]}
       </Share>
       <Readout
@@ -50,7 +50,9 @@ export function NodeNow({ node, queries }: Props) {
         {told ? (
           <span title={t('node:loadHelp')}>{loadLabel(told.loadavg, t)}</span>
         ) : (
-          (node.unknown !== null || load === null) && <Unknown why={whyUnknown(node.unknown ?? loadReason, t)} />
+          (node.unknown !== null || load === null) && (
+            <UnknownValue why={unknownReasonLabel(node.unknown ?? loadReason, t)} />
+          )
         )}
       </Readout>
     </Readouts>
@@ -70,14 +72,14 @@ type ShareProps = {
 }
 
 function Share({ name, fraction, kind, children }: ShareProps) {
-  const { tone } = useOwnFindings().meter(kind, fraction)
-  const quantity = fraction === null ? null : percentFigure(fraction)
+  const { tone } = useFindingsBySubject().meter(kind, fraction)
+  const quantity = fraction === null ? null : percentQuantity(fraction)
   return (
     <Readout label={name} value={quantity?.value ?? null} unit={quantity?.unit} tone={tone}>
       <span className="mb-1 block leading-none">
         <Meter fraction={fraction} tone={tone} label={name} />
       </span>
-      <Dotted>{children}</Dotted>
+      <DotSeparated>{children}</DotSeparated>
     </Readout>
   )
 }

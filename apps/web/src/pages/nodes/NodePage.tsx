@@ -1,15 +1,24 @@
 import type { NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
-import { pve } from '../../api/index.ts'
-import { ClusterFrame, useClusterId, useNodes, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { ClusterFrame, useClusterId, useNodes, useFindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
 import { NotesSection } from '../../notes/index.ts'
 import { type NodeTab, nodeTabs, paths, tabsOfNode, useTab } from '../../routes/index.ts'
-import { Empty, inSentence, PageHead, type PageTab, PageTabs, Section, TabRows, Unknown } from '../../ui/index.ts'
-import { OwnProblems } from '../findings/index.ts'
+import {
+  EmptyState,
+  sanitizeInlineName,
+  PageHead,
+  type PageTab,
+  PageTabs,
+  Section,
+  TabRows,
+  UnknownValue,
+} from '../../ui/index.ts'
+import { ObjectProblems } from '../findings/index.ts'
 import { NodeLog } from '../node-log/index.ts'
 import { NodeUpdates } from '../updates/index.ts'
 import { CertificatesSection } from './CertificatesSection.tsx'
@@ -19,7 +28,7 @@ import { NetworkSection } from './NetworkSection.tsx'
 import { NodeCharts } from './NodeCharts.tsx'
 import { NodeGuests } from './NodeGuests.tsx'
 import { NodeHead } from './NodeHead.tsx'
-import { NodeNow } from './NodeNow.tsx'
+import { NodeKeyMetrics } from './NodeNow.tsx'
 import { NodeTasks } from './NodeTasks.tsx'
 import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
@@ -32,12 +41,12 @@ export function NodePage() {
   const nodes = useNodes()
   const node = nodes.rows.find((one) => one.name === name)
   if (node) return <OneNode key={node.id} node={node} />
-  const said = t('node:missing', { node: inSentence(name) })
+  const said = t('node:missing', { node: sanitizeInlineName(name) })
   return (
     <>
-      <PageHead title={nodes.isLoading || nodes.error ? inSentence(name) : said} />
+      <PageHead title={nodes.isLoading || nodes.error ? sanitizeInlineName(name) : said} />
       <ClusterFrame source={nodes}>
-        <Empty
+        <EmptyState
           title={said}
           action={
             <Link {...paths.nodes(cluster)} className="link">
@@ -46,7 +55,7 @@ export function NodePage() {
           }
         >
           {t('node:missingWhy')}
-        </Empty>
+        </EmptyState>
       </ClusterFrame>
     </>
   )
@@ -54,7 +63,7 @@ export function NodePage() {
 
 function NodeNotes({ node: { name } }: { node: NodeRow }) {
   const config = useQuery({
-    ...pve(useClusterId(), 'nodeConfig', { node: name }),
+    ...pveQuery(useClusterId(), 'nodeConfig', { node: name }),
     retry: false,
   })
   if (!config.data) return null
@@ -90,7 +99,7 @@ function OneNode({ node }: { node: NodeRow }) {
       ) : (
         <Section label={t('node:notAsked')}>
           <div className="grid content-start gap-2">
-            <Unknown why={whyUnknown(node.unknown ?? 'node-offline', t)} />
+            <UnknownValue why={unknownReasonLabel(node.unknown ?? 'node-offline', t)} />
             <p className="text-sm text-ink-2">{t('node:notAskedWhy')}</p>
           </div>
         </Section>
@@ -108,21 +117,21 @@ function useTabValues({ rootUsed, rootMax, address, kernel, version }: NodeRow):
       : t('node:usedOf', { used: formatSize(rootUsed), max: formatSize(rootMax) })
   return new Map([
     ['disks', root],
-    ['network', inSentence(address ?? '', 45)],
-    ['system', inSentence(kernel ?? '', 40)],
-    ['updates', version === null ? '' : `PVE ${inSentence(version, 24)}`],
+    ['network', sanitizeInlineName(address ?? '', 45)],
+    ['system', sanitizeInlineName(kernel ?? '', 40)],
+    ['updates', version === null ? '' : `PVE ${sanitizeInlineName(version, 24)}`],
   ])
 }
 
 type TabProps = { node: NodeRow; queries: NodeQueries }
 
 function Summary({ node, queries, tabs }: TabProps & { tabs: readonly PageTab[] }) {
-  const findings = useOwnFindings().node(node)
+  const findings = useFindingsBySubject().node(node)
   const isLost = node.state === 'offline' || node.ghost
   return (
     <>
-      <OwnProblems rows={findings} />
-      {isLost ? <LostNode node={node} /> : <NodeNow node={node} queries={queries} />}
+      <ObjectProblems rows={findings} />
+      {isLost ? <LostNode node={node} /> : <NodeKeyMetrics node={node} queries={queries} />}
       <TabRows tabs={tabs} />
       {queries.mayAsk && <NodeCharts node={node} />}
       {!isLost && <NodeGuests node={node} />}
@@ -133,7 +142,7 @@ function Summary({ node, queries, tabs }: TabProps & { tabs: readonly PageTab[] 
 
 /** The tabs that only the node itself can fill. */
 function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'summary' | 'activity'> }) {
-  const name = inSentence(node.name)
+  const name = sanitizeInlineName(node.name)
   switch (tab) {
     case 'disks':
       return <DisksSection queries={queries} node={name} />

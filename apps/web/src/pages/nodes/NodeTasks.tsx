@@ -5,7 +5,7 @@ import { ClusterFrame, OwnTasksNote, useClusterId, useTasks } from '../../cluste
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { DataTable, Section } from '../../ui/index.ts'
-import { arrangeTasks, taskColumns, useGuestNames } from '../activity/index.ts'
+import { sortTasks, taskColumns, useGuestNames } from '../activity/index.ts'
 
 const shownAtMost = 8
 
@@ -16,7 +16,7 @@ export function NodeTasks({ node }: { node: NodeRow }) {
   const names = useGuestNames()
   const rows = useMemo(
     () =>
-      arrangeTasks(
+      sortTasks(
         source.rows.filter((task) => task.node === node.name),
         null,
       ).slice(0, shownAtMost),

@@ -1,12 +1,22 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { q } from '../../api/index.ts'
-import { ClusterFrame, useClusterId, useGuests, useNodes, useOwnFindings } from '../../cluster/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { ClusterFrame, useClusterId, useGuests, useNodes, useFindingsBySubject } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { fromSort, paths, toSort, useAddress } from '../../routes/index.ts'
-import { Button, ButtonLink, DataTable, Empty, FilterBar, PageHead, PickBox, SearchBox, Sums } from '../../ui/index.ts'
-import { arrangeLines, filterLines, isSortable, nodeFilters, stateOf, toLines } from './arrange.ts'
+import { fromSort, paths, toSort, useUrlSearch } from '../../routes/index.ts'
+import {
+  Button,
+  ButtonLink,
+  DataTable,
+  EmptyState,
+  FilterBar,
+  PageHead,
+  FilterSelect,
+  SearchBox,
+  StateCountFilters,
+} from '../../ui/index.ts'
+import { sortNodeLines, filterNodeLines, isSortable, nodeFilters, nodeFilterStateOf, toNodeLines } from './arrange.ts'
 import { nodeColumns } from './node-columns.tsx'
 
 const byName = { column: 'node', descending: false }
@@ -18,12 +28,12 @@ function useNodeLines() {
   // An account without permissions gets an empty list, which must not be shown as "no guests".
   const seesNone = guestList.rows.length === 0 && source.rows.some(({ unknown }) => unknown === 'no-right')
   const guests = guestList.isLoading || guestList.readAt === null || seesNone ? null : guestList.rows
-  const { data: history } = useQuery({ ...q('readLoad', { params: { cluster } }), staleTime: 240_000 })
-  const { search, settled, change } = useAddress()
-  const all = useMemo(() => toLines(source.rows, guests, history ?? []), [source.rows, guests, history])
+  const { data: history } = useQuery({ ...apiQuery('readLoad', { params: { cluster } }), staleTime: 240_000 })
+  const { search, settled, change } = useUrlSearch()
+  const all = useMemo(() => toNodeLines(source.rows, guests, history ?? []), [source.rows, guests, history])
   const sort = toSort(search.sort, isSortable) ?? byName
   const shown = useMemo(
-    () => arrangeLines(filterLines(all, settled), { column: sort.column, descending: sort.descending }),
+    () => sortNodeLines(filterNodeLines(all, settled), { column: sort.column, descending: sort.descending }),
     [all, settled, sort.column, sort.descending],
   )
   return { source, shown, sort, search, change }
@@ -35,7 +45,7 @@ export function NodesPage() {
   const cluster = useClusterId()
   const view = useNodeLines()
   const { source, shown, sort, search, change } = view
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   // A node outside a cluster has no votes, which is not the same as unknown ones.
   const isAlone = source.rows.length === 1
   const columns = useMemo(
@@ -52,7 +62,7 @@ export function NodesPage() {
       />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (
-          <Empty title={t('nodes:none')}>{t('nodes:noneWhy')}</Empty>
+          <EmptyState title={t('nodes:none')}>{t('nodes:noneWhy')}</EmptyState>
         ) : (
           <>
             <FilterBar>
@@ -62,7 +72,7 @@ export function NodesPage() {
                 placeholder={t('nodes:placeholder')}
                 label={t('nodes:searchLabel')}
               />
-              <PickBox
+              <FilterSelect
                 label={t('nodes:state')}
                 value={search.state}
                 any={t('nodes:any')}
@@ -71,7 +81,7 @@ export function NodesPage() {
               />
             </FilterBar>
             {shown.length === 0 ? (
-              <Empty title={t('nodes:noneFits')} action={<Button onClick={clear}>{t('nodes:clear')}</Button>} />
+              <EmptyState title={t('nodes:noneFits')} action={<Button onClick={clear}>{t('nodes:clear')}</Button>} />
             ) : (
               <DataTable
                 label={t('nodes:title')}
@@ -96,9 +106,9 @@ function NodeSums({ view: { source, shown, change } }: { view: View }) {
   const t = useT()
   if (source.rows.length === 0) return null
   const counts = new Map(nodeFilters.map((state) => [state, 0]))
-  for (const node of source.rows) counts.set(stateOf(node), (counts.get(stateOf(node)) ?? 0) + 1)
+  for (const node of source.rows) counts.set(nodeFilterStateOf(node), (counts.get(nodeFilterStateOf(node)) ?? 0) + 1)
   return (
-    <Sums
+    <StateCountFilters
       shown={t(shown.length === source.rows.length ? 'nodes:shownAll' : 'nodes:shownOf', {
         shown: formatCount(shown.length),
         all: formatCount(source.rows.length),

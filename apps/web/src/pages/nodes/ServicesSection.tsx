@@ -1,17 +1,17 @@
 import type { Service } from '@steward/pve-format'
 import { useMemo, useState } from 'react'
-import { PveAnswer, rootRight, useCluster } from '../../cluster/index.ts'
+import { NodeQueryBoundary, clusterAuditPermission, useCluster } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { OfferLinks } from '../../runs/index.ts'
+import { SuggestedRunLinks } from '../../runs/index.ts'
 import {
   Button,
   type Column,
   DataTable,
-  type MarkName,
-  Quote,
-  RunTexts,
+  type StatusIconName,
+  UntrustedText,
+  WithRunStrings,
   Section,
-  State,
+  StatusLabel,
   type Tone,
 } from '../../ui/index.ts'
 import { serviceState, type ServiceState, serviceTone } from './services.ts'
@@ -21,14 +21,14 @@ export function ServicesSection({ queries, node, name }: { queries: NodeQueries;
   const t = useT()
   return (
     <Section label={t('node:services')}>
-      <PveAnswer query={queries.services} right={rootRight} node={node}>
+      <NodeQueryBoundary query={queries.services} right={clusterAuditPermission} node={node}>
         {(services) => <Services services={services} node={name} />}
-      </PveAnswer>
+      </NodeQueryBoundary>
     </Section>
   )
 }
 
-const drawn: Readonly<Record<ServiceState, { mark: MarkName; tone: Tone }>> = {
+const drawn: Readonly<Record<ServiceState, { mark: StatusIconName; tone: Tone }>> = {
   running: { mark: 'run', tone: 'plain' },
   oneshot: { mark: 'ok', tone: 'plain' },
   dead: { mark: 'stop', tone: 'plain' },
@@ -68,11 +68,11 @@ function Services({ services, node }: { services: readonly Service[]; node: stri
         />
       )}
       {bad.length > 0 && (
-        <RunTexts>
+        <WithRunStrings>
           {bad.map(({ service }) => (
-            <OfferLinks key={service} fixes={['repair-service']} about={{ node, service }} />
+            <SuggestedRunLinks key={service} fixes={['repair-service']} about={{ node, service }} />
           ))}
-        </RunTexts>
+        </WithRunStrings>
       )}
       {!opened && (
         <div className="flex flex-wrap items-center gap-2">
@@ -90,7 +90,7 @@ const toColumns = (t: T, isAlone: boolean): Column<Service>[] => [
     id: 'service',
     head: t('node:service'),
     width: '14rem',
-    cell: ({ service }) => <Quote text={service} max={60} mono />,
+    cell: ({ service }) => <UntrustedText text={service} max={60} mono />,
   },
   {
     id: 'state',
@@ -100,7 +100,7 @@ const toColumns = (t: T, isAlone: boolean): Column<Service>[] => [
     cell: (service) => {
       const state = serviceState(service, isAlone)
       const tone = serviceTone(service, isAlone)
-      return <State {...(tone ? { mark: tone, tone } : drawn[state])}>{t(`node:service-${state}`)}</State>
+      return <StatusLabel {...(tone ? { mark: tone, tone } : drawn[state])}>{t(`node:service-${state}`)}</StatusLabel>
     },
   },
   {
@@ -109,7 +109,7 @@ const toColumns = (t: T, isAlone: boolean): Column<Service>[] => [
     onPhone: 'below',
     cell: ({ desc }) => (
       <span className="text-ink-2">
-        <Quote text={desc ?? ''} max={90} />
+        <UntrustedText text={desc ?? ''} max={90} />
       </span>
     ),
   },
@@ -119,7 +119,7 @@ const toColumns = (t: T, isAlone: boolean): Column<Service>[] => [
     onPhone: 'never',
     cell: (service) => (
       <span className="font-mono text-[0.93em] wrap-anywhere text-ink-3">
-        <Quote text={service['unit-state'] ?? '?'} max={24} />
+        <UntrustedText text={service['unit-state'] ?? '?'} max={24} />
       </span>
     ),
   },

@@ -1,21 +1,21 @@
-import { judgeKernel, type Package, type PveNodeStatus } from '@steward/pve-format'
+import { compareKernels, type Package, type PveNodeStatus } from '@steward/pve-format'
 import { useMemo, useState } from 'react'
-import { PveAnswer } from '../../cluster/index.ts'
+import { NodeQueryBoundary } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import {
   Button,
   type Column,
   DataTable,
   FilterBar,
-  inSentence,
+  sanitizeInlineName,
   KeyValues,
-  Quote,
+  UntrustedText,
   SearchBox,
   Section,
-  State,
-  Unknown,
+  StatusLabel,
+  UnknownValue,
 } from '../../ui/index.ts'
-import { type NodeQueries, nodeRight } from './use-node-queries.ts'
+import { type NodeQueries, nodeAuditPermission } from './use-node-queries.ts'
 
 export function SoftwareSection({ queries, node }: { queries: NodeQueries; node: string }) {
   const t = useT()
@@ -23,14 +23,14 @@ export function SoftwareSection({ queries, node }: { queries: NodeQueries; node:
   return (
     <Section label={t('node:software')}>
       <div className="grid content-start gap-4">
-        <PveAnswer query={queries.packages} right={nodeRight(node)} node={node}>
+        <NodeQueryBoundary query={queries.packages} right={nodeAuditPermission(node)} node={node}>
           {(packages) => (
             <>
               <Kernel packages={packages} status={status} />
               <Packages packages={packages} />
             </>
           )}
-        </PveAnswer>
+        </NodeQueryBoundary>
       </div>
     </Section>
   )
@@ -38,24 +38,27 @@ export function SoftwareSection({ queries, node }: { queries: NodeQueries; node:
 
 function Kernel({ packages, status }: { packages: readonly Package[]; status: PveNodeStatus | undefined }) {
   const t = useT()
-  const { running, newest, rebootNeeded } = judgeKernel(packages, status?.['current-kernel']?.release)
+  const { running, newest, rebootNeeded } = compareKernels(packages, status?.['current-kernel']?.release)
   const manager = packages.find((one) => one.ManagerVersion !== undefined)?.ManagerVersion
   const version = manager ?? status?.pveversion.split('/')[1]
   const quoted = (text: string | null | undefined) =>
-    text ? <Quote text={text} max={60} /> : <span className="text-ink-3">?</span>
+    text ? <UntrustedText text={text} max={60} /> : <span className="text-ink-3">?</span>
   const boot = status?.['boot-info']
   return (
     <>
       {rebootNeeded === true ? (
         <p className="text-sm">
-          <State mark="warn" tone="warn">
-            {t('node:rebootNeeded', { newest: inSentence(newest ?? '?'), running: inSentence(running ?? '?') })}
-          </State>
+          <StatusLabel mark="warn" tone="warn">
+            {t('node:rebootNeeded', {
+              newest: sanitizeInlineName(newest ?? '?'),
+              running: sanitizeInlineName(running ?? '?'),
+            })}
+          </StatusLabel>
         </p>
       ) : rebootNeeded === false ? (
         <p className="text-sm">{t('node:rebootNot')}</p>
       ) : (
-        <Unknown why={t('node:rebootUnknown')} />
+        <UnknownValue why={t('node:rebootUnknown')} />
       )}
       <KeyValues
         rows={[
@@ -125,13 +128,13 @@ const toColumns = (t: T): Column<Package>[] => [
     head: t('node:packages'),
     width: '18rem',
     sortBy: (one) => one.Package,
-    cell: (one) => <Quote text={one.Package} max={80} mono />,
+    cell: (one) => <UntrustedText text={one.Package} max={80} mono />,
   },
   {
     id: 'version',
     head: t('node:version'),
     onPhone: 'beside',
-    cell: (one) => <Quote text={one.OldVersion ?? one.Version ?? '?'} max={60} mono />,
+    cell: (one) => <UntrustedText text={one.OldVersion ?? one.Version ?? '?'} max={60} mono />,
   },
   {
     id: 'title',
@@ -139,7 +142,7 @@ const toColumns = (t: T): Column<Package>[] => [
     onPhone: 'below',
     cell: (one) => (
       <span className="text-ink-2">
-        <Quote text={one.Title ?? ''} max={100} />
+        <UntrustedText text={one.Title ?? ''} max={100} />
       </span>
     ),
   },
@@ -155,7 +158,7 @@ const toColumns = (t: T): Column<Package>[] => [
         ) : one.CurrentState === 'NotInstalled' ? (
           t('node:notInstalled')
         ) : (
-          <Quote text={one.CurrentState ?? '?'} max={24} />
+          <UntrustedText text={one.CurrentState ?? '?'} max={24} />
         )}
       </span>
     ),

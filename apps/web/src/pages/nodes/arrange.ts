@@ -1,12 +1,12 @@
 import type { GuestRow, NodeLoadSeries, NodeRow } from '@steward/contracts'
-import { share } from '../../cluster/index.ts'
+import { usageFraction } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 export const nodeFilters = ['online', 'cut-off', 'away', 'stalled', 'maintenance', 'ghost', 'unknown'] as const
 export type NodeFilterState = (typeof nodeFilters)[number]
 
 /** Each node is counted once; what is not known is never counted as online. */
-export function stateOf(node: NodeRow): NodeFilterState {
+export function nodeFilterStateOf(node: NodeRow): NodeFilterState {
   if (node.ghost) return 'ghost'
   if (node.state === 'offline') return 'away'
   if (node.state === 'cut-off' || node.state === 'unknown') return node.state
@@ -22,7 +22,7 @@ export type NodeLine = {
   history: NodeLoadSeries | undefined
 }
 
-export function toLines(
+export function toNodeLines(
   nodes: readonly NodeRow[],
   guests: readonly GuestRow[] | null,
   history: readonly NodeLoadSeries[],
@@ -47,10 +47,10 @@ export function toLines(
 
 type Filter = { readonly q?: string | undefined; readonly state?: string | undefined }
 
-export function filterLines(lines: readonly NodeLine[], { q = '', state }: Filter): readonly NodeLine[] {
+export function filterNodeLines(lines: readonly NodeLine[], { q = '', state }: Filter): readonly NodeLine[] {
   const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return lines.filter(({ node }) => {
-    if (state !== undefined && stateOf(node) !== state) return false
+    if (state !== undefined && nodeFilterStateOf(node) !== state) return false
     const text = [node.name, node.address, node.version, node.kernel, node.cpuModel].join('\n').toLowerCase()
     return terms.every((word) => text.includes(word))
   })
@@ -58,9 +58,9 @@ export function filterLines(lines: readonly NodeLine[], { q = '', state }: Filte
 
 const values: Readonly<Record<string, (line: NodeLine) => SortValue>> = {
   node: ({ node }) => node.name,
-  state: ({ node }) => nodeFilters.indexOf(stateOf(node)),
+  state: ({ node }) => nodeFilters.indexOf(nodeFilterStateOf(node)),
   cpu: ({ node }) => node.cpu,
-  memory: ({ node }) => share(node.memory, node.memoryMax),
+  memory: ({ node }) => usageFraction(node.memory, node.memoryMax),
   load: ({ node }) => node.load,
   guests: ({ all }) => all,
   // Negated, so that the earliest start sorts as the longest uptime.
@@ -70,7 +70,7 @@ const values: Readonly<Record<string, (line: NodeLine) => SortValue>> = {
 }
 export const isSortable = (column: string): boolean => column in values
 
-export function arrangeLines(lines: readonly NodeLine[], sort: Sort): NodeLine[] {
+export function sortNodeLines(lines: readonly NodeLine[], sort: Sort): NodeLine[] {
   const valueOf = values[sort.column]
   return valueOf ? sortRows(lines, valueOf, sort.descending) : [...lines]
 }

@@ -1,2 +1,2 @@
-export const isFailing = (health: string | undefined): boolean =>
+export const isDiskFailing = (health: string | undefined): boolean =>
   health !== undefined && !/^(PASSED|OK|UNKNOWN)$/i.test(health)

@@ -1,1 +1,1 @@
-export { SpanPick, useChartTime } from './NodeCharts.tsx'
+export { ChartSpanPicker, useChartTime } from './NodeCharts.tsx'

@@ -4,12 +4,12 @@ import type { LostGuest, NodeLoss } from '@steward/contracts'
  * Whether a lost guest can be started elsewhere. HA moves its own guests; the others need a node that has all their
  * disks.
  */
-export const canStart = ({ template, ha, targets }: LostGuest): boolean =>
-  !template && !isManaged(ha) && targets.length > 0
-export const isManaged = (ha: string | null): boolean => ha !== null && ha !== 'ignored'
+export const canStartElsewhere = ({ template, ha, targets }: LostGuest): boolean =>
+  !template && !isHaManaged(ha) && targets.length > 0
+export const isHaManaged = (ha: string | null): boolean => ha !== null && ha !== 'ignored'
 
 /** Assigns guests to target nodes, spreading them where there is a choice. */
-export function spread(guests: readonly LostGuest[]): { vmid: number; target: string }[] {
+export function assignTargetNodes(guests: readonly LostGuest[]): { vmid: number; target: string }[] {
   const given = new Map<string, number>()
   return guests.flatMap(({ vmid, targets }) => {
     const [target] = targets.toSorted(
@@ -22,10 +22,10 @@ export function spread(guests: readonly LostGuest[]): { vmid: number; target: st
 }
 
 /** Whether there is no sign that the node's original installation is still running. */
-export const isGone = (life: NodeLoss['life']): boolean => life === 'silent' || life === 'reinstalled'
+export const isNodeInstallationGone = (life: NodeLoss['life']): boolean => life === 'silent' || life === 'reinstalled'
 
 /** The usual form looks for backups by the guest's VMID, and would not find one from before a join has changed it. */
-export const restoreForm = (vmid: string, { archive, node }: NonNullable<LostGuest['backup']>) =>
+export const restoreFormSearch = (vmid: string, { archive, node }: NonNullable<LostGuest['backup']>) =>
   archive === undefined
     ? ({ runbook: 'guest-restore-elsewhere', vmid } as const)
     : ({ runbook: 'backup-restore', given: { archive, from: node } } as const)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { adviceFor, layoutOf, nextName } from './network-layout.ts'
+import { interfaceAdviceOf, networkLayoutOf, nextInterfaceName } from './network-layout.ts'
 
 const rows = [
   { iface: 'enp2s0', type: 'eth', exists: 1, active: 1 },
@@ -11,10 +11,10 @@ const rows = [
 ]
 
 test('ports are listed below their bridge, and an unused card is offered for it', () => {
-  const layout = layoutOf(rows)
+  const layout = networkLayoutOf(rows)
   expect(layout.roots.map(({ name }) => name)).toEqual(['vmbr1', 'vmbr0', 'vmbr0.20', 'enx00e04c680001', 'wlp3s0'])
   expect(layout.bridge?.name).toBe('vmbr0')
-  expect(layout.all.map((one) => [one.name, adviceFor(one, layout)])).toEqual([
+  expect(layout.all.map((one) => [one.name, interfaceAdviceOf(one, layout)])).toEqual([
     ['enp2s0', null],
     ['enx00e04c680001', 'free'],
     ['wlp3s0', 'wireless'],
@@ -25,5 +25,5 @@ test('ports are listed below their bridge, and an unused card is offered for it'
 })
 
 test('a new bridge gets the next free name', () => {
-  expect(nextName('vmbr', layoutOf(rows).all)).toBe('vmbr2')
+  expect(nextInterfaceName('vmbr', networkLayoutOf(rows).all)).toBe('vmbr2')
 })

@@ -1,10 +1,17 @@
 import type { NodeRow } from '@steward/contracts'
 import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
-import { nodeState, NodeStateText, type OwnFindings, share, UpFor } from '../../cluster/index.ts'
-import { formatAge, formatCount, formatMoment, percentFigure } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
-import { type Column, FigureText, inSentence, MeterPair, Quote, Sparkline } from '../../ui/index.ts'
+import { nodeStateDisplay, NodeStateText, type FindingsBySubject, usageFraction, Uptime } from '../../cluster/index.ts'
+import { formatAge, formatCount, formatDateTime, percentQuantity } from '../../format/index.ts'
+import { type T, useLocale } from '../../messages/index.ts'
+import {
+  type Column,
+  QuantityText,
+  sanitizeInlineName,
+  MeterWithPercent,
+  UntrustedText,
+  Sparkline,
+} from '../../ui/index.ts'
 import { nodeNameColumn } from '../findings/index.ts'
 import type { NodeLine } from './arrange.ts'
 
@@ -12,7 +19,7 @@ const sorted = () => null
 // Missing data is drawn as one hatched gap, not as an empty line.
 const unread = [null, null]
 
-export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Column<NodeLine>[] {
+export function nodeColumns(t: T, cluster: string, findings: FindingsBySubject): Column<NodeLine>[] {
   const columns: Column<NodeLine>[] = [
     { ...nodeNameColumn(cluster, findings), head: t('nodes:node'), width: '9rem' },
     { id: 'state', head: t('nodes:state'), onPhone: 'beside', width: '15rem', cell: (line) => <StateCell {...line} /> },
@@ -26,12 +33,12 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
           <span className="w-19 flex-none text-ink-3 sm:hidden">{t('nodes:cpuShort')}</span>
           <Sparkline
             values={history?.cpu ?? unread}
-            label={t('overview:cpuOf', { node: inSentence(node.name) })}
+            label={t('overview:cpuOf', { node: sanitizeInlineName(node.name) })}
             width={140}
           />
           <span className="min-w-11 text-end whitespace-nowrap">
-            <FigureText
-              quantity={node.cpu === null ? null : percentFigure(node.cpu)}
+            <QuantityText
+              quantity={node.cpu === null ? null : percentQuantity(node.cpu)}
               tone={findings.meter('cpu', node.cpu).tone}
             />
           </span>
@@ -44,14 +51,14 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
       onPhone: 'below',
       width: '12rem',
       cell: ({ node }) => {
-        const fraction = share(node.memory, node.memoryMax)
+        const fraction = usageFraction(node.memory, node.memoryMax)
         return (
           <span className="flex items-center gap-3 *:last:flex-1">
             <span className="w-19 flex-none text-ink-3 sm:hidden">{t('nodes:memory')}</span>
-            <MeterPair
+            <MeterWithPercent
               fraction={fraction}
               tone={findings.meter('memory', fraction).tone}
-              label={t('overview:memoryUsed', { node: inSentence(node.name) })}
+              label={t('overview:memoryUsed', { node: sanitizeInlineName(node.name) })}
             />
           </span>
         )
@@ -83,7 +90,7 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
       head: t('nodes:up'),
       onPhone: 'never',
       align: 'end',
-      cell: ({ node }) => <UpFor since={node.startedAt} />,
+      cell: ({ node }) => <Uptime since={node.startedAt} />,
     },
     {
       id: 'version',
@@ -117,7 +124,7 @@ function Or({ value }: { value: string | number | null }) {
   if (value === null) return <span className="text-ink-3">?</span>
   return (
     <span className="text-ink-2">
-      <Quote text={String(value)} max={24} />
+      <UntrustedText text={String(value)} max={24} />
     </span>
   )
 }
@@ -126,14 +133,14 @@ function Or({ value }: { value: string | number | null }) {
 function reasonOf(node: NodeRow, t: T): string | null {
   if (node.ghost || node.stalledSince !== null || node.unknown === 'no-right') return null
   if (node.state === 'offline') return t('nodes:awayWhy')
-  return nodeState(node, t).reason
+  return nodeStateDisplay(node, t).reason
 }
 
 const below = 'block ps-4.75 text-xs leading-[1.35] text-ink-3'
 
 /** A node's state with the reason below it; on a phone also the number of running guests. */
 function StateCell({ node, running, all }: NodeLine) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const lacksRight = node.unknown === 'no-right'
   const reason = reasonOf(node, t)
   return (
@@ -142,7 +149,7 @@ function StateCell({ node, running, all }: NodeLine) {
       {reason !== null && <small className={below}>{reason}</small>}
       {node.ghost && <small className={below}>{t('nodes:ghostWhy')}</small>}
       {node.state === 'online' && node.stalledSince !== null && <Stalled since={node.stalledSince} />}
-      {lacksRight && <small className={below}>{t('nodes:noFigures', { node: inSentence(node.name) })}</small>}
+      {lacksRight && <small className={below}>{t('nodes:noFigures', { node: sanitizeInlineName(node.name) })}</small>}
       <small className={`${below} sm:hidden`}>
         {running !== null &&
           all !== null &&
@@ -153,11 +160,11 @@ function StateCell({ node, running, all }: NodeLine) {
 }
 
 function Stalled({ since }: { since: number }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   return (
     <small className={below}>
-      {t('nodes:stalledSince', { time: formatMoment(since, locale), age: formatAge(now - since, locale) })}
+      {t('nodes:stalledSince', { time: formatDateTime(since, locale), age: formatAge(now - since, locale) })}
     </small>
   )
 }

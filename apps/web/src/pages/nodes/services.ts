@@ -1,4 +1,4 @@
-import { missedSeverity } from '@steward/diagnostics/node-services'
+import { stoppedServiceSeverity } from '@steward/diagnostics/node-services'
 import type { Service } from '@steward/pve-format'
 
 export type ServiceState = 'running' | 'dead' | 'failed' | 'off' | 'absent' | 'oneshot' | 'other'
@@ -20,6 +20,6 @@ export function serviceState(service: Service, isAlone = false): ServiceState {
 
 /** Only a service that the rule would report is coloured. Others, such as ksmtuned, may be stopped on purpose. */
 export function serviceTone(service: Service, isAlone: boolean): 'critical' | 'warn' | 'notice' | null {
-  const severity = missedSeverity(service, isAlone ? 1 : 2)
+  const severity = stoppedServiceSeverity(service, isAlone ? 1 : 2)
   return severity === 'warning' ? 'warn' : severity
 }

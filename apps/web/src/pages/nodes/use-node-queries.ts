@@ -1,8 +1,8 @@
 import type { NodeRow } from '@steward/contracts'
-import { maySleep } from '@steward/pve-format'
+import { diskMaySpinDown } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import type { NodeTab } from '../../routes/index.ts'
 
@@ -17,36 +17,39 @@ export function useNodeQueries(row: NodeRow, tab: NodeTab) {
   const node = { node: row.name }
   const mayAsk = row.state !== 'offline' && !row.ghost
   const status = useQuery({
-    ...pve(cluster, 'nodeStatus', node),
+    ...pveQuery(cluster, 'nodeStatus', node),
     enabled: mayAsk && (tab === 'summary' || tab === 'system'),
     refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
   })
   const network = useQuery({
-    ...pve(cluster, 'nodeNetwork', node),
+    ...pveQuery(cluster, 'nodeNetwork', node),
     enabled: mayAsk && tab === 'network',
     staleTime: minute,
     // A network card that is plugged in should appear on the open page.
     refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
   })
   const certificates = useQuery({
-    ...pve(cluster, 'nodeCertificates', node),
+    ...pveQuery(cluster, 'nodeCertificates', node),
     enabled: mayAsk && tab === 'system',
     staleTime: minute,
   })
   const slow = (enabled: boolean) => ({ enabled: mayAsk && enabled, staleTime: 5 * minute })
-  const services = useQuery({ ...pve(cluster, 'nodeServices', node), ...slow(tab === 'system') })
-  const listed = useQuery({ ...pve(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(tab === 'disks') })
+  const services = useQuery({ ...pveQuery(cluster, 'nodeServices', node), ...slow(tab === 'system') })
+  const listed = useQuery({ ...pveQuery(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(tab === 'disks') })
   // SMART values wake sleeping disks, so a node that may have some is only asked on request.
   const [smartOf, setSmartOf] = useState<string | null>(null)
-  const isAwake = listed.data?.data.some(maySleep) === false
+  const isAwake = listed.data?.data.some(diskMaySpinDown) === false
   const smart = useQuery({
-    ...pve(cluster, 'nodeDisks', node),
+    ...pveQuery(cluster, 'nodeDisks', node),
     ...slow(tab === 'disks' && (isAwake || smartOf === row.name)),
     staleTime: isAwake ? 5 * minute : Infinity,
   })
   const disks = smart.isFetched ? smart : listed
   const readSmart = smart.isFetched || isAwake ? null : () => setSmartOf(row.name)
-  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(tab === 'system' && services.isFetched) })
+  const packages = useQuery({
+    ...pveQuery(cluster, 'nodePackages', node),
+    ...slow(tab === 'system' && services.isFetched),
+  })
   return {
     mayAsk,
     status,
@@ -62,4 +65,4 @@ export function useNodeQueries(row: NodeRow, tab: NodeTab) {
 export type NodeQueries = ReturnType<typeof useNodeQueries>
 
 /** The permission that most calls to a node require. */
-export const nodeRight = (node: string) => ({ privilege: 'Sys.Audit', path: `/nodes/${node}` })
+export const nodeAuditPermission = (node: string) => ({ privilege: 'Sys.Audit', path: `/nodes/${node}` })

@@ -2,20 +2,27 @@ import { type BackupTally, type ClusterSummary, type QuorumStatus, tallyBackups 
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import {
-  foldStorages,
+  mergeSharedStorages,
   type ClusterData,
-  toneOf,
+  worstFindingTone,
   useClusterId,
   useFindings,
-  useOwnFindings,
+  useFindingsBySubject,
   useSummary,
-  whyUnknown,
+  unknownReasonLabel,
 } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { cx, inSentence, Mark, Meter, Tag, toneText } from '../../ui/index.ts'
-import { type AnswerWords, sayBackups, sayNodeLoss, sayStorage, sayUpdates, unknownAnswer } from './answer-words.ts'
-import { memoryRoom } from './counts.ts'
+import { cx, sanitizeInlineName, StatusIcon, Meter, Tag, toneTextClasses } from '../../ui/index.ts'
+import {
+  type SummaryText,
+  summarizeBackups,
+  summarizeNodeLoss,
+  summarizeStorage,
+  summarizeUpdates,
+  unknownSummary,
+} from './answer-words.ts'
+import { memoryHeadroomOf } from './counts.ts'
 
 type Props = {
   clusterData: ClusterData
@@ -27,14 +34,16 @@ type Props = {
 }
 
 /** The overview's summaries of backups, updates, storage and node loss, each shown only where it applies. */
-export function Answers({ clusterData, now, brief, headline }: Props) {
+export function OverviewSummaries({ clusterData, now, brief, headline }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { summary, hasFailed } = useSummary()
   const { quorum } = clusterData.cluster
-  const absent = hasFailed ? unknownAnswer(t, whyUnknown('read-failed', t)) : null
+  const absent = hasFailed ? unknownSummary(t, unknownReasonLabel('read-failed', t)) : null
   const tally = summary && tallyBackups(clusterData.guests, summary.jobs, now)
-  const quorumTone = toneOf(useFindings().rows.filter(({ area, state }) => area === 'quorum' && state === 'open'))
+  const quorumTone = worstFindingTone(
+    useFindings().rows.filter(({ area, state }) => area === 'quorum' && state === 'open'),
+  )
   return (
     <ul
       aria-label={t('overview:answers')}
@@ -48,7 +57,7 @@ export function Answers({ clusterData, now, brief, headline }: Props) {
         <Answer
           label={t('overview:backups')}
           link={paths.backups(cluster)}
-          text={tally ? sayBackups(t, tally, now) : absent}
+          text={tally ? summarizeBackups(t, tally, now) : absent}
         >
           {tally && <BackupCells tally={tally} />}
         </Answer>
@@ -56,7 +65,7 @@ export function Answers({ clusterData, now, brief, headline }: Props) {
       <Answer
         label={t('shell:updates')}
         link={paths.updates(cluster)}
-        text={summary ? sayUpdates(t, summary.updates) : absent}
+        text={summary ? summarizeUpdates(t, summary.updates) : absent}
       >
         {summary && shortNames(summary.updates.security).map((name) => <Tag key={name} text={name} />)}
       </Answer>
@@ -69,7 +78,7 @@ export function Answers({ clusterData, now, brief, headline }: Props) {
           <Answer
             label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
             link={paths.quorum(cluster)}
-            text={sayNodeLoss(t, quorum, memoryRoom(clusterData.nodes), quorumTone)}
+            text={summarizeNodeLoss(t, quorum, memoryHeadroomOf(clusterData.nodes), quorumTone)}
           >
             <Voters quorum={quorum} />
           </Answer>
@@ -79,7 +88,7 @@ export function Answers({ clusterData, now, brief, headline }: Props) {
 }
 
 /** `text` is null while the summary is loading, which takes the same space. */
-type AnswerProps = { label: string; link: LinkOptions; text: AnswerWords | null; children: ReactNode }
+type AnswerProps = { label: string; link: LinkOptions; text: SummaryText | null; children: ReactNode }
 
 function Answer({ label, link, text, children }: AnswerProps) {
   const t = useT()
@@ -95,10 +104,10 @@ function Answer({ label, link, text, children }: AnswerProps) {
         <b
           className={cx(
             'flex min-w-0 items-center gap-1.75 leading-[1.32] font-medium sm:text-lg sm:tracking-snug xl:text-xl xl:group-data-brief/answers:text-lg',
-            text ? tone && toneText[tone] : 'text-ink-3',
+            text ? tone && toneTextClasses[tone] : 'text-ink-3',
           )}
         >
-          {tone && <Mark name={tone} />}
+          {tone && <StatusIcon name={tone} />}
           <span className="truncate underline-offset-4 group-hover/answer:underline">
             {text?.value ?? t('overview:head-checking')}
           </span>
@@ -151,9 +160,9 @@ function StorageAnswer({
 }) {
   const t = useT()
   const cluster = useClusterId()
-  const { meter } = useOwnFindings()
+  const { meter } = useFindingsBySubject()
   // A node without data must not hide that another node can use the same storage.
-  const all = foldStorages(
+  const all = mergeSharedStorages(
     clusterData.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)),
   )
   const known = all.filter(({ unknown }) => unknown === null).toSorted((a, b) => (b.fraction ?? 0) - (a.fraction ?? 0))
@@ -163,13 +172,13 @@ function StorageAnswer({
     : known.find(({ storage, nodes }) => nodes.some((node) => `${node}/${storage}` === forecast?.id))
   const storage = growing ?? known[0]
   const unknown = [...new Set(all.filter((one) => one.unknown !== null).map((one) => one.storage))]
-  const text = sayStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
+  const text = summarizeStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
   const fraction = text.tone === 'unknown' ? null : (storage?.fraction ?? null)
   return (
     <Answer label={t('overview:storage')} link={paths.storages(cluster)} text={text}>
       <Meter
         {...meter('storage', fraction)}
-        label={t('overview:filledOf', { storage: inSentence(storage?.storage ?? '') })}
+        label={t('overview:filledOf', { storage: sanitizeInlineName(storage?.storage ?? '') })}
       />
     </Answer>
   )
@@ -191,7 +200,7 @@ function Voters({ quorum: { votes } }: { quorum: QuorumStatus }) {
             present ? 'bg-ink-2 text-on-ink' : 'text-ink-3 inset-ring inset-ring-line-2',
           )}
         >
-          {isNamed && inSentence(node, 24)}
+          {isNamed && sanitizeInlineName(node, 24)}
         </span>
       ))}
     </span>

@@ -1,48 +1,55 @@
 import type { FindingRow, ObjectVersion } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { q, useNow } from '../../api/index.ts'
+import { apiQuery, useNow } from '../../api/index.ts'
 import {
-  flagOf,
+  badgeKindBySeverity,
   type ClusterData,
   type Problem,
-  sayNames,
-  sayRule,
+  formatNameList,
+  translateRuleString,
   useClusterId,
   useFindings,
-  VotesFigure,
-  worstFirst,
+  VotesDiagram,
+  compareFindingsBySeverity,
 } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { cx, inSentence, LateTexts, Mark, RuleTexts } from '../../ui/index.ts'
-import { ChangedLines, changesBefore, momentOf, RevertButton, useFresh, useObjects } from '../../versions/index.ts'
-import { aboutOf, goneNodeOf, NetworkApplied, useNamed } from '../findings/index.ts'
+import { cx, sanitizeInlineName, WithLazyStrings, StatusIcon, WithRuleStrings } from '../../ui/index.ts'
+import {
+  ChangedLines,
+  changesBefore,
+  changeTimeOf,
+  RevertButton,
+  useFreshVersionsQuery,
+  useVersionedObjectLabels,
+} from '../../versions/index.ts'
+import { settingsSubjectOf, unreachableNodeOf, NetworkApplied, useWithGuestNames } from '../findings/index.ts'
 import { CauseChart } from './CauseChart.tsx'
-import { Column, threeColumns } from './Column.tsx'
+import { OverviewColumn, threeColumnsClass } from './Column.tsx'
 
 const day = 86_400
 const effectsAtMost = 3
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
-export function Cause({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
+export function HeadlineProblemDetails({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
   const [row] = problem.rows
   if (!row) return null
   return (
-    <RuleTexts rows={2}>
-      <LateTexts load={loadVersionTexts} fallback={null}>
+    <WithRuleStrings rows={2}>
+      <WithLazyStrings load={loadVersionStrings} fallback={null}>
         <Columns row={row} clusterData={clusterData} />
-      </LateTexts>
-    </RuleTexts>
+      </WithLazyStrings>
+    </WithRuleStrings>
   )
 }
 
 function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
-  const about = aboutOf(row)
-  const versions = useFresh((fresh) =>
-    q('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', ...fresh } }),
+  const about = settingsSubjectOf(row)
+  const versions = useFreshVersionsQuery((fresh) =>
+    apiQuery('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', ...fresh } }),
   )
   // A storage fills up for weeks. Other problems follow their cause within a day.
   const changes =
@@ -51,14 +58,14 @@ function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
       : changesBefore(versions.data?.versions ?? [], row.since, row.subject.kind === 'storage' ? 30 * day : day)
   const [latest] = changes
   const { quorum } = clusterData.cluster
-  const goneNode = goneNodeOf(row)
+  const goneNode = unreachableNodeOf(row)
   const showsVotes = (row.area === 'quorum' || goneNode !== null) && quorum.votes.length > 0
   return (
-    <div className={threeColumns}>
+    <div className={threeColumnsClass}>
       <Effects row={row} clusterData={clusterData} />
       {about !== null && (
         <div className={cx('min-w-0', !latest && goneNode === null && 'max-md:hidden')}>
-          <Column label={t('versions:changedBefore')}>
+          <OverviewColumn label={t('versions:changedBefore')}>
             <div className="border-t border-line pt-1.75">
               {goneNode !== null && <NetworkApplied node={goneNode} />}
               {latest ? (
@@ -69,14 +76,14 @@ function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
                 </p>
               )}
             </div>
-          </Column>
+          </OverviewColumn>
         </div>
       )}
       <div className="min-w-0 max-md:hidden">
         {showsVotes ? (
-          <Column label={t('overview:vote')}>
-            <VotesFigure quorum={quorum} />
-          </Column>
+          <OverviewColumn label={t('overview:vote')}>
+            <VotesDiagram quorum={quorum} />
+          </OverviewColumn>
         ) : (
           <CauseChart row={row} clusterData={clusterData} changes={changes} />
         )}
@@ -89,26 +96,26 @@ function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
 function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
-  const named = useNamed()
+  const named = useWithGuestNames()
   const effects = useFindings()
     .rows.filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
-    .toSorted(worstFirst)
-  const node = goneNodeOf(row)
+    .toSorted(compareFindingsBySeverity)
+  const node = unreachableNodeOf(row)
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
   const shown = effects.slice(0, effectsAtMost - Math.min(1, lost.length)).map(named)
-  const detail = sayRule(t, row.rule, 'detail', named(row).params)
+  const detail = translateRuleString(t, row.rule, 'detail', named(row).params)
   const item = 'grid grid-cols-[0.75rem_minmax(0,1fr)] gap-x-2 border-line pb-1.75 *:[svg]:mt-1 md:border-t md:pt-1.75'
   if (shown.length + lost.length === 0)
     return (
-      <Column label={t('overview:particulars')}>
+      <OverviewColumn label={t('overview:particulars')}>
         <p className="border-line wrap-anywhere text-ink-2 md:border-t md:pt-1.75">{detail}</p>
-      </Column>
+      </OverviewColumn>
     )
   const more = effects.length - shown.length
   return (
-    <Column
+    <OverviewColumn
       // A missing node is the cause of a lost quorum, not its effect.
       label={t(row.rule.startsWith('quorum-') ? 'findings:related' : 'findings:effects')}
       action={
@@ -122,10 +129,10 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
       <ul>
         {lost.length > 0 && (
           <li className={item}>
-            <Mark name="unknown" />
+            <StatusIcon name="unknown" />
             <span className="wrap-anywhere">
               {t('overview:guestsCutOff', {
-                names: sayNames(
+                names: formatNameList(
                   t,
                   lost.map(({ name, id }) => name ?? id),
                 ),
@@ -136,25 +143,25 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
         )}
         {shown.map((effect) => (
           <li key={effect.id} className={item}>
-            <Mark name={flagOf[effect.severity]} />
+            <StatusIcon name={badgeKindBySeverity[effect.severity]} />
             <span className="wrap-anywhere">
-              {sayRule(t, effect.rule, 'says', effect.params)}
+              {translateRuleString(t, effect.rule, 'says', effect.params)}
               <span className="block truncate text-xs text-ink-3 max-md:hidden">
-                {sayRule(t, effect.rule, 'cost', effect.params)}
+                {translateRuleString(t, effect.rule, 'cost', effect.params)}
               </span>
             </span>
           </li>
         ))}
       </ul>
-    </Column>
+    </OverviewColumn>
   )
 }
 
 function Change({ version }: { version: ObjectVersion }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
-  const { nameOf, pageOf } = useObjects()
-  const time = formatMoment(momentOf(version), locale, now)
+  const { nameOf, pageOf } = useVersionedObjectLabels()
+  const time = formatDateTime(changeTimeOf(version), locale, now)
   return (
     <div className="flex flex-wrap items-start justify-between gap-x-4">
       <div className="min-w-0 flex-[1_1_12rem]">
@@ -163,7 +170,7 @@ function Change({ version }: { version: ObjectVersion }) {
         </Link>
         <ChangedLines changes={version.changes} atMost={2} />
         <p className="text-xs text-ink-3">
-          {version.by ? `${inSentence(version.by.user, 60)}${t('comma')}${time}` : time}
+          {version.by ? `${sanitizeInlineName(version.by.user, 60)}${t('comma')}${time}` : time}
         </p>
       </div>
       <RevertButton version={version} />

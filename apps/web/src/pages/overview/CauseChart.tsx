@@ -1,14 +1,14 @@
 import type { FindingRow, ObjectVersion } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { pve, useSession } from '../../api/index.ts'
-import { Chart, type Reading, toTable } from '../../charts/index.ts'
-import { isAway, nameOf, type ClusterData, useClusterId } from '../../cluster/index.ts'
+import { pveQuery, useSession } from '../../api/index.ts'
+import { Chart, type ChartPoint, toChartTable } from '../../charts/index.ts'
+import { isOnUnreachableNode, subjectNameOf, type ClusterData, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { inSentence } from '../../ui/index.ts'
-import { momentOf } from '../../versions/index.ts'
-import { measures } from './measures.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
+import { changeTimeOf } from '../../versions/index.ts'
+import { chartMetricByRule } from './measures.ts'
 
 type Props = { row: FindingRow; clusterData: ClusterData; changes: readonly ObjectVersion[] }
 
@@ -18,23 +18,26 @@ function useReadings({ row: { subject, params, rule }, clusterData }: Props) {
   const [id = ''] = subject.id.split('/')
   const guest = subject.kind === 'guest' ? clusterData.guests.find((one) => one.id === id) : undefined
   const node = guest?.node ?? String(params['node'] ?? id)
-  const mayAsk = isSignedIn && rule in measures && clusterData.nodes.some((one) => one.name === node && !isAway(one))
+  const mayAsk =
+    isSignedIn &&
+    rule in chartMetricByRule &&
+    clusterData.nodes.some((one) => one.name === node && !isOnUnreachableNode(one))
   const day = { timeframe: 'day', cf: 'AVERAGE' }
   const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
   const storage = String(params['storage'])
   const queries = [
     useQuery({
-      ...pve(cluster, 'storageHistory', { node, storage }, { ...day, timeframe: 'month' }),
+      ...pveQuery(cluster, 'storageHistory', { node, storage }, { ...day, timeframe: 'month' }),
       ...when('storage'),
     }),
-    useQuery({ ...pve(cluster, 'nodeHistory', { node }, day), ...when('node') }),
+    useQuery({ ...pveQuery(cluster, 'nodeHistory', { node }, day), ...when('node') }),
     useQuery({
-      ...pve(cluster, 'guestHistory', { node, kind: guest?.kind ?? 'lxc', vmid: id }, day),
+      ...pveQuery(cluster, 'guestHistory', { node, kind: guest?.kind ?? 'lxc', vmid: id }, day),
       ...when('guest'),
     }),
   ]
   const query = queries[['storage', 'node', 'guest'].indexOf(subject.kind)]
-  const readings: readonly Reading[] | undefined = query?.data?.data
+  const readings: readonly ChartPoint[] | undefined = query?.data?.data
   return { readings, isAvailable: mayAsk && query?.isError === false }
 }
 
@@ -45,17 +48,17 @@ function useReadings({ row: { subject, params, rule }, clusterData }: Props) {
 export function CauseChart(props: Props) {
   const { row, changes } = props
   const t = useT()
-  const { locale } = useSpeech()
-  const measure = measures[row.rule]
+  const { locale } = useLocale()
+  const measure = chartMetricByRule[row.rule]
   const { readings, isAvailable } = useReadings(props)
   const table = useMemo(() => {
-    const { times, values } = toTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
+    const { times, values } = toChartTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
     const [used = [], total] = values
     const shares = used.map((value, at) => (!total || value === null ? value : total[at] ? value / total[at] : null))
     return { times, values: [shares] }
   }, [readings, measure])
   if (!measure || !isAvailable) return null
-  const subject = inSentence(nameOf(row), 40)
+  const subject = sanitizeInlineName(subjectNameOf(row), 40)
   const name = t(`overview:${measure.name}`, { node: subject, storage: subject })
   return (
     <div className="pt-1">
@@ -69,7 +72,7 @@ export function CauseChart(props: Props) {
         notRead={t('overview:notSeen')}
         events={changes
           .slice(0, 1)
-          .map((version) => ({ time: momentOf(version), label: t('overview:chartChanged'), isChange: true }))}
+          .map((version) => ({ time: changeTimeOf(version), label: t('overview:chartChanged'), isChange: true }))}
         namesEvents
         low
       />

@@ -1,9 +1,17 @@
 import { type ReactNode, useId } from 'react'
 
-export const threeColumns = 'grid grid-cols-1 gap-x-6 gap-y-3 md:grid-cols-3 xl:gap-x-10'
+export const threeColumnsClass = 'grid grid-cols-1 gap-x-6 gap-y-3 md:grid-cols-3 xl:gap-x-10'
 
 /** A titled column of the overview. `action`: a link at the end of the title's line. */
-export function Column({ label, action, children }: { label: string; action?: ReactNode; children: ReactNode }) {
+export function OverviewColumn({
+  label,
+  action,
+  children,
+}: {
+  label: string
+  action?: ReactNode
+  children: ReactNode
+}) {
   const id = useId()
   return (
     <section aria-labelledby={id} className="min-w-0 text-sm">

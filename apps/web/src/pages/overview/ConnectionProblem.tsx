@@ -1,10 +1,10 @@
 import type { ConnectionState } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
-import { formatAge, formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatAge, formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Badge, ButtonLink, inSentence, Section } from '../../ui/index.ts'
+import { Badge, ButtonLink, sanitizeInlineName, Section } from '../../ui/index.ts'
 import { FindingFrame } from '../findings/index.ts'
 
 /** A problem with the connection to the cluster, and how to solve it. All data below it is old. */
@@ -39,13 +39,13 @@ type Broken = Extract<ConnectionState, { state: 'away' | 'certificate-changed' |
 
 function why(t: ReturnType<typeof useT>, connection: Broken): string {
   if (connection.state === 'certificate-changed') return t('overview:why-certificate')
-  const said = inSentence(connection.message, 160)
+  const said = sanitizeInlineName(connection.message, 160)
   return connection.state === 'away' ? t('overview:why-away', { said }) : t('overview:why-token', { said })
 }
 
 function Since({ since }: { since: number }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
-  const params = { time: formatMoment(since, locale, now), age: formatAge(now - since, locale) }
+  const params = { time: formatDateTime(since, locale, now), age: formatAge(now - since, locale) }
   return <time>{t('overview:sinceAge', params)}</time>
 }

@@ -1,16 +1,16 @@
 import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, type LinkOptions } from '@tanstack/react-router'
-import { q } from '../../api/index.ts'
+import { apiQuery } from '../../api/index.ts'
 import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../cluster/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
-import { sayChange } from '../../history/index.ts'
-import { loadHistoryTexts, loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
+import { describeHistoryEvent } from '../../history/index.ts'
+import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { sayRun, useRuns } from '../../runs/index.ts'
-import { cx, inSentence, LateTexts, RunTexts } from '../../ui/index.ts'
-import { useObjects } from '../../versions/index.ts'
-import { type Recent, recentOf, sayTask, sayVersion } from './recent.ts'
+import { translateRunMessage, useRuns } from '../../runs/index.ts'
+import { cx, sanitizeInlineName, WithLazyStrings, WithRunStrings } from '../../ui/index.ts'
+import { useVersionedObjectLabels } from '../../versions/index.ts'
+import { type RecentEvent, mergeRecentEvents, describeTask, describeVersion } from './recent.ts'
 
 const shownAtMost = 4
 
@@ -18,7 +18,7 @@ const shownAtMost = 4
 type Line = { key: string; at: number | null; text: string; aside: string; link: LinkOptions; hasFailed?: boolean }
 
 /** "08:52" today, "Fri 22:22" within a week. */
-function sayTime(at: number, now: number, locale: ReturnType<typeof useSpeech>['locale']): string {
+function sayTime(at: number, now: number, locale: ReturnType<typeof useLocale>['locale']): string {
   const days = Math.abs(daysBetween(now, at))
   if (days > 6) return formatDay(at, locale, now)
   const weekday = days === 0 ? '' : `${new Date(at * 1000).toLocaleDateString(locale, { weekday: 'short' })} `
@@ -36,7 +36,7 @@ function Lines({
   empty: string
   atMost?: number
 }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
   return (
     <ul>
@@ -73,17 +73,17 @@ type Props = {
 }
 
 /** Changed settings, what users did to guests, and other changes of state. `days` reach back to `since` or further. */
-export const RecentList = (props: Props) => (
-  <LateTexts load={loadHistoryTexts} fallback={null}>
-    <LateTexts load={loadVersionTexts} fallback={null}>
+export const RecentEventList = (props: Props) => (
+  <WithLazyStrings load={loadHistoryStrings} fallback={null}>
+    <WithLazyStrings load={loadVersionStrings} fallback={null}>
       <RecentLines {...props} />
-    </LateTexts>
-  </LateTexts>
+    </WithLazyStrings>
+  </WithLazyStrings>
 )
 
 /** The events since yesterday morning. */
 export const SinceYesterday = ({ now }: { now: number }) => (
-  <RecentList
+  <RecentEventList
     now={now}
     since={new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000}
     days={2}
@@ -97,36 +97,43 @@ function RecentLines({ now, since, days, atMost, runs }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const params = { cluster }
-  const { nameOf, pageOf } = useObjects()
-  const versions = useQuery({ ...q('listVersions', { params, query: {} }), refetchInterval: 120_000 })
-  const changes = useQuery({ ...q('listEvents', { params, query: { days } }), refetchInterval: 300_000 })
+  const { nameOf, pageOf } = useVersionedObjectLabels()
+  const versions = useQuery({ ...apiQuery('listVersions', { params, query: {} }), refetchInterval: 120_000 })
+  const changes = useQuery({ ...apiQuery('listEvents', { params, query: { days } }), refetchInterval: 300_000 })
   if (versions.isPending || changes.isPending) return null
-  const recent = recentOf(
+  const recent = mergeRecentEvents(
     { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks, ...(runs && { runs }) },
     since,
   )
-  const describe = (one: Recent): Omit<Line, 'at' | 'aside'> => {
+  const describe = (one: RecentEvent): Omit<Line, 'at' | 'aside'> => {
     if ('version' in one)
       return {
         key: `${one.version.id}`,
-        text: sayVersion(t, one.version, nameOf(one.version)),
+        text: describeVersion(t, one.version, nameOf(one.version)),
         link: pageOf(one.version),
       }
     if ('run' in one) {
       const { id, title } = one.run
-      return { key: `run ${id}`, text: t('history:runDone', { title: sayRun(t, title) }), link: paths.run(cluster, id) }
+      return {
+        key: `run ${id}`,
+        text: t('history:runDone', { title: translateRunMessage(t, title) }),
+        link: paths.run(cluster, id),
+      }
     }
     if ('task' in one) {
       const { task } = one
       return {
         key: task.id,
-        text: sayTask(t, task, guests, tasks),
+        text: describeTask(t, task, guests, tasks),
         link: paths.task(cluster, task.id),
         hasFailed: task.state === 'failed',
       }
     }
     const { kind, id, name, what } = one.change
-    const text = t('history:changeOf', { name: inSentence(name, 40), what: sayChange(one.change, t) })
+    const text = t('history:changeOf', {
+      name: sanitizeInlineName(name, 40),
+      what: describeHistoryEvent(one.change, t),
+    })
     return {
       key: `${kind} ${id} ${what} ${one.at}`,
       text,
@@ -140,7 +147,11 @@ function RecentLines({ now, since, days, atMost, runs }: Props) {
   }
   const lines = recent
     .slice(0, atMost)
-    .map((one) => ({ ...describe(one), at: one.at, aside: inSentence(one.user?.replace(/@[^@]*$/, '') ?? '', 30) }))
+    .map((one) => ({
+      ...describe(one),
+      at: one.at,
+      aside: sanitizeInlineName(one.user?.replace(/@[^@]*$/, '') ?? '', 30),
+    }))
   return (
     <>
       <Lines
@@ -160,9 +171,9 @@ export function ComingUp({ now }: { now: number }) {
   const hasPlanned = useRuns().rows.some(({ planned }) => planned !== null)
   // The strings of runs are a large download, so load them only if needed.
   return hasPlanned ? (
-    <RunTexts>
+    <WithRunStrings>
       <PlannedLines now={now} />
-    </RunTexts>
+    </WithRunStrings>
   ) : (
     <PlannedLines now={now} />
   )
@@ -175,7 +186,7 @@ function PlannedLines({ now }: { now: number }) {
   const runs = useRuns().rows
   if (!summary && !hasFailed) return null
   const jobs = (summary?.jobs ?? []).map(({ id, comment, nextRun, guests }): Line => {
-    const text = comment ? t('overview:jobNamed', { name: inSentence(comment, 60) }) : t('overview:job')
+    const text = comment ? t('overview:jobNamed', { name: sanitizeInlineName(comment, 60) }) : t('overview:job')
     return {
       key: id,
       at: nextRun !== null && nextRun >= now ? nextRun : null,
@@ -190,8 +201,8 @@ function PlannedLines({ now }: { now: number }) {
           {
             key: `run ${id}`,
             at: window.from,
-            text: sayRun(t, title),
-            aside: inSentence(user.replace(/@[^@]*$/, ''), 30),
+            text: translateRunMessage(t, title),
+            aside: sanitizeInlineName(user.replace(/@[^@]*$/, ''), 30),
             link: paths.run(cluster, id),
           },
         ]

@@ -4,20 +4,20 @@ import { useNow } from '../../api/index.ts'
 import {
   isInError,
   mayHideGuests,
-  nodeState,
+  nodeStateDisplay,
   type ClusterData,
-  toneOf,
+  worstFindingTone,
   useClusterId,
-  useOwnFindings,
-  whyUnknown,
+  useFindingsBySubject,
+  unknownReasonLabel,
 } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { cx, Quote, sortRows, State } from '../../ui/index.ts'
+import { cx, UntrustedText, sortRows, StatusLabel } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import { GuestLine } from './GuestLine.tsx'
-import { layoutOf, type NodeLayout, shownGuests } from './node-layout.ts'
+import { nodeLayoutOf, type NodeLayout, shownGuests } from './node-layout.ts'
 import { NodeLoads } from './NodeLoads.tsx'
 
 const acrossClasses = {
@@ -34,7 +34,7 @@ export function NodeColumns({ clusterData, brief }: { clusterData: ClusterData; 
     clusterData.guests.filter(({ template }) => !template),
     ({ node }) => node,
   )
-  const layout = layoutOf(
+  const layout = nodeLayoutOf(
     clusterData.nodes.length,
     Math.max(0, ...[...byNode.values()].map(({ length }) => length)),
     brief,
@@ -59,11 +59,11 @@ type Props = { node: NodeRow; guests: readonly GuestRow[]; clusterData: ClusterD
 function NodeColumn({ node, guests, clusterData, layout }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   const shown = shownGuests(
     guests,
     layout.lines,
-    (guest) => isInError(guest) || toneOf(findings.guest(guest)) !== undefined,
+    (guest) => isInError(guest) || worstFindingTone(findings.guest(guest)) !== undefined,
   )
   const line = cx(
     'flex break-inside-avoid items-center gap-2 border-t border-line text-sm max-sm:min-h-touch',
@@ -74,7 +74,7 @@ function NodeColumn({ node, guests, clusterData, layout }: Props) {
       <div className="flex items-baseline gap-x-1">
         <h2 id={`node-${node.id}`} className="min-w-0 truncate text-lg font-semibold">
           <Link {...paths.node(cluster, node.name)} className="link-quiet max-sm:inline-block max-sm:py-2.5">
-            <Quote text={node.name} max={63} />
+            <UntrustedText text={node.name} max={63} />
           </Link>
         </h2>
         {node.state === 'online' && <FindingMark rows={findings.node(node)} />}
@@ -99,7 +99,7 @@ function NodeColumn({ node, guests, clusterData, layout }: Props) {
         {guests.length === 0 && (
           <li className={cx(line, 'text-ink-3')}>
             {mayHideGuests(node, clusterData)
-              ? t('overview:guestsHidden', { why: whyUnknown('no-right', t) })
+              ? t('overview:guestsHidden', { why: unknownReasonLabel('no-right', t) })
               : t('overview:noGuests')}
           </li>
         )}
@@ -109,14 +109,14 @@ function NodeColumn({ node, guests, clusterData, layout }: Props) {
 }
 
 function NodeStanding({ node }: { node: NodeRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
-  const { mark, tone, word } = nodeState(node, t)
+  const { mark, tone, word } = nodeStateDisplay(node, t)
   if (mark === 'ok')
     return node.startedAt === null ? word : t('overview:onlineFor', { age: formatAge(now - node.startedAt, locale) })
   return (
-    <State mark={mark} tone={tone}>
+    <StatusLabel mark={mark} tone={tone}>
       {word}
-    </State>
+    </StatusLabel>
   )
 }

@@ -2,11 +2,11 @@ import type { MeterKind, NodeRow, StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { q } from '../../api/index.ts'
-import { share, useClusterId, useOwnFindings } from '../../cluster/index.ts'
-import { percentFigure } from '../../format/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { usageFraction, useClusterId, useFindingsBySubject } from '../../cluster/index.ts'
+import { percentQuantity } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { cx, FigureText, inSentence, Meter, Sparkline } from '../../ui/index.ts'
+import { cx, QuantityText, sanitizeInlineName, Meter, Sparkline } from '../../ui/index.ts'
 
 // Missing data is drawn as one hatched gap, not as an empty line.
 const unread = [null, null]
@@ -18,19 +18,19 @@ type Props = { node: NodeRow; storages: readonly StorageRow[]; isWide: boolean }
 export function NodeLoads({ node, storages, isWide }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const { meter } = useOwnFindings()
-  const { data: history } = useQuery({ ...q('readLoad', { params: { cluster } }), staleTime: 240_000 })
-  const name = inSentence(node.name)
-  const memory = share(node.memory, node.memoryMax)
+  const { meter } = useFindingsBySubject()
+  const { data: history } = useQuery({ ...apiQuery('readLoad', { params: { cluster } }), staleTime: 240_000 })
+  const name = sanitizeInlineName(node.name)
+  const memory = usageFraction(node.memory, node.memoryMax)
   const [disk] = storages
     .filter(
       (row) =>
         row.node === node.name && !row.shared && row.content.some((kind) => kind === 'images' || kind === 'rootdir'),
     )
     .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
-  const diskName = disk ? inSentence(disk.storage, 32) : t('overview:rootDisk')
+  const diskName = disk ? sanitizeInlineName(disk.storage, 32) : t('overview:rootDisk')
   const diskKind = disk ? 'storage' : 'root'
-  const filled = disk ? (disk.unknown === null ? usageRatio(disk) : null) : share(node.rootUsed, node.rootMax)
+  const filled = disk ? (disk.unknown === null ? usageRatio(disk) : null) : usageFraction(node.rootUsed, node.rootMax)
   return (
     <div
       className={cx(
@@ -63,13 +63,13 @@ export function NodeLoads({ node, storages, isWide }: Props) {
 type LoadProps = { name: string; kind: MeterKind; fraction: number | null; children: ReactNode }
 
 function Load({ name, kind, fraction, children }: LoadProps) {
-  const { tone } = useOwnFindings().meter(kind, fraction)
+  const { tone } = useFindingsBySubject().meter(kind, fraction)
   return (
     <div className="min-w-0">
       <p className="flex items-baseline gap-1.5 whitespace-nowrap">
         <span className="truncate">{name}</span>
         <b className="text-sm font-medium text-ink tabular-nums">
-          <FigureText quantity={fraction === null ? null : percentFigure(fraction)} tone={tone} />
+          <QuantityText quantity={fraction === null ? null : percentQuantity(fraction)} tone={tone} />
         </b>
       </p>
       <div className="flex h-4.25 items-end">{children}</div>

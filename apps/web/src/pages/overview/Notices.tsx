@@ -1,11 +1,11 @@
 import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
-import { type Problem, sayProblem, sayRule, useClusterId } from '../../cluster/index.ts'
+import { type Problem, problemTitleOf, translateRuleString, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Mark, RuleTexts } from '../../ui/index.ts'
-import { ProblemVerb, useNamedProblem } from '../findings/index.ts'
-import { Column } from './Column.tsx'
+import { StatusIcon, WithRuleStrings } from '../../ui/index.ts'
+import { LazyProblemFixButton, useNamedProblem } from '../findings/index.ts'
+import { OverviewColumn } from './Column.tsx'
 
 const shownAtMost = 2
 
@@ -15,7 +15,7 @@ export function Notices({ notices }: { notices: readonly Problem[] }) {
   const cluster = useClusterId()
   const more = notices.length - shownAtMost
   return (
-    <Column
+    <OverviewColumn
       label={t('overview:notices')}
       action={
         more > 0 && (
@@ -28,33 +28,33 @@ export function Notices({ notices }: { notices: readonly Problem[] }) {
       {notices.length === 0 ? (
         <p className="py-1.25 text-ink-3">{t('overview:noNotices')}</p>
       ) : (
-        <RuleTexts rows={2}>
+        <WithRuleStrings rows={2}>
           <ul>
             {notices.slice(0, shownAtMost).map((problem) => (
               <Notice key={problem.id} problem={problem} />
             ))}
           </ul>
-        </RuleTexts>
+        </WithRuleStrings>
       )}
-    </Column>
+    </OverviewColumn>
   )
 }
 
 function Notice({ problem }: { problem: Problem }) {
   const t = useT()
   const cluster = useClusterId()
-  const title = sayProblem(t, useNamedProblem(problem))
-  const cost = sayRule(t, problem.rule, 'cost', problem.rows.length === 1 ? problem.rows[0]?.params : {})
+  const title = problemTitleOf(t, useNamedProblem(problem))
+  const cost = translateRuleString(t, problem.rule, 'cost', problem.rows.length === 1 ? problem.rows[0]?.params : {})
   const details = paths.finding(cluster, problem.id)
   return (
     <li className="grid grid-cols-[0.75rem_minmax(0,1fr)_auto] items-start gap-x-2 pt-1.25 pb-2.5 *:[svg]:mt-1">
-      <Mark name="notice" />
+      <StatusIcon name="notice" />
       <Link {...details} className="link-quiet line-clamp-2 wrap-anywhere" title={title}>
         {title}
       </Link>
       <span>
         <Suspense>
-          <ProblemVerb
+          <LazyProblemFixButton
             problem={problem}
             variant="link"
             otherwise={

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo } from 'react'
-import { useAsTimeGoes } from '../../api/index.ts'
+import { useTimeDerivedValue } from '../../api/index.ts'
 import {
   ErrorNotice,
   openProblems,
@@ -14,21 +14,21 @@ import {
 } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { RunsNow } from '../../runs/index.ts'
-import { cx, Level, Loading, PageHead } from '../../ui/index.ts'
-import { Answers } from './Answers.tsx'
-import { Column, threeColumns } from './Column.tsx'
+import { ActiveRuns } from '../../runs/index.ts'
+import { cx, SpiritLevel, Loading, PageHead } from '../../ui/index.ts'
+import { OverviewSummaries } from './Answers.tsx'
+import { OverviewColumn, threeColumnsClass } from './Column.tsx'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
 import { ComingUp, SinceYesterday } from './Lately.tsx'
-import { measures } from './measures.ts'
+import { chartMetricByRule } from './measures.ts'
 import { needsMap } from './node-layout.ts'
 import { NodeColumns } from './NodeColumns.tsx'
 import { Notices } from './Notices.tsx'
-import { Opening } from './Opening.tsx'
-import { NotChecked, ProblemsNow } from './ProblemsNow.tsx'
+import { OverviewHeadline } from './Opening.tsx'
+import { UncheckedInputs, OtherProblems } from './ProblemsNow.tsx'
 
-const Cause = lazy(async () => ({ default: (await import('./Cause.tsx')).Cause }))
+const Cause = lazy(async () => ({ default: (await import('./Cause.tsx')).HeadlineProblemDetails }))
 const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
 
 export function OverviewPage() {
@@ -58,7 +58,7 @@ function Known({
   const t = useT()
   const findings = useFindings()
   // A snooze ends on the minute.
-  const minute = useAsTimeGoes((now) => Math.floor(now / 60) * 60)
+  const minute = useTimeDerivedValue((now) => Math.floor(now / 60) * 60)
   const { cluster } = clusterData
   const found = findings.isLoading || findings.error ? null : findings.rows
   const headline = useMemo(
@@ -73,22 +73,22 @@ function Known({
   const brief = problem !== null || others.length + unchecked.length > 0
   return (
     <>
-      <Opening headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
-      <Level worst={worst} label={t(`overview:${levels[worst]}`)} />
-      <RunsNow />
+      <OverviewHeadline headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
+      <SpiritLevel worst={worst} label={t(`overview:${levels[worst]}`)} />
+      <ActiveRuns />
       <ConnectionProblem connection={cluster.connection} />
       <div className={isOld ? 'text-ink-3' : undefined}>
         {problem && (
-          <div className={cx('min-h-24 pt-2 pb-3', problem.rule in measures && 'md:min-h-44')}>
+          <div className={cx('min-h-24 pt-2 pb-3', problem.rule in chartMetricByRule && 'md:min-h-44')}>
             <Suspense>
               <Cause problem={problem} clusterData={clusterData} />
             </Suspense>
           </div>
         )}
-        <ProblemsNow problems={others} followsOne={problem !== null} />
-        <NotChecked unchecked={unchecked} />
+        <OtherProblems problems={others} followsOne={problem !== null} />
+        <UncheckedInputs unchecked={unchecked} />
         {/* Old answers would look like present ones. */}
-        {!isOld && <Answers clusterData={clusterData} now={minute} brief={brief} headline={problem?.rule} />}
+        {!isOld && <OverviewSummaries clusterData={clusterData} now={minute} brief={brief} headline={problem?.rule} />}
         {needsMap(clusterData.nodes, clusterData.guests) ? (
           <Suspense fallback={<div className="min-h-96" />}>
             <MapSection clusterData={clusterData} />
@@ -96,9 +96,9 @@ function Known({
         ) : (
           <NodeColumns clusterData={clusterData} brief={brief} />
         )}
-        <div className={cx(threeColumns, 'border-t border-line-2 pt-3 md:min-h-41')}>
+        <div className={cx(threeColumnsClass, 'border-t border-line-2 pt-3 md:min-h-41')}>
           <Notices notices={notices} />
-          <Column
+          <OverviewColumn
             label={t('overview:sinceYesterday')}
             action={
               <Link {...paths.history(cluster.id)} className="tap link-action">
@@ -107,10 +107,10 @@ function Known({
             }
           >
             <SinceYesterday now={minute} />
-          </Column>
-          <Column label={t('overview:comingUp')}>
+          </OverviewColumn>
+          <OverviewColumn label={t('overview:comingUp')}>
             <ComingUp now={minute} />
-          </Column>
+          </OverviewColumn>
         </div>
       </div>
     </>

@@ -1,22 +1,22 @@
 import type { DiagnosisStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type Problem, sayRuleInput, useClusterId, useFindings } from '../../cluster/index.ts'
+import { type Problem, ruleInputLabel, useClusterId, useFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Badge, ButtonLink, Dotted, Quote } from '../../ui/index.ts'
+import { Badge, ButtonLink, DotSeparated, UntrustedText } from '../../ui/index.ts'
 import { FindingFrame, ProblemList } from '../findings/index.ts'
-import { Column } from './Column.tsx'
+import { OverviewColumn } from './Column.tsx'
 
 const shownAtMost = 5
 
 /** The problems that are not the headline. Hidden while there are none. */
-export function ProblemsNow({ problems, followsOne }: { problems: readonly Problem[]; followsOne: boolean }) {
+export function OtherProblems({ problems, followsOne }: { problems: readonly Problem[]; followsOne: boolean }) {
   const t = useT()
   const cluster = useClusterId()
   const { rows } = useFindings()
   if (problems.length === 0) return null
   return (
-    <Column
+    <OverviewColumn
       label={followsOne ? t('overview:moreProblems', { count: problems.length }) : t('overview:hand')}
       action={
         <Link {...paths.findings(cluster)} className="tap link-action">
@@ -27,31 +27,31 @@ export function ProblemsNow({ problems, followsOne }: { problems: readonly Probl
       <div className="text-base">
         <ProblemList problems={problems.slice(0, shownAtMost)} all={rows} />
       </div>
-    </Column>
+    </OverviewColumn>
   )
 }
 
 /** Data that the rules could not check: neither fine nor a problem. */
-export function NotChecked({ unchecked }: { unchecked: DiagnosisStatus['unchecked'] }) {
+export function UncheckedInputs({ unchecked }: { unchecked: DiagnosisStatus['unchecked'] }) {
   const t = useT()
   const cluster = useClusterId()
   if (unchecked.length === 0) return null
   return (
-    <Column label={t('overview:notChecked')}>
+    <OverviewColumn label={t('overview:notChecked')}>
       {unchecked.map(({ part: inputName, reason, message, rules }) => (
         <FindingFrame
           key={inputName}
           flag={<Badge kind="unknown">{t('overview:flag-unknown')}</Badge>}
           essential
-          title={sayRuleInput(t, inputName)}
+          title={ruleInputLabel(t, inputName)}
           detail={
-            <Dotted>
+            <DotSeparated>
               {[
                 t(reason === 'no-right' ? 'findings:why-no-right' : 'findings:why-read-failed'),
                 t('findings:rulesIn', { count: rules }),
-                message !== '' && <Quote text={message} max={160} mono />,
+                message !== '' && <UntrustedText text={message} max={160} mono />,
               ]}
-            </Dotted>
+            </DotSeparated>
           }
           action={
             <ButtonLink {...(reason === 'no-right' ? paths.permissions(cluster) : paths.rules(cluster))}>
@@ -60,6 +60,6 @@ export function NotChecked({ unchecked }: { unchecked: DiagnosisStatus['unchecke
           }
         />
       ))}
-    </Column>
+    </OverviewColumn>
   )
 }

@@ -1,26 +1,26 @@
 import type { BackupTally, QuorumStatus, UpdatesSummary } from '@steward/contracts'
-import { type FoldedStorage, sayNames, whyUnknown } from '../../cluster/index.ts'
+import { type DistinctStorage, formatNameList, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
-import { inSentence } from '../../ui/index.ts'
-import type { MemoryRoom } from './counts.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
+import type { MemoryHeadroom } from './counts.ts'
 
 /** The text of one overview summary. No tone means that all is well, so an unknown value must have one. */
-export type AnswerWords = { value: string; note: string; tone?: 'warn' | 'critical' | 'unknown' | undefined }
+export type SummaryText = { value: string; note: string; tone?: 'warn' | 'critical' | 'unknown' | undefined }
 
-export const unknownAnswer = (t: T, note: string): AnswerWords => ({
+export const unknownSummary = (t: T, note: string): SummaryText => ({
   value: t('overview:unknownWord'),
   note,
   tone: 'unknown',
 })
 
-export function sayBackups(t: T, tally: BackupTally, now: number): AnswerWords {
+export function summarizeBackups(t: T, tally: BackupTally, now: number): SummaryText {
   const { succeeded, failed, older, unknown, hasJobs, newestAt } = tally
   const some = t('overview:backupsSome', { count: succeeded, all: succeeded + failed + unknown })
   if (failed > 0) return { value: some, note: t('overview:backupsFailed', { count: failed }), tone: 'warn' }
   if (unknown > 0) {
     const note = t('overview:backupsUnknown', { count: unknown })
-    return succeeded > 0 ? { value: some, note, tone: 'unknown' } : unknownAnswer(t, note)
+    return succeeded > 0 ? { value: some, note, tone: 'unknown' } : unknownSummary(t, note)
   }
   const newest =
     newestAt === null
@@ -32,9 +32,12 @@ export function sayBackups(t: T, tally: BackupTally, now: number): AnswerWords {
     : { value: t('overview:backupsAll', { count: succeeded }), note: newest }
 }
 
-export function sayUpdates(t: T, { packages, security, unchecked, unknown, isReading }: UpdatesSummary): AnswerWords {
+export function summarizeUpdates(
+  t: T,
+  { packages, security, unchecked, unknown, isReading }: UpdatesSummary,
+): SummaryText {
   const [gap] = unknown
-  const nodes = sayNames(
+  const nodes = formatNameList(
     t,
     unknown
       .filter(({ why }) => why === gap?.why)
@@ -43,7 +46,7 @@ export function sayUpdates(t: T, { packages, security, unchecked, unknown, isRea
   )
   const why = gap && t(`overview:updates-${gap.why}`, { nodes })
   if (packages === 0)
-    return why ? unknownAnswer(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
+    return why ? unknownSummary(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
   const open =
     unchecked > 0 ? t(isReading ? 'overview:updatesReading' : 'overview:updatesUnchecked', { count: unchecked }) : why
   if (security.length > 0)
@@ -56,7 +59,7 @@ export function sayUpdates(t: T, { packages, security, unchecked, unknown, isRea
 }
 
 type StorageAnswer = {
-  storage: FoldedStorage | undefined
+  storage: DistinctStorage | undefined
   tone: 'warn' | 'critical' | undefined
   /** Days until the storage is full, if there is a forecast. */
   days: number | null
@@ -64,11 +67,11 @@ type StorageAnswer = {
   unknown: readonly string[]
 }
 
-export function sayStorage(t: T, { storage, tone, days, unknown }: StorageAnswer): AnswerWords {
-  const missing = t('overview:storageUnknown', { names: sayNames(t, unknown) })
-  if (!storage || (!tone && unknown.length > 0)) return unknownAnswer(t, missing)
+export function summarizeStorage(t: T, { storage, tone, days, unknown }: StorageAnswer): SummaryText {
+  const missing = t('overview:storageUnknown', { names: formatNameList(t, unknown) })
+  if (!storage || (!tone && unknown.length > 0)) return unknownSummary(t, missing)
   const params = {
-    name: inSentence(storage.storage, 24),
+    name: sanitizeInlineName(storage.storage, 24),
     used: formatSize(storage.used ?? 0),
     max: formatSize(storage.max ?? 0),
   }
@@ -87,7 +90,12 @@ export function sayStorage(t: T, { storage, tone, days, unknown }: StorageAnswer
 }
 
 /** `tone`: that of the rules about quorum. Two nodes without a QDevice are a choice, unless a rule warns of it. */
-export function sayNodeLoss(t: T, quorum: QuorumStatus, room: MemoryRoom, tone: AnswerWords['tone']): AnswerWords {
+export function summarizeNodeLoss(
+  t: T,
+  quorum: QuorumStatus,
+  room: MemoryHeadroom,
+  tone: SummaryText['tone'],
+): SummaryText {
   if (quorum.state === 'lost' || quorum.state === 'split')
     return {
       value: t(`cluster:head-${quorum.state}`),
@@ -97,7 +105,7 @@ export function sayNodeLoss(t: T, quorum: QuorumStatus, room: MemoryRoom, tone: 
   const results = quorum.ifFails.filter(({ node }) => node !== null).map(({ quorate }) => quorate)
   if (results.includes(false)) return { value: t('overview:lossBreaks'), note: t('overview:quorumLostText'), tone }
   if (results.length === 0 || results.includes(null))
-    return unknownAnswer(t, quorum.unknown ? whyUnknown(quorum.unknown, t) : '')
+    return unknownSummary(t, quorum.unknown ? unknownReasonLabel(quorum.unknown, t) : '')
   const left = room?.unknown === 0 ? room.withoutLargest : null
   const note =
     left === null

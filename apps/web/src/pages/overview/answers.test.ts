@@ -1,14 +1,14 @@
 import { type LastBackup, tallyBackups, type UpdatesSummary } from '@steward/contracts'
 import { beforeAll, expect, test } from 'vitest'
-import { foldStorages } from '../../cluster/index.ts'
+import { mergeSharedStorages } from '../../cluster/index.ts'
 import { testGuest, testNode, testQuorum, testStorage } from '../../cluster/testing/world.ts'
-import { loadTexts, type T } from '../../messages/index.ts'
-import { sayBackups, sayNodeLoss, sayStorage, sayUpdates } from './answer-words.ts'
-import { layoutOf, needsMap, shownGuests } from './node-layout.ts'
+import { loadStartupStrings, type T } from '../../messages/index.ts'
+import { summarizeBackups, summarizeNodeLoss, summarizeStorage, summarizeUpdates } from './answer-words.ts'
+import { nodeLayoutOf, needsMap, shownGuests } from './node-layout.ts'
 
 let t: T
 beforeAll(async () => {
-  t = await loadTexts('en')
+  t = await loadStartupStrings('en')
 })
 
 const now = 10 * 86_400
@@ -19,7 +19,11 @@ const old = { at: now - 3 * 86_400, failed: false }
 function backups(last: readonly (LastBackup | null)[], inJob: number | null = last.length) {
   const guests = last.map((lastBackup, at) => testGuest(100 + at, { lastBackup }))
   const job = { id: 'a', comment: null, nextRun: null, guests: guests.slice(0, inJob ?? 0).map(({ id }) => id) }
-  const { value, tone } = sayBackups(t, tallyBackups(guests, inJob === null ? null : inJob > 0 ? [job] : [], now), now)
+  const { value, tone } = summarizeBackups(
+    t,
+    tallyBackups(guests, inJob === null ? null : inJob > 0 ? [job] : [], now),
+    now,
+  )
   return [value, tone]
 }
 
@@ -35,7 +39,7 @@ test('all backups have succeeded only if every scheduled guest has one of last n
 
 test('updates are only free of security fixes once every list and changelog has been read', () => {
   const say = (more: Partial<UpdatesSummary>) =>
-    sayUpdates(t, { packages: 0, security: [], unchecked: 0, unknown: [], isReading: false, ...more })
+    summarizeUpdates(t, { packages: 0, security: [], unchecked: 0, unknown: [], isReading: false, ...more })
   expect(say({})).toEqual({ value: 'Up to date', note: 'No packages are waiting' })
   expect(say({ unknown: [{ node: 'alder', why: 'not-refreshed' }] })).toMatchObject({
     value: 'Unknown',
@@ -50,16 +54,19 @@ test('updates are only free of security fixes once every list and changelog has 
 })
 
 test('a full storage is named even if others are unknown, and space is not enough while one is', () => {
-  const [storage] = foldStorages([testStorage('alder', 'nas', { used: 99, max: 100 })])
+  const [storage] = mergeSharedStorages([testStorage('alder', 'nas', { used: 99, max: 100 })])
   const given = { storage, tone: undefined, days: null, unknown: [] }
-  expect(sayStorage(t, { ...given, tone: 'critical', unknown: ['usb'] }).value).toBe('nas is full')
-  expect(sayStorage(t, { ...given, unknown: ['usb'] })).toMatchObject({ tone: 'unknown', note: 'Usage unknown: usb' })
-  expect(sayStorage(t, { ...given, days: 340 }).value).toBe('Lasts 11 months')
+  expect(summarizeStorage(t, { ...given, tone: 'critical', unknown: ['usb'] }).value).toBe('nas is full')
+  expect(summarizeStorage(t, { ...given, unknown: ['usb'] })).toMatchObject({
+    tone: 'unknown',
+    note: 'Usage unknown: usb',
+  })
+  expect(summarizeStorage(t, { ...given, days: 340 }).value).toBe('Lasts 11 months')
 })
 
 test('quorum holds only if it survives the loss of any node', () => {
   const say = (...results: (boolean | null)[]) =>
-    sayNodeLoss(
+    summarizeNodeLoss(
       t,
       testQuorum({ ifFails: results.map((quorate) => ({ node: 'a', votes: 2, quorate })) }),
       null,
@@ -78,7 +85,7 @@ const guests = (count: number) =>
 const nodes = (count: number) => Array.from({ length: count }, (_, at) => testNode(`n${at}`))
 
 test('one node shows twenty guests in three columns, and the map begins above 6 nodes or 40 guests', () => {
-  const { columns, lines } = layoutOf(1, 20)
+  const { columns, lines } = nodeLayoutOf(1, 20)
   expect(columns).toBe(3)
   expect(shownGuests(guests(20), lines, () => false)).toHaveLength(20)
   expect([needsMap(nodes(6), guests(40)), needsMap(nodes(7), []), needsMap(nodes(1), guests(41))]).toEqual([

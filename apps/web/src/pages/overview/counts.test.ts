@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { countGuests, runningOf } from '../../cluster/guest-counts.ts'
-import { foldByName, foldStorages } from '../../cluster/storages.ts'
+import { countGuests, runningCountOf } from '../../cluster/guest-counts.ts'
+import { groupStoragesByName, mergeSharedStorages } from '../../cluster/storages.ts'
 import { testGuest, testNode, testStorage } from '../../cluster/testing/world.ts'
-import { memoryRoom } from './counts.ts'
+import { memoryHeadroomOf } from './counts.ts'
 
 test('each guest is counted once, and only what PVE calls an error is one', () => {
   const guests = [
@@ -18,15 +18,15 @@ test('each guest is counted once, and only what PVE calls an error is one', () =
 
 test('guests that PVE has no data for are not counted as stopped', () => {
   const silent = testGuest(100, { state: 'unknown', unknown: 'not-read-yet' })
-  expect(runningOf(countGuests([silent, testGuest(101, { state: 'stopped' })]))).toBeNull()
-  expect(runningOf(countGuests([silent, testGuest(101)]))).toBe(1)
-  expect(runningOf(countGuests([]))).toBe(0)
+  expect(runningCountOf(countGuests([silent, testGuest(101, { state: 'stopped' })]))).toBeNull()
+  expect(runningCountOf(countGuests([silent, testGuest(101)]))).toBe(1)
+  expect(runningCountOf(countGuests([]))).toBe(0)
 })
 
 test('memory is judged without the largest node', () => {
   const nodes = [testNode('a', { memory: 60, memoryMax: 100 }), testNode('b', { memory: 60, memoryMax: 100 })]
-  expect(memoryRoom(nodes)).toMatchObject({ fraction: 0.6, withoutLargest: 1.2, unknown: 0 })
-  expect(memoryRoom([testNode('a', { memory: null })])).toBeNull()
+  expect(memoryHeadroomOf(nodes)).toMatchObject({ fraction: 0.6, withoutLargest: 1.2, unknown: 0 })
+  expect(memoryHeadroomOf([testNode('a', { memory: null })])).toBeNull()
 })
 
 test('a shared storage is counted once, and one of each node is one line', () => {
@@ -36,18 +36,18 @@ test('a shared storage is counted once, and one of each node is one line', () =>
     testStorage('alder', 'local', { used: 10, max: 100 }),
     testStorage('birch', 'local', { used: 30, max: 100 }),
   ]
-  const folded = foldStorages(rows)
+  const folded = mergeSharedStorages(rows)
   expect(folded.map(({ id }) => id)).toEqual(['alder/local', 'birch/local', 'nas'])
   expect(folded[2]).toMatchObject({ used: 50, unknown: null })
-  expect(foldByName(folded)[0]).toMatchObject({ fraction: 0.3, used: 40, max: 200 })
+  expect(groupStoragesByName(folded)[0]).toMatchObject({ fraction: 0.3, used: 40, max: 200 })
 })
 
 test('a storage’s size is exact once the reserved space of all its disks is known', () => {
   const read = { used: 30, max: 250, free: 70 }
   const unread = { used: 30, max: 250, free: null }
   const lineOf = (shared: boolean) =>
-    foldByName(
-      foldStorages([
+    groupStoragesByName(
+      mergeSharedStorages([
         testStorage('alder', 'data', { ...unread, shared }),
         testStorage('birch', 'data', { ...read, shared }),
       ]),

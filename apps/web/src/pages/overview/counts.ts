@@ -1,6 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 
-export type MemoryRoom = {
+export type MemoryHeadroom = {
   used: number
   max: number
   fraction: number
@@ -11,7 +11,7 @@ export type MemoryRoom = {
 } | null
 
 /** The cluster's memory usage and headroom. The values are null if no node's memory is known. */
-export function memoryRoom(nodes: readonly NodeRow[]): MemoryRoom {
+export function memoryHeadroomOf(nodes: readonly NodeRow[]): MemoryHeadroom {
   const members = nodes.filter((node) => !node.ghost)
   const known = members.flatMap(({ memory, memoryMax }) =>
     memory !== null && memoryMax !== null && memoryMax > 0 ? [{ memory, memoryMax }] : [],

@@ -5,11 +5,11 @@ type Texts = 'endpoint' | 'cluster' | 'time'
 type NumberParams = 'online' | 'nodes' | 'running'
 
 /** Names and numbers for the strings about the cluster. */
-export type Params = Readonly<
+export type HeadlineParams = Readonly<
   Partial<Record<Texts, string> & Record<NumberParams, string | number> & { count: number }>
 >
 
-const nothing: Required<Params> = {
+const nothing: Required<HeadlineParams> = {
   endpoint: '',
   cluster: '',
   time: '?',
@@ -20,7 +20,7 @@ const nothing: Required<Params> = {
 }
 
 /** Fills in every parameter, so that any string of a group can be formatted with the result. */
-export const filled = (params: Params): Required<Params> => ({ ...nothing, ...params })
+export const withDefaultParams = (params: HeadlineParams): Required<HeadlineParams> => ({ ...nothing, ...params })
 
 /**
  * The headline of the overview. It adds no judgement of its own: it shows whether the cluster can be read, the findings
@@ -41,12 +41,12 @@ export type Headline = {
     | 'partly'
     | 'well'
   worst: 'fine' | 'warn' | 'critical' | 'unknown'
-  params: Params
+  params: HeadlineParams
   /** With `one`: the problem that is the headline. Unknown as `worst`: it may be over in a moment. */
   problem: Problem | null
 }
 
-const say = (key: Headline['key'], worst: Headline['worst'], params: Params = {}): Headline => ({
+const say = (key: Headline['key'], worst: Headline['worst'], params: HeadlineParams = {}): Headline => ({
   key,
   worst,
   params,

@@ -1,4 +1,4 @@
-export { type AnswerWords, sayBackups, sayUpdates } from './answer-words.ts'
+export { type SummaryText, summarizeBackups, summarizeUpdates } from './answer-words.ts'
 export { type Headline, headlineOf } from './headline.ts'
-export { sayHeadline } from './lead.ts'
-export { RecentList } from './Lately.tsx'
+export { formatHeadline } from './lead.ts'
+export { RecentEventList } from './Lately.tsx'

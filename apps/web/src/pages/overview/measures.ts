@@ -6,7 +6,7 @@ const memory: Measure = { name: 'memoryUsed', key: 'memused', of: 'memtotal' }
 const fill: Measure = { name: 'filledOf', key: 'used', of: 'total' }
 
 /** The metric that each rule evaluates, by rule id. */
-export const measures: Readonly<Record<string, Measure>> = {
+export const chartMetricByRule: Readonly<Record<string, Measure>> = {
   'storage-filling': fill,
   'storage-full-soon': fill,
   'node-cpu-high': cpu,

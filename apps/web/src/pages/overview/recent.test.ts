@@ -1,7 +1,7 @@
 import type { ObjectVersion, HistoryEvent, SettingChange, TaskRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { loadHistoryTexts, loadTexts, loadVersionTexts } from '../../messages/index.ts'
-import { recentOf, sayVersion } from './recent.ts'
+import { loadHistoryStrings, loadStartupStrings, loadVersionStrings } from '../../messages/index.ts'
+import { mergeRecentEvents, describeVersion } from './recent.ts'
 
 const version = (...changes: SettingChange[]): ObjectVersion => ({
   id: 1,
@@ -39,10 +39,10 @@ const restarted = (at: number): HistoryEvent => ({
 })
 
 test('a changed setting is said with its values, and memory in GiB', async () => {
-  const t = await loadTexts('en')
-  await Promise.all([loadHistoryTexts('en'), loadVersionTexts('en')])
+  const t = await loadStartupStrings('en')
+  await Promise.all([loadHistoryStrings('en'), loadVersionStrings('en')])
   const memory = { key: 'memory', from: '1024', to: '2048' }
-  const say = (...changes: SettingChange[]) => sayVersion(t, version(...changes), 'paperless')
+  const say = (...changes: SettingChange[]) => describeVersion(t, version(...changes), 'paperless')
   expect(say(memory)).toBe('paperless: memory 1 → 2 GiB')
   expect(say({ ...memory, from: '512' })).toBe('paperless: memory 512 MiB → 2 GiB')
   expect(say({ key: 'onboot', from: null, to: '1' })).toBe('paperless: onboot not set → 1')
@@ -56,7 +56,7 @@ test('a reboot is listed once with its user, and consoles and older events not a
     task('vncproxy', 3500, { state: 'failed' }),
     task('qmstop', 500),
   ]
-  const recent = recentOf({ versions: [version()], tasks, changes: [restarted(3040), restarted(9000)] }, 1000)
+  const recent = mergeRecentEvents({ versions: [version()], tasks, changes: [restarted(3040), restarted(9000)] }, 1000)
   expect(recent.map(({ at, user }) => [at, user])).toEqual([
     [9000, null],
     [3000, 'mia@pve'],
@@ -76,7 +76,7 @@ test('a successful run replaces its tasks, and is listed after PVE has dropped t
   const start = { id: 'start', type: 'vzstart', subject: '102', state: 'ok', startedAt: 150, endedAt: 155 }
   const later = { ...start, id: 'later', startedAt: 900, endedAt: 905 }
   const runs = [run, { ...run, id: 8, state: 'failed' }]
-  const listed = (tasks: object[]) => recentOf({ versions: [], changes: [], tasks, runs } as never, 0)
+  const listed = (tasks: object[]) => mergeRecentEvents({ versions: [], changes: [], tasks, runs } as never, 0)
   expect(listed([start, later])).toMatchObject([{ task: { id: 'later' } }, { run: { id: 7 } }])
   expect(listed([])).toMatchObject([{ at: 160, user: 'lena@pve', run: { id: 7 } }])
 })

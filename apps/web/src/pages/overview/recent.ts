@@ -1,5 +1,5 @@
 import {
-  cameOrWent,
+  addedOrRemoved,
   type GuestRow,
   type ObjectVersion,
   type HistoryEvent,
@@ -7,13 +7,13 @@ import {
   type RunRow,
 } from '@steward/contracts'
 import { guestNames, nameInTask } from '../../cluster/index.ts'
-import { sizeFigure } from '../../format/index.ts'
+import { sizeQuantity } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
-import { inSentence } from '../../ui/index.ts'
-import { momentOf, sayWhat, shownChanges } from '../../versions/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
+import { changeTimeOf, describeChangedSettings, shownChanges } from '../../versions/index.ts'
 
 /** Something that has happened, from one of four sources. */
-export type Recent = { at: number; user: string | null } & (
+export type RecentEvent = { at: number; user: string | null } & (
   | { version: ObjectVersion }
   | { run: RunRow }
   | { task: TaskRow }
@@ -50,7 +50,7 @@ type Sources = {
 }
 
 /** Newest first. Omits what another entry explains: a run's tasks, a task's change of state, a reboot's start. */
-export function recentOf({ versions, tasks, changes, runs = [] }: Sources, since: number): Recent[] {
+export function mergeRecentEvents({ versions, tasks, changes, runs = [] }: Sources, since: number): RecentEvent[] {
   // PVE lists only the latest 25 tasks of each node, so an older restore is only known from its run.
   const done = runs.filter(({ state }) => state === 'succeeded')
   const isByRun = (vmid: string, at: number, marginSec = 0) =>
@@ -78,7 +78,7 @@ export function recentOf({ versions, tasks, changes, runs = [] }: Sources, since
     (told.some((task) => isNear(task, id, at)) || isByRun(id, at, 30))
   return [
     ...versions.map((version) => ({
-      at: momentOf(version),
+      at: changeTimeOf(version),
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
@@ -92,11 +92,11 @@ export function recentOf({ versions, tasks, changes, runs = [] }: Sources, since
     .toSorted((a, b) => b.at - a.at)
 }
 
-export function sayTask(t: T, task: TaskRow, guests: readonly GuestRow[], tasks: readonly TaskRow[]): string {
-  const name = inSentence(nameInTask(task, guestNames(guests, tasks)) ?? (task.subject || task.node), 40)
+export function describeTask(t: T, task: TaskRow, guests: readonly GuestRow[], tasks: readonly TaskRow[]): string {
+  const name = sanitizeInlineName(nameInTask(task, guestNames(guests, tasks)) ?? (task.subject || task.node), 40)
   const verb = verbOf(task)
   if (verb && (task.state === 'ok' || task.state === 'warnings')) return t(`history:did-${verb}`, { name })
-  const what = verb ? t(`history:task-${verb}`) : inSentence(task.type, 24)
+  const what = verb ? t(`history:task-${verb}`) : sanitizeInlineName(task.type, 24)
   return t(
     task.state === 'running'
       ? 'history:taskRuns'
@@ -110,22 +110,22 @@ export function sayTask(t: T, task: TaskRow, guests: readonly GuestRow[], tasks:
 const inMiB = new Set(['memory', 'balloon', 'swap'])
 
 /** "paperless: memory 1 → 2 GiB", or the names of the settings if there are several. */
-export function sayVersion(t: T, version: ObjectVersion, name: string): string {
+export function describeVersion(t: T, version: ObjectVersion, name: string): string {
   const { kind, changes } = version
-  const did = cameOrWent(kind, changes)
+  const did = addedOrRemoved(kind, changes)
   if (did) return t(`history:settings-${did}`, { name })
   const [only, ...others] = shownChanges(changes)
   if (!only || others.length > 0 || only.what === 'description')
-    return t('history:settings-changed', { name, what: sayWhat(version, kind, t) })
+    return t('history:settings-changed', { name, what: describeChangedSettings(version, kind, t) })
   const [from, to] = [only.from, only.to].map((value) => {
     if (value === null) return { value: t('versions:notSet'), unit: '' }
     const isSize = kind === 'guest' && inMiB.has(only.what) && /^\d+$/.test(value)
-    return isSize ? sizeFigure(Number(value) * 2 ** 20) : { value: inSentence(value, 30), unit: '' }
+    return isSize ? sizeQuantity(Number(value) * 2 ** 20) : { value: sanitizeInlineName(value, 30), unit: '' }
   })
   const before = `${from?.value} ${from?.unit === to?.unit ? '' : from?.unit}`.trim()
   return t('history:setting', {
     name,
-    what: inSentence(only.what, 30),
+    what: sanitizeInlineName(only.what, 30),
     from: before,
     to: `${to?.value} ${to?.unit}`.trim(),
   })

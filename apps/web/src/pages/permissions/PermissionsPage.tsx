@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { q, toApiError, useAdministers } from '../../api/index.ts'
+import { apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -11,10 +11,10 @@ export function PermissionsPage() {
   const t = useT()
   const cluster = useClusterId()
   // Only administrators see the reading account's permissions; every user may see their own.
-  const admin = useAdministers(cluster)
+  const admin = useIsClusterAdmin(cluster)
   const [of, setOf] = useState<'reader' | 'me'>(admin ? 'reader' : 'me')
   const whose = admin ? (['reader', 'me'] as const) : (['me'] as const)
-  const check = useQuery(q('checkPermissions', { params: { cluster }, query: { of } }))
+  const check = useQuery(apiQuery('checkPermissions', { params: { cluster }, query: { of } }))
   return (
     <>
       <PageHead title={t('permissions:title')} lead={t('permissions:lead')} />

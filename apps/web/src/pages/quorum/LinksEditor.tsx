@@ -3,9 +3,9 @@ import { useState } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { Button, ButtonLink, inSentence, TextField } from '../../ui/index.ts'
-import { linksOf } from './links.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import { Button, ButtonLink, sanitizeInlineName, TextField } from '../../ui/index.ts'
+import { corosyncLinksOf } from './links.ts'
 
 type Member = { name: string; votes: string; links: Readonly<Record<string, string>> }
 const mostLinks = 8
@@ -14,9 +14,9 @@ const mostLinks = 8
 export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const [links, setLinks] = useState(() => linksOf(rows).numbers.map(String))
+  const [links, setLinks] = useState(() => corosyncLinksOf(rows).numbers.map(String))
   const [members, setMembers] = useState<readonly Member[]>(() =>
-    linksOf(rows).nodes.map(({ node, links: own }) => ({
+    corosyncLinksOf(rows).nodes.map(({ node, links: own }) => ({
       name: node,
       votes: String(rows.find((row) => row.node === node)?.quorum_votes ?? 1),
       links: Object.fromEntries([...own].map(([link, address]) => [link, address])),
@@ -29,7 +29,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
     <div className="grid content-start gap-5">
       {members.map((member) => (
         <fieldset key={member.name} className="grid gap-x-4 gap-y-3 border-t border-line pt-3 sm:grid-cols-3">
-          <legend className="float-left font-medium sm:col-span-3">{inSentence(member.name)}</legend>
+          <legend className="float-left font-medium sm:col-span-3">{sanitizeInlineName(member.name)}</legend>
           <TextField
             label={t('quorum:votesHeld')}
             value={member.votes}
@@ -54,7 +54,7 @@ export function LinksEditor({ rows }: { rows: readonly PveConfigNode[] }) {
             variant="primary"
             {...paths.planRun(
               cluster,
-              toSearch({ runbook: 'corosync-edit', input: { members: members.map(toInput) } }),
+              toPlanSearch({ runbook: 'corosync-edit', input: { members: members.map(toInput) } }),
             )}
           >
             {t('quorum:linksPlan')}

@@ -1,11 +1,11 @@
 import type { PveConfigNode } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { pve, useSession } from '../../api/index.ts'
-import { PveSection, rootRight, useClusterId } from '../../cluster/index.ts'
+import { pveQuery, useSession } from '../../api/index.ts'
+import { PveQueryBoundary, clusterAuditPermission, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { Button, CodeLine, type Column, DataTable, KeyValues, Quote, Section } from '../../ui/index.ts'
-import { type LinkedNode, linksOf, redundancyOf } from './links.ts'
+import { Button, CodeLine, type Column, DataTable, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
+import { type LinkedNode, corosyncLinksOf, linkRedundancyOf } from './links.ts'
 import { LinksEditor } from './LinksEditor.tsx'
 import { listNames } from './names.ts'
 import { Remark } from './Remark.tsx'
@@ -14,12 +14,12 @@ import { Remark } from './Remark.tsx'
 export function LinksSection() {
   const t = useT()
   const cluster = useClusterId()
-  const nodes = useQuery({ ...pve(cluster, 'clusterNodes', {}), staleTime: 60_000 })
+  const nodes = useQuery({ ...pveQuery(cluster, 'clusterNodes', {}), staleTime: 60_000 })
   return (
     <Section label={t('quorum:links')} small={t('quorum:linksSmall')}>
-      <PveSection query={nodes} right={rootRight}>
+      <PveQueryBoundary query={nodes} right={clusterAuditPermission}>
         {(rows) => <Links rows={rows} />}
-      </PveSection>
+      </PveQueryBoundary>
     </Section>
   )
 }
@@ -28,7 +28,7 @@ function Links({ rows }: { rows: readonly PveConfigNode[] }) {
   const t = useT()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const [editing, setEditing] = useState(false)
-  const { nodes, numbers } = useMemo(() => linksOf(rows), [rows])
+  const { nodes, numbers } = useMemo(() => corosyncLinksOf(rows), [rows])
   const columns = useMemo(() => toColumns(numbers, t), [numbers, t])
   return (
     <div className="grid content-start gap-4">
@@ -58,7 +58,7 @@ function Links({ rows }: { rows: readonly PveConfigNode[] }) {
 
 function Redundant({ nodes }: { nodes: readonly LinkedNode[] }) {
   const t = useT()
-  const redundancy = redundancyOf(nodes)
+  const redundancy = linkRedundancyOf(nodes)
   switch (redundancy.kind) {
     case 'none':
       return (
@@ -77,13 +77,13 @@ function Redundant({ nodes }: { nodes: readonly LinkedNode[] }) {
 
 function toColumns(numbers: readonly number[], t: T): Column<LinkedNode>[] {
   return [
-    { id: 'node', head: t('cluster:node'), width: '12rem', cell: ({ node }) => <Quote text={node} max={63} /> },
+    { id: 'node', head: t('cluster:node'), width: '12rem', cell: ({ node }) => <UntrustedText text={node} max={63} /> },
     {
       id: 'id',
       head: t('quorum:nodeId'),
       width: '5rem',
       onPhone: 'never',
-      cell: ({ id }) => <Quote text={id} max={12} />,
+      cell: ({ id }) => <UntrustedText text={id} max={12} />,
     },
     ...numbers.map((number): Column<LinkedNode> => ({
       id: `link ${number}`,
@@ -91,7 +91,11 @@ function toColumns(numbers: readonly number[], t: T): Column<LinkedNode>[] {
       onPhone: number === 0 ? 'beside' : 'below',
       cell: ({ links }) => {
         const address = links.get(number)
-        return address === undefined ? <span className="text-ink-3">–</span> : <Quote text={address} max={80} mono />
+        return address === undefined ? (
+          <span className="text-ink-3">–</span>
+        ) : (
+          <UntrustedText text={address} max={80} mono />
+        )
       },
     })),
   ]
@@ -100,9 +104,9 @@ function toColumns(numbers: readonly number[], t: T): Column<LinkedNode>[] {
 function TotemLines() {
   const t = useT()
   const cluster = useClusterId()
-  const totem = useQuery({ ...pve(cluster, 'clusterTotem', {}), staleTime: 60_000 })
+  const totem = useQuery({ ...pveQuery(cluster, 'clusterTotem', {}), staleTime: 60_000 })
   return (
-    <PveSection query={totem} right={rootRight}>
+    <PveQueryBoundary query={totem} right={clusterAuditPermission}>
       {(data) => {
         const lines = [
           { label: t('quorum:configVersion'), raw: 'config_version', text: data?.config_version },
@@ -115,11 +119,15 @@ function TotemLines() {
               label,
               raw,
               value:
-                text === undefined ? <span className="text-ink-3">?</span> : <Quote text={String(text)} max={40} />,
+                text === undefined ? (
+                  <span className="text-ink-3">?</span>
+                ) : (
+                  <UntrustedText text={String(text)} max={40} />
+                ),
             }))}
           />
         )
       }}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }

@@ -1,16 +1,16 @@
 import { useMemo } from 'react'
 import { ClusterFrame, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { inSentence, KeyValues, Quote, Section } from '../../ui/index.ts'
+import { sanitizeInlineName, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
 import { listNames } from './names.ts'
 import { Remark } from './Remark.tsx'
-import { type Versions, versionsOf } from './versions.ts'
+import { type NodesByVersion, groupNodesByVersion } from './versions.ts'
 
 /** Whether the members run the same PVE; the page of the cluster has the rest. */
 export function MixedVersions() {
   const t = useT()
   const nodes = useNodes()
-  const versions = useMemo(() => versionsOf(nodes.rows), [nodes.rows])
+  const versions = useMemo(() => groupNodesByVersion(nodes.rows), [nodes.rows])
   return (
     <Section label={t('quorum:versions')}>
       <ClusterFrame source={nodes}>
@@ -19,8 +19,8 @@ export function MixedVersions() {
           {versions.groups.length > 1 && (
             <KeyValues
               rows={versions.groups.map(({ version, nodes: names }) => ({
-                label: version === null ? t('quorum:versionsUnread') : inSentence(version),
-                value: <Quote text={listNames(names, 40)} max={2000} />,
+                label: version === null ? t('quorum:versionsUnread') : sanitizeInlineName(version),
+                value: <UntrustedText text={listNames(names, 40)} max={2000} />,
               }))}
             />
           )}
@@ -30,7 +30,7 @@ export function MixedVersions() {
   )
 }
 
-function Said({ versions: { kind, groups } }: { versions: Versions }) {
+function Said({ versions: { kind, groups } }: { versions: NodesByVersion }) {
   const t = useT()
   if (kind === 'unread')
     return (
@@ -39,11 +39,13 @@ function Said({ versions: { kind, groups } }: { versions: Versions }) {
       </Remark>
     )
   if (kind === 'same')
-    return <p className="text-sm">{t('quorum:versionsSame', { version: inSentence(groups[0]?.version ?? '?') })}</p>
+    return (
+      <p className="text-sm">{t('quorum:versionsSame', { version: sanitizeInlineName(groups[0]?.version ?? '?') })}</p>
+    )
   if (kind === 'some') {
     const [known] = groups
     const all = groups.reduce((sum, { nodes }) => sum + nodes.length, 0)
-    const params = { count: known?.nodes.length ?? 0, all, version: inSentence(known?.version ?? '?') }
+    const params = { count: known?.nodes.length ?? 0, all, version: sanitizeInlineName(known?.version ?? '?') }
     return <p className="text-sm">{t('quorum:versionsSome', params)}</p>
   }
   return kind === 'major' ? (

@@ -3,8 +3,16 @@ import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
-import { ButtonLink, CodeLine, inSentence, KeyValues, Quote, Section, State } from '../../ui/index.ts'
+import { toPlanSearch } from '../../runs/index.ts'
+import {
+  ButtonLink,
+  CodeLine,
+  sanitizeInlineName,
+  KeyValues,
+  UntrustedText,
+  Section,
+  StatusLabel,
+} from '../../ui/index.ts'
 import { listNames } from './names.ts'
 import { Remark } from './Remark.tsx'
 
@@ -74,7 +82,7 @@ function Advice({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
       return (
         <Said title={t('quorum:qdevice-repair')} why={t('quorum:qdevice-repairWhy')}>
           <p className="text-sm">
-            {t('quorum:cmdHost', { host: inSentence(withoutPort(quorum.qdevice?.host ?? '?')) })}
+            {t('quorum:cmdHost', { host: sanitizeInlineName(withoutPort(quorum.qdevice?.host ?? '?')) })}
           </p>
           <CodeLine command="systemctl status corosync-qnetd" />
           <p className="text-sm">{t('quorum:cmdNodes', { names: listNames(names) })}</p>
@@ -112,7 +120,7 @@ function Said({ title, why, children }: { title: string; why: string; children?:
 function RemoveLink() {
   const t = useT()
   return (
-    <ButtonLink {...paths.planRun(useClusterId(), toSearch({ runbook: 'qdevice-remove', input: {} }))}>
+    <ButtonLink {...paths.planRun(useClusterId(), toPlanSearch({ runbook: 'qdevice-remove', input: {} }))}>
       {t('quorum:qdeviceTakeOut')}
     </ButtonLink>
   )
@@ -127,12 +135,12 @@ function QdeviceDetails({ qdevice }: { qdevice: NonNullable<QuorumStatus['qdevic
         {
           label: t('quorum:qdeviceState'),
           value: (
-            <State mark={connected ? 'ok' : 'warn'} tone={connected ? 'plain' : 'warn'}>
-              <Quote text={qdevice.state} max={60} />
-            </State>
+            <StatusLabel mark={connected ? 'ok' : 'warn'} tone={connected ? 'plain' : 'warn'}>
+              <UntrustedText text={qdevice.state} max={60} />
+            </StatusLabel>
           ),
         },
-        { label: t('quorum:qdeviceHost'), value: <Quote text={qdevice.host ?? '?'} max={80} mono /> },
+        { label: t('quorum:qdeviceHost'), value: <UntrustedText text={qdevice.host ?? '?'} max={80} mono /> },
         { label: t('quorum:qdeviceVotes'), value: qdevice.votes },
       ]}
     />

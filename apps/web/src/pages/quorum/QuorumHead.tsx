@@ -1,9 +1,9 @@
 import type { ClusterStatus } from '@steward/contracts'
-import { StaleNote, useNodes, VotesFigure, whyUnknown } from '../../cluster/index.ts'
+import { StaleNote, useNodes, VotesDiagram, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Clauses, Crumbs, Mark, inSentence, PageHead } from '../../ui/index.ts'
-import { headOf, isUp } from './judge.ts'
+import { HeadlineClauses, Crumbs, StatusIcon, sanitizeInlineName, PageHead } from '../../ui/index.ts'
+import { quorumHeadlineOf, isNodeResponding } from './judge.ts'
 
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 
@@ -13,7 +13,7 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
   const nodes = useNodes()
   const { quorum } = clusterStatus
   const isOld = nodes.isStale || clusterStatus.connection.state !== 'connected'
-  const head = headOf(clusterStatus)
+  const head = quorumHeadlineOf(clusterStatus)
   // Stale values may be shown, but must not be reported as healthy.
   const level = isOld && head.level === 'fine' ? 'unknown' : head.level
   const lastKnown = t(`quorum:head-${head.key}`)
@@ -24,7 +24,7 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
     <>
       <Crumbs label={t('cluster:title')}>
         <span role="img" aria-label={t(`overview:${levels[level]}`)}>
-          <Mark name={level === 'fine' ? 'run' : level} />
+          <StatusIcon name={level === 'fine' ? 'run' : level} />
         </span>
         {t('cluster:title')}
       </Crumbs>
@@ -39,7 +39,7 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
           </>
         }
       >
-        <Clauses text={title} />
+        <HeadlineClauses text={title} />
       </PageHead>
     </>
   )
@@ -48,11 +48,13 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
 function Lead({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const t = useT()
   const { present, expected, needed, unknown } = clusterStatus.quorum
-  const { key } = headOf(clusterStatus)
+  const { key } = quorumHeadlineOf(clusterStatus)
   // Also the state of a cluster that was just created, whose node does answer.
   if (key === 'unknown' && unknown === 'not-read-yet') return t('cluster:lead-reading')
   if (key === 'unknown')
-    return unknown === null ? t('quorum:lead-unknownBare') : t('quorum:lead-unknown', { why: whyUnknown(unknown, t) })
+    return unknown === null
+      ? t('quorum:lead-unknownBare')
+      : t('quorum:lead-unknown', { why: unknownReasonLabel(unknown, t) })
   return t(`quorum:lead-${key}`, { present: present ?? '?', total: expected ?? '?', needed: needed ?? '?' })
 }
 
@@ -64,15 +66,16 @@ function Votes({ clusterStatus: { quorum } }: { clusterStatus: ClusterStatus }) 
     quorum.views.find(({ quorate }) => quorate === true) ?? quorum.views.find(({ quorate }) => quorate !== null)
   const note = (node: string) => {
     const present = quorum.votes.find((vote) => vote.node === node)?.present
-    if (present === false && quorum.views.some((view) => view.node === node && isUp(view))) return t('quorum:noteApart')
+    if (present === false && quorum.views.some((view) => view.node === node && isNodeResponding(view)))
+      return t('quorum:noteApart')
     return t(present === true ? 'quorum:noteHere' : present === false ? 'quorum:noteGone' : 'quorum:noteUnknown')
   }
   return (
     <>
-      <VotesFigure quorum={quorum} large={quorum.votes.length <= 5} {...(isWhole ? {} : { note })} />
+      <VotesDiagram quorum={quorum} large={quorum.votes.length <= 5} {...(isWhole ? {} : { note })} />
       {leader?.readAt && (
         <p className="text-xs text-ink-3">
-          {t('quorum:asSeenBy', { node: inSentence(leader.node), time: formatClock(leader.readAt, true) })}
+          {t('quorum:asSeenBy', { node: sanitizeInlineName(leader.node), time: formatClock(leader.readAt, true) })}
         </p>
       )}
     </>

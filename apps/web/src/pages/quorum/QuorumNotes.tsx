@@ -1,7 +1,7 @@
 import type { ClusterStatus, SectionStatus } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { Notice, Quote } from '../../ui/index.ts'
-import { unreadOf } from './judge.ts'
+import { Notice, UntrustedText } from '../../ui/index.ts'
+import { missingQuorumReadings } from './judge.ts'
 
 /** Reasons why the votes may be misleading: missing data, an old cache, or expected votes that were changed by hand. */
 export function QuorumNotes({ clusterStatus }: { clusterStatus: ClusterStatus }) {
@@ -10,7 +10,7 @@ export function QuorumNotes({ clusterStatus }: { clusterStatus: ClusterStatus })
   // The majority according to the configuration. `needed` is already the lowered number.
   const configured = quorum.expected === null ? '?' : Math.floor(quorum.expected / 2) + 1
   const params = { present: quorum.present ?? '?', total: quorum.expected ?? '?', needed: configured }
-  const unread = unreadOf(clusterStatus)
+  const unread = missingQuorumReadings(clusterStatus)
   if (!quorum.expectedLowered && !quorum.statusIsStale && unread.length === 0) return null
   return (
     <div className="grid gap-3 border-t border-line py-4">
@@ -39,7 +39,7 @@ function Why({ error }: { error: SectionStatus['error'] }) {
   if (error === null || error.message === '') return null
   return (
     <span className="text-ink-2">
-      {t('quorum:unreadWhy')} <Quote text={error.message} max={200} />
+      {t('quorum:unreadWhy')} <UntrustedText text={error.message} max={200} />
     </span>
   )
 }

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { sectionOf, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
+import { sectionOf, clusterAuditPermission, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Forbidden } from '../../ui/index.ts'
@@ -9,7 +9,7 @@ import { MembersSection } from './MembersSection.tsx'
 import { MixedVersions } from './MixedVersions.tsx'
 import { QdeviceSection } from './QdeviceSection.tsx'
 import { QuorumNotes } from './QuorumNotes.tsx'
-import { RightNow } from './RightNow.tsx'
+import { QuorumLossEffects } from './RightNow.tsx'
 import { StepsSection } from './StepsSection.tsx'
 import { ViewsSection } from './ViewsSection.tsx'
 import { VotersSection } from './VotersSection.tsx'
@@ -28,7 +28,9 @@ export function QuorumTab({ clusterStatus }: { clusterStatus: ClusterStatus }) {
   const isCut = quorum.state === 'lost' || quorum.state === 'split'
   return (
     <>
-      {isCut && <RightNow split={quorum.state === 'split'} isBlind={!guests.isLoading && guests.rows.length === 0} />}
+      {isCut && (
+        <QuorumLossEffects split={quorum.state === 'split'} isBlind={!guests.isLoading && guests.rows.length === 0} />
+      )}
       <StepsSection quorum={quorum} />
       <QuorumNotes clusterStatus={clusterStatus} />
       <VotersSection quorum={quorum} />
@@ -48,7 +50,7 @@ function NotKnown({ clusterStatus: { quorum } }: { clusterStatus: ClusterStatus 
   if (quorum.unknown === 'no-right')
     return (
       <Forbidden>
-        {t('guest:right', rootRight)}{' '}
+        {t('guest:right', clusterAuditPermission)}{' '}
         <Link className="link" {...paths.permissions(cluster)}>
           {t('overview:to-permissions')}
         </Link>

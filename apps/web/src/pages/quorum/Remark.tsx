@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
-import { type MarkName, State } from '../../ui/index.ts'
+import { type StatusIconName, StatusLabel } from '../../ui/index.ts'
 
-type Props = { mark: MarkName; tone?: 'warn' | 'unknown'; children: ReactNode }
+type Props = { mark: StatusIconName; tone?: 'warn' | 'unknown'; children: ReactNode }
 
 /** A sentence with its mark, which may take several lines. */
 export const Remark = ({ mark, tone, children }: Props) => (
   <p className="text-sm">
-    <State mark={mark} {...(tone && { tone })} wrap>
+    <StatusLabel mark={mark} {...(tone && { tone })} wrap>
       {children}
-    </State>
+    </StatusLabel>
   </p>
 )

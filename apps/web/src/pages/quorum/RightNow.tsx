@@ -1,17 +1,17 @@
 import type { HaManagerStatus } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Point, Points, Section } from '../../ui/index.ts'
+import { StatusListItem, StatusList, Section } from '../../ui/index.ts'
 import { listNames } from './names.ts'
 
 /** `isBlind`: no guest is listed, which proves nothing. */
 type Props = { split: boolean; isBlind: boolean }
 
 /** Actions that still work without quorum, and those that fail (docs/pve-behaviour.md §6.1 to §6.3). */
-export function RightNow({ split, isBlind }: Props) {
+export function QuorumLossEffects({ split, isBlind }: Props) {
   const t = useT()
   const { rows } = useGuests()
   const { running, managed } = useMemo(
@@ -23,7 +23,7 @@ export function RightNow({ split, isBlind }: Props) {
     [rows],
   )
   const isWithoutHa = managed.length === 0 && !isBlind
-  const { data: ha } = useQuery({ ...pve(useClusterId(), 'haManager', {}), enabled: isWithoutHa })
+  const { data: ha } = useQuery({ ...pveQuery(useClusterId(), 'haManager', {}), enabled: isWithoutHa })
   const guarded = ha && nodesWithWatchdog(ha.data)
   const side = split ? t('quorum:ofMinority') : undefined
   return (
@@ -31,47 +31,49 @@ export function RightNow({ split, isBlind }: Props) {
       <div className="grid gap-x-8 gap-y-6 sm:grid-cols-2">
         <div>
           <h3 className="pb-2 text-sm font-medium">{t('quorum:works')}</h3>
-          <Points>
+          <StatusList>
             {isBlind ? (
-              <Point mark="unknown" small={t('quorum:haBlind')}>
+              <StatusListItem mark="unknown" small={t('quorum:haBlind')}>
                 {t('quorum:works-guestsUnknown')}
-              </Point>
+              </StatusListItem>
             ) : (
-              <Point mark="ok" small={isWithoutHa && guarded?.length === 0 ? t('quorum:haNone') : undefined}>
+              <StatusListItem mark="ok" small={isWithoutHa && guarded?.length === 0 ? t('quorum:haNone') : undefined}>
                 {t('quorum:works-guests', { count: running })}
-              </Point>
+              </StatusListItem>
             )}
-            <Point mark="ok">{t('quorum:works-stop')}</Point>
-            <Point mark="ok">{t('quorum:works-look')}</Point>
+            <StatusListItem mark="ok">{t('quorum:works-stop')}</StatusListItem>
+            <StatusListItem mark="ok">{t('quorum:works-look')}</StatusListItem>
             {isWithoutHa && guarded !== undefined && guarded.length > 0 && (
-              <Point mark="warn">{t('quorum:haLeft', { count: guarded.length, names: listNames(guarded) })}</Point>
+              <StatusListItem mark="warn">
+                {t('quorum:haLeft', { count: guarded.length, names: listNames(guarded) })}
+              </StatusListItem>
             )}
             {managed.length > 0 && (
-              <Point mark="warn">
+              <StatusListItem mark="warn">
                 {t('quorum:haResets', {
                   count: managed.length,
                   names: listNames(managed.map(({ name, id, node }) => `${name ?? id} (${node})`)),
                 })}
-              </Point>
+              </StatusListItem>
             )}
-          </Points>
+          </StatusList>
         </div>
         <div>
           <h3 className="pb-2 text-sm font-medium">{t('quorum:worksNot')}</h3>
-          <Points>
-            <Point mark="critical" small={side}>
+          <StatusList>
+            <StatusListItem mark="critical" small={side}>
               {t('quorum:not-start')}
-            </Point>
-            <Point mark="critical" small={side}>
+            </StatusListItem>
+            <StatusListItem mark="critical" small={side}>
               {t('quorum:not-change')}
-            </Point>
-            <Point mark="critical" small={side}>
+            </StatusListItem>
+            <StatusListItem mark="critical" small={side}>
               {t('quorum:not-rights')}
-            </Point>
-            <Point mark="critical" small={side}>
+            </StatusListItem>
+            <StatusListItem mark="critical" small={side}>
               {t('quorum:not-remove')}
-            </Point>
-          </Points>
+            </StatusListItem>
+          </StatusList>
         </div>
       </div>
     </Section>

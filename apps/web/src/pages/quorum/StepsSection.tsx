@@ -2,30 +2,30 @@ import type { QuorumStatus, QuorumStep } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useClusterId, useFindings } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch } from '../../runs/index.ts'
+import { toPlanSearch } from '../../runs/index.ts'
 import {
   ButtonLink,
   CodeLine,
-  inSentence,
+  sanitizeInlineName,
   Notice,
-  Point,
-  Points,
-  Quote,
+  StatusListItem,
+  StatusList,
+  UntrustedText,
   Section,
   Step,
-  type StepLook,
+  type StepVariant,
   Steps,
 } from '../../ui/index.ts'
-import { type Doubt, type Step as QuorumAdvice, stepsOf } from './judge.ts'
+import { type MissingNode, type RecoveryStep as QuorumAdvice, quorumRecoverySteps } from './judge.ts'
 import { listNames } from './names.ts'
 
 /** The steps to restore the quorum, in order. */
 export function StepsSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
-  const steps = stepsOf(quorum)
+  const steps = quorumRecoverySteps(quorum)
   if (steps.length === 0) return null
   return (
     <Section label={t('quorum:todo')} small={steps.length > 1 ? t('quorum:todoSmall') : null}>
@@ -43,7 +43,7 @@ export function StepsSection({ quorum }: { quorum: QuorumStatus }) {
   )
 }
 
-type Place = { number: number; variant: StepLook }
+type Place = { number: number; variant: StepVariant }
 
 function StepText({ step, total, place }: { step: QuorumAdvice; total: number | string; place: Place }) {
   const t = useT()
@@ -67,11 +67,11 @@ function StepText({ step, total, place }: { step: QuorumAdvice; total: number | 
           title={t('quorum:step-back')}
           why={t(`quorum:step-back${step.say}`, { missing: step.missing })}
         >
-          <Points>
+          <StatusList>
             {step.returns.map((one) => (
               <Return key={one.node ?? ''} step={one} total={total} />
             ))}
-          </Points>
+          </StatusList>
         </Titled>
       )
     case 'wait':
@@ -107,14 +107,14 @@ function Titled({ place, title, why, children }: { place: Place; title: string; 
 }
 
 function Return({ step, total }: { step: QuorumStep; total: number | string }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const lost = useFindings().rows.find(
     ({ rule, subject, resolvedAt }) => rule === 'node-offline' && subject.id === step.node && resolvedAt === null,
   )
   const cluster = useClusterId()
   const enough = step.quorate === null ? 'unknown' : step.quorate ? 'enough' : 'short'
   return (
-    <Point
+    <StatusListItem
       mark={step.quorate === null ? 'unknown' : step.quorate ? 'ok' : 'stop'}
       small={t(`quorum:back-${enough}`, { votes: step.votes, total })}
     >
@@ -122,36 +122,36 @@ function Return({ step, total }: { step: QuorumStep; total: number | string }) {
         t('quorum:qdevice')
       ) : (
         <Link className="link" {...paths.node(cluster, step.node)}>
-          <Quote text={step.node} max={63} />
+          <UntrustedText text={step.node} max={63} />
         </Link>
       )}
-      {lost && <> · {t('quorum:back-since', { time: formatMoment(lost.since, locale) })}</>}
-    </Point>
+      {lost && <> · {t('quorum:back-since', { time: formatDateTime(lost.since, locale) })}</>}
+    </StatusListItem>
   )
 }
 
 /** No program can prove that an unresponsive node is off, so the plan behind this asks the user to confirm it. */
-function LastResort({ doubts, on, place }: { doubts: readonly Doubt[]; on: string | null; place: Place }) {
+function LastResort({ doubts, on, place }: { doubts: readonly MissingNode[]; on: string | null; place: Place }) {
   const t = useT()
   const cluster = useClusterId()
   return (
     <Titled place={place} title={t('quorum:last')} why={t('quorum:lastWhy')}>
       <Notice tone="critical">
         <p className="text-sm">{t('quorum:lastOnly')}</p>
-        <Points>
+        <StatusList>
           {doubts.map(({ node, up }) => (
-            <Point key={node} mark={up ? 'critical' : 'unknown'}>
-              {t(up ? 'quorum:lastUp' : 'quorum:lastSilent', { node: inSentence(node) })}
-            </Point>
+            <StatusListItem key={node} mark={up ? 'critical' : 'unknown'}>
+              {t(up ? 'quorum:lastUp' : 'quorum:lastSilent', { node: sanitizeInlineName(node) })}
+            </StatusListItem>
           ))}
-        </Points>
+        </StatusList>
         <p>{t('quorum:lastHa')}</p>
         <p>{t('quorum:lastNode')}</p>
         {on !== null && (
           <div className="pt-2">
             <ButtonLink
               wrap
-              {...paths.planRun(cluster, toSearch({ runbook: 'cluster-expected', input: { node: on } }))}
+              {...paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-expected', input: { node: on } }))}
             >
               {t('quorum:lastDo')}
             </ButtonLink>

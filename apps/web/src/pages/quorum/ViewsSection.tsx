@@ -2,7 +2,7 @@ import type { QuorumStatus, QuorumView } from '@steward/contracts'
 import { useMemo } from 'react'
 import { formatClock } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { type Column, DataTable, Quote, Section, sortRows, State } from '../../ui/index.ts'
+import { type Column, DataTable, UntrustedText, Section, sortRows, StatusLabel } from '../../ui/index.ts'
 
 /** One column for each node while they fit. With more nodes, only the missing ones are named. */
 const columnsUpTo = 5
@@ -31,7 +31,7 @@ export function ViewsSection({ quorum }: { quorum: QuorumStatus }) {
 
 function toColumns(names: readonly string[], t: T): Column<QuorumView>[] {
   return [
-    { id: 'asked', head: t('quorum:asked'), width: '9rem', cell: ({ node }) => <Quote text={node} max={63} /> },
+    { id: 'asked', head: t('quorum:asked'), width: '9rem', cell: ({ node }) => <UntrustedText text={node} max={63} /> },
     ...(names.length <= columnsUpTo ? names.map((name) => nodeColumn(name, t)) : [countColumn(names, t)]),
     {
       id: 'missing',
@@ -56,12 +56,12 @@ const nodeColumn = (name: string, t: T): Column<QuorumView> => ({
   onPhone: 'never',
   cell: ({ node, online }) => {
     if (online === null) return <span className="text-ink-3">?</span>
-    if (node === name) return <State mark="run">{t('quorum:itself')}</State>
-    if (online.includes(name)) return <State mark="ok">{t('quorum:seen')}</State>
+    if (node === name) return <StatusLabel mark="run">{t('quorum:itself')}</StatusLabel>
+    if (online.includes(name)) return <StatusLabel mark="ok">{t('quorum:seen')}</StatusLabel>
     return (
-      <State mark="critical" tone="critical">
+      <StatusLabel mark="critical" tone="critical">
         {t('quorum:notHeard')}
-      </State>
+      </StatusLabel>
     )
   },
 })
@@ -81,16 +81,16 @@ const countColumn = (names: readonly string[], t: T): Column<QuorumView> => ({
 function Missing({ view, names, t }: { view: QuorumView; names: readonly string[]; t: T }) {
   if (view.online === null)
     return (
-      <State mark="unknown" tone="unknown">
+      <StatusLabel mark="unknown" tone="unknown">
         {t(`quorum:notAsked-${view.notAsked ?? 'failed'}`)}
-      </State>
+      </StatusLabel>
     )
   const missing = names.filter((name) => !view.online?.includes(name))
   const seen = t('quorum:seesCount', { seen: names.length - missing.length, all: names.length })
   if (names.length <= columnsUpTo || missing.length === 0) return <span className="text-ink-2">{seen}</span>
   return (
     <span className="text-critical">
-      <Quote text={missing.join(', ')} max={200} />
+      <UntrustedText text={missing.join(', ')} max={200} />
     </span>
   )
 }

@@ -4,9 +4,9 @@ import { useMemo } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts'
+import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { TryOnCopy } from '../../world-file/index.ts'
-import { isUp } from './judge.ts'
+import { isNodeResponding } from './judge.ts'
 
 type Voter = {
   node: string | null
@@ -54,7 +54,10 @@ function votersOf({ votes, views, qdevice, ifFails, ifReturns }: QuorumStatus): 
   const device: Voter[] = qdevice
     ? [{ node: null, votes: qdevice.votes, present: qdevice.state === 'Connected', isUp: false }]
     : []
-  const voters = votes.map((vote) => ({ ...vote, isUp: views.some((view) => view.node === vote.node && isUp(view)) }))
+  const voters = votes.map((vote) => ({
+    ...vote,
+    isUp: views.some((view) => view.node === vote.node && isNodeResponding(view)),
+  }))
   return [...voters, ...device].map(withSteps)
 }
 
@@ -69,7 +72,7 @@ function toColumns(t: T, cluster: string, total: number | null): Column<Voter>[]
           t('quorum:qdevice')
         ) : (
           <Link {...paths.node(cluster, node)}>
-            <Quote text={node} max={63} />
+            <UntrustedText text={node} max={63} />
           </Link>
         ),
     },
@@ -93,15 +96,15 @@ function toColumns(t: T, cluster: string, total: number | null): Column<Voter>[]
 function Presence({ present, isUp: isOn, t }: Pick<Voter, 'present' | 'isUp'> & { t: T }) {
   if (present === null)
     return (
-      <State mark="unknown" tone="unknown">
+      <StatusLabel mark="unknown" tone="unknown">
         {t('quorum:presentUnknown')}
-      </State>
+      </StatusLabel>
     )
-  if (present) return <State mark="run">{t('quorum:present')}</State>
+  if (present) return <StatusLabel mark="run">{t('quorum:present')}</StatusLabel>
   return (
-    <State mark="critical" tone="critical">
+    <StatusLabel mark="critical" tone="critical">
       {t(isOn ? 'quorum:apart' : 'quorum:gone')}
-    </State>
+    </StatusLabel>
   )
 }
 
@@ -120,8 +123,8 @@ function Then({ voter, total, t }: { voter: Voter; total: number | string; t: T 
     return <span className="text-ink-2">{t(voter.votes === 0 ? 'quorum:then-noVote' : 'quorum:then-uncounted')}</span>
   const outcome = outcomeOf(step)
   return (
-    <State {...variants[outcome]}>
+    <StatusLabel {...variants[outcome]}>
       {t(`quorum:${voter.fails ? 'fails' : 'returns'}-${outcome}`, { votes: step.votes, total })}
-    </State>
+    </StatusLabel>
   )
 }

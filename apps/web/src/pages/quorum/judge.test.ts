@@ -1,7 +1,7 @@
 import type { ClusterStatus, QuorumStatus } from '@steward/contracts'
 import { describe, expect, test } from 'vitest'
 import { testClusterData, testQuorum } from '../../cluster/testing/world.ts'
-import { headOf, sidesOf, stepsOf, unreadOf } from './judge.ts'
+import { quorumHeadlineOf, networkPartitionsOf, quorumRecoverySteps, missingQuorumReadings } from './judge.ts'
 
 const readSections = (['configNodes', 'qdevice', 'ha'] as const).map((section) => ({
   part: section,
@@ -20,7 +20,7 @@ describe('the sentence', () => {
     [fails(true, false), 'some', 'warn'],
     [[], 'uncounted', 'unknown'],
   ] as const)('failures %j: %s', (ifFails, key, level) => {
-    expect(headOf(statusWith({ ifFails: [...ifFails] }))).toEqual({ key, level })
+    expect(quorumHeadlineOf(statusWith({ ifFails: [...ifFails] }))).toEqual({ key, level })
   })
 
   test('a count that depends on unread data is never shown as healthy', () => {
@@ -28,24 +28,24 @@ describe('the sentence', () => {
       section.part === 'qdevice' ? { ...section, readAt: null } : section,
     )
     const clusterStatus = statusWith({ ifFails: fails(true, true, true) }, { parts: sections })
-    expect(unreadOf(clusterStatus).map(({ name }) => name)).toEqual(['qdevice'])
-    expect(headOf(clusterStatus)).toEqual({ key: 'uncounted', level: 'unknown' })
+    expect(missingQuorumReadings(clusterStatus).map(({ name }) => name)).toEqual(['qdevice'])
+    expect(quorumHeadlineOf(clusterStatus)).toEqual({ key: 'uncounted', level: 'unknown' })
   })
 
   test('nodes that are up without hearing each other are apart, silent ones are lost', () => {
-    expect(headOf(statusWith({ state: 'lost' })).key).toBe('lost')
-    expect(headOf(statusWith({ state: 'lost', unheard: [{ node: 'a', by: ['b'] }] })).key).toBe('apart')
+    expect(quorumHeadlineOf(statusWith({ state: 'lost' })).key).toBe('lost')
+    expect(quorumHeadlineOf(statusWith({ state: 'lost', unheard: [{ node: 'a', by: ['b'] }] })).key).toBe('apart')
   })
 
   test('a single node wants nothing, and reads nothing', () => {
     const clusterStatus = statusWith({ state: 'single-node', votes: [] }, { parts: [] })
-    expect(headOf(clusterStatus)).toEqual({ key: 'single', level: 'fine' })
-    expect(unreadOf(clusterStatus)).toEqual([])
+    expect(quorumHeadlineOf(clusterStatus)).toEqual({ key: 'single', level: 'fine' })
+    expect(missingQuorumReadings(clusterStatus)).toEqual([])
   })
 
   test('one member is enough for itself', () => {
     const votes = [{ node: 'a', votes: 1, present: true }]
-    expect(headOf(statusWith({ votes, ifFails: fails(false) })).key).toBe('alone')
+    expect(quorumHeadlineOf(statusWith({ votes, ifFails: fails(false) })).key).toBe('alone')
   })
 })
 
@@ -62,17 +62,17 @@ describe('the steps', () => {
 
   test('nodes that see each other form one partition, and a node that is not seen back is alone', () => {
     const cut = [view('c', ['c']), view('a', ['a', 'b']), view('b', ['a', 'b']), view('d', null)]
-    expect(sidesOf(cut)).toEqual([['a', 'b'], ['c']])
+    expect(networkPartitionsOf(cut)).toEqual([['a', 'b'], ['c']])
     const stopped = [view('a', ['a', 'b']), view('b', ['a', 'b']), view('c', ['a', 'b', 'c'])]
-    expect(sidesOf(stopped)).toEqual([['a', 'b'], ['c']])
+    expect(networkPartitionsOf(stopped)).toEqual([['a', 'b'], ['c']])
   })
 
   test('nothing to do while all are there', () => {
-    expect(stepsOf(testQuorum())).toEqual([])
+    expect(quorumRecoverySteps(testQuorum())).toEqual([])
   })
 
   test('after a lost quorum the network is checked first, then silent nodes, and running nodes are not offered for removal', () => {
-    const steps = stepsOf(
+    const steps = quorumRecoverySteps(
       testQuorum({
         state: 'lost',
         present: 1,
@@ -102,12 +102,14 @@ describe('the steps', () => {
 
   test('when no single one is enough, the number that is missing is said', () => {
     const returns = ['b', 'c', 'd', 'e'].map((node) => ({ node, votes: 2, quorate: false }))
-    const [first] = stepsOf(testQuorum({ state: 'lost', present: 1, needed: 3, votes: [], ifReturns: returns }))
+    const [first] = quorumRecoverySteps(
+      testQuorum({ state: 'lost', present: 1, needed: 3, votes: [], ifReturns: returns }),
+    )
     expect(first).toMatchObject({ kind: 'back', say: 'More', missing: 2 })
   })
 
   test('with quorum, who is missing comes back or goes for good', () => {
-    expect(stepsOf(testQuorum({ votes: votes({ a: true, b: true, c: false }) }))).toEqual([
+    expect(quorumRecoverySteps(testQuorum({ votes: votes({ a: true, b: true, c: false }) }))).toEqual([
       { kind: 'return', nodes: ['c'] },
     ])
   })

@@ -5,7 +5,7 @@ const counted = ['configNodes', 'qdevice', 'ha'] as const
 type Unread = { name: (typeof counted)[number]; error: SectionStatus['error'] }
 
 /** The readings that the vote count depends on and that are missing. Without them the count is labelled as a guess. */
-export function unreadOf(clusterStatus: ClusterStatus): Unread[] {
+export function missingQuorumReadings(clusterStatus: ClusterStatus): Unread[] {
   if (clusterStatus.quorum.state === 'single-node' || clusterStatus.quorum.state === 'unknown') return []
   return counted.flatMap((name) => {
     const section = sectionOf(clusterStatus, name)
@@ -13,13 +13,13 @@ export function unreadOf(clusterStatus: ClusterStatus): Unread[] {
   })
 }
 
-export type Head = {
+export type QuorumHeadline = {
   key: 'any' | 'next' | 'some' | 'lowered' | 'alone' | 'uncounted' | 'single' | 'lost' | 'apart' | 'split' | 'unknown'
   level: 'fine' | 'warn' | 'critical' | 'unknown'
 }
 
 /** The quorum page's headline and its severity. Unread values never count as healthy. */
-export function headOf(clusterStatus: ClusterStatus): Head {
+export function quorumHeadlineOf(clusterStatus: ClusterStatus): QuorumHeadline {
   const { quorum } = clusterStatus
   switch (quorum.state) {
     case 'single-node':
@@ -35,10 +35,11 @@ export function headOf(clusterStatus: ClusterStatus): Head {
   }
 }
 
-function quorateHead(clusterStatus: ClusterStatus): Head {
+function quorateHead(clusterStatus: ClusterStatus): QuorumHeadline {
   const { ifFails, votes, qdevice, expectedLowered } = clusterStatus.quorum
   if (expectedLowered) return { key: 'lowered', level: 'warn' }
-  if (ifFails.length === 0 || unreadOf(clusterStatus).length > 0) return { key: 'uncounted', level: 'unknown' }
+  if (ifFails.length === 0 || missingQuorumReadings(clusterStatus).length > 0)
+    return { key: 'uncounted', level: 'unknown' }
   if (votes.length === 1 && qdevice === null) return { key: 'alone', level: 'fine' }
   if (ifFails.every(({ quorate }) => quorate === true))
     return { key: 'any', level: qdevice !== null && qdevice.state !== 'Connected' ? 'warn' : 'fine' }
@@ -46,7 +47,7 @@ function quorateHead(clusterStatus: ClusterStatus): Head {
 }
 
 /** The steps to restore the cluster, in order. None while all nodes are present. */
-export type Step =
+export type RecoveryStep =
   | { kind: 'network'; /** Groups of nodes that see each other. */ sides: string[][] }
   | { kind: 'minority'; nodes: string[] }
   | { kind: 'back'; say: 'Any' | 'Some' | 'More'; missing: number; returns: readonly QuorumStep[] }
@@ -54,19 +55,20 @@ export type Step =
   | { kind: 'return'; nodes: string[] }
   | {
       kind: 'last'
-      doubts: readonly Doubt[]
+      doubts: readonly MissingNode[]
       /** The node for the command; null while one of the missing nodes is up. */
       on: string | null
     }
 /** A missing node, and whether it is known to be up. */
-export type Doubt = { node: string; up: boolean }
+export type MissingNode = { node: string; up: boolean }
 
 /** Whether a node responds to Steward, if only to report that one of its services is dead. */
-export const isUp = ({ online, notAsked }: QuorumStatus['views'][number]): boolean =>
+export const isNodeResponding = ({ online, notAsked }: QuorumStatus['views'][number]): boolean =>
   online !== null || notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
 
-export function stepsOf(quorum: QuorumStatus): Step[] {
-  const network: Step[] = quorum.unheard.length > 0 ? [{ kind: 'network', sides: sidesOf(quorum.views) }] : []
+export function quorumRecoverySteps(quorum: QuorumStatus): RecoveryStep[] {
+  const network: RecoveryStep[] =
+    quorum.unheard.length > 0 ? [{ kind: 'network', sides: networkPartitionsOf(quorum.views) }] : []
   const missing = quorum.votes.filter(({ present }) => present === false).map(({ node }) => node)
   switch (quorum.state) {
     case 'lost':
@@ -78,7 +80,8 @@ export function stepsOf(quorum: QuorumStatus): Step[] {
     case 'quorate': {
       // Nodes that are up need no recovery, and those that were not checked yet may be up.
       const silent = missing.filter(
-        (node) => !quorum.views.some((view) => view.node === node && (isUp(view) || view.notAsked === 'not-yet')),
+        (node) =>
+          !quorum.views.some((view) => view.node === node && (isNodeResponding(view) || view.notAsked === 'not-yet')),
       )
       return [...network, ...(silent.length > 0 ? [{ kind: 'return' as const, nodes: silent }] : [])]
     }
@@ -89,7 +92,7 @@ export function stepsOf(quorum: QuorumStatus): Step[] {
 }
 
 /** The reachable nodes, in groups that see each other. A node that no other sees is a group of its own. */
-export function sidesOf(views: QuorumStatus['views']): string[][] {
+export function networkPartitionsOf(views: QuorumStatus['views']): string[][] {
   const sides: (typeof views)[] = []
   for (const view of views.filter(({ online }) => online !== null)) {
     const index = sides.findIndex((side) => side.every((other) => hearEachOther(view, other)))
@@ -105,7 +108,7 @@ const hearEachOther = (a: View, b: View) => a.online?.includes(b.node) === true 
 /**
  * The steps that bring missing nodes back: power on the unresponsive ones, and fix the network of those that are up.
  */
-function back({ ifReturns, unheard, needed, present }: QuorumStatus): Step[] {
+function back({ ifReturns, unheard, needed, present }: QuorumStatus): RecoveryStep[] {
   const up = new Set(unheard.map(({ node }) => node))
   const returns = ifReturns.filter(({ node }) => node === null || !up.has(node))
   if (returns.length === 0) return []
@@ -115,12 +118,12 @@ function back({ ifReturns, unheard, needed, present }: QuorumStatus): Step[] {
 }
 
 /** The last-resort step, offered only if none of the missing nodes is known to be up. */
-function lastOf(quorum: QuorumStatus, missing: readonly string[]): Step {
+function lastOf(quorum: QuorumStatus, missing: readonly string[]): RecoveryStep {
   const doubts = doubtsOf(quorum, missing)
-  const [side = []] = sidesOf(quorum.views)
+  const [side = []] = networkPartitionsOf(quorum.views)
   return { kind: 'last', doubts, on: doubts.some(({ up }) => up) ? null : (side[0] ?? null) }
 }
 
 /** A node that replies to Steward is certainly up. No reply proves nothing. */
-const doubtsOf = ({ views }: QuorumStatus, missing: readonly string[]): Doubt[] =>
-  missing.map((node) => ({ node, up: views.some((view) => view.node === node && isUp(view)) }))
+const doubtsOf = ({ views }: QuorumStatus, missing: readonly string[]): MissingNode[] =>
+  missing.map((node) => ({ node, up: views.some((view) => view.node === node && isNodeResponding(view)) }))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { linksOf, redundancyOf } from './links.ts'
+import { corosyncLinksOf, linkRedundancyOf } from './links.ts'
 
 const row = (node: string, ...addresses: string[]) => ({
   node,
@@ -8,7 +8,7 @@ const row = (node: string, ...addresses: string[]) => ({
 })
 
 test('addresses are found by the number of their link, and empty ones are none', () => {
-  const { nodes, numbers } = linksOf([row('b', '10.0.0.2', '10.1.0.2'), row('a', '10.0.0.1', '')])
+  const { nodes, numbers } = corosyncLinksOf([row('b', '10.0.0.2', '10.1.0.2'), row('a', '10.0.0.1', '')])
   expect(numbers).toEqual([0, 1])
   expect(nodes.map(({ node, links }) => [node, links.size])).toEqual([
     ['a', 1],
@@ -23,5 +23,5 @@ test.each([
   [[row('a', '10.0.0.1', '10.1.0.1'), row('b', '10.0.0.2', '10.1.0.2')], { kind: 'many', count: 2 }],
   [[row('a', '10.0.0.1', '10.1.0.1'), row('b', '10.0.0.2')], { kind: 'uneven', fewer: ['b'] }],
 ])('redundancy of %j', (rows, redundancy) => {
-  expect(redundancyOf(linksOf(rows).nodes)).toEqual(redundancy)
+  expect(linkRedundancyOf(corosyncLinksOf(rows).nodes)).toEqual(redundancy)
 })

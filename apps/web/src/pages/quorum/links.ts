@@ -2,7 +2,7 @@ import type { PveConfigNode } from '@steward/pve-format'
 export type LinkedNode = { node: string; id: string; links: ReadonlyMap<number, string> }
 
 /** The addresses of each node by the number of the link, and every number that is used (corosync: man/corosync.conf.5). */
-export function linksOf(rows: readonly PveConfigNode[]): { nodes: LinkedNode[]; numbers: number[] } {
+export function corosyncLinksOf(rows: readonly PveConfigNode[]): { nodes: LinkedNode[]; numbers: number[] } {
   const nodes = rows
     .map((row) => ({ node: row.node, id: String(row.nodeid ?? '?'), links: addressesOf(row) }))
     .toSorted((a, b) => (a.node < b.node ? -1 : 1))
@@ -19,13 +19,13 @@ function addressesOf(row: PveConfigNode): Map<number, string> {
   return found
 }
 
-export type Redundancy =
+export type LinkRedundancy =
   | { kind: 'none' }
   | { kind: 'one' }
   | { kind: 'many'; count: number }
   | { kind: 'uneven'; fewer: string[] }
 
-export function redundancyOf(nodes: readonly LinkedNode[]): Redundancy {
+export function linkRedundancyOf(nodes: readonly LinkedNode[]): LinkRedundancy {
   const most = Math.max(0, ...nodes.map(({ links }) => links.size))
   if (most === 0) return { kind: 'none' }
   const fewer = nodes.filter(({ links }) => links.size < most).map(({ node }) => node)

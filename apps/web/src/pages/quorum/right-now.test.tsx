@@ -3,10 +3,10 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render, screen } from '@testing-library/react'
 import { guestRow } from '@steward/contracts/testing'
 import { afterEach, expect, test, vi } from 'vitest'
-import { pve, q, queryClient } from '../../api/index.ts'
+import { pveQuery, apiQuery, queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
-import { loadQuorumTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
-import { RightNow } from './RightNow.tsx'
+import { loadQuorumStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
+import { QuorumLossEffects } from './RightNow.tsx'
 
 afterEach(() => {
   cleanup()
@@ -16,15 +16,15 @@ afterEach(() => {
 
 test('without HA resources no node is called safe while its agent still holds a watchdog', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}))
-  await loadQuorumTexts('en')
-  const t = await loadTexts('en')
-  const guests = q('listGuests', { params: { cluster: 'home' } }).queryKey
+  await loadQuorumStrings('en')
+  const t = await loadStartupStrings('en')
+  const guests = apiQuery('listGuests', { params: { cluster: 'home' } }).queryKey
   const renderWith = (agents: Record<string, string> | null) => {
     cleanup()
     queryClient.setQueryData(guests, { version: 1, readAt: 1, rows: [guestRow(101)] })
     const states = Object.fromEntries(Object.entries(agents ?? {}).map(([node, state]) => [node, { state }]))
     if (agents)
-      queryClient.setQueryData(pve('home', 'haManager', {}).queryKey, {
+      queryClient.setQueryData(pveQuery('home', 'haManager', {}).queryKey, {
         data: { lrm_status: states },
         readAt: 1,
         via: 'alder',
@@ -33,7 +33,7 @@ test('without HA resources no node is called safe while its agent still holds a 
       <LocaleProvider first={{ locale: 'en', t }}>
         <QueryClientProvider client={queryClient}>
           <ClusterContext value="home">
-            <RightNow split={false} isBlind={false} />
+            <QuorumLossEffects split={false} isBlind={false} />
           </ClusterContext>
         </QueryClientProvider>
       </LocaleProvider>,

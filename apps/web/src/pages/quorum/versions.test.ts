@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { versionsOf } from './versions.ts'
+import { groupNodesByVersion } from './versions.ts'
 
 const node = (name: string, version: string | null, ghost = false) => ({ name, version, ghost })
 
@@ -10,15 +10,15 @@ test.each([
   [[node('a', '9.2.1'), node('b', '8.4.1')], 'major'],
   [[node('a', null)], 'unread'],
 ])('%j', (nodes, kind) => {
-  expect(versionsOf(nodes).kind).toBe(kind)
+  expect(groupNodesByVersion(nodes).kind).toBe(kind)
 })
 
 test('newest first, the unread last, ghosts not at all', () => {
-  expect(versionsOf([node('d', null), node('b', '9.2.1'), node('a', '9.10.0'), node('x', '7.4', true)]).groups).toEqual(
-    [
-      { version: '9.10.0', nodes: ['a'] },
-      { version: '9.2.1', nodes: ['b'] },
-      { version: null, nodes: ['d'] },
-    ],
-  )
+  expect(
+    groupNodesByVersion([node('d', null), node('b', '9.2.1'), node('a', '9.10.0'), node('x', '7.4', true)]).groups,
+  ).toEqual([
+    { version: '9.10.0', nodes: ['a'] },
+    { version: '9.2.1', nodes: ['b'] },
+    { version: null, nodes: ['d'] },
+  ])
 })

@@ -1,12 +1,12 @@
 import type { NodeRow } from '@steward/contracts'
 
-export type Versions = {
+export type NodesByVersion = {
   kind: 'unread' | 'same' | 'some' | 'differ' | 'major'
   groups: { version: string | null; nodes: string[] }[]
 }
 
 /** The nodes by PVE's release; null for those whose release was not read. */
-export function versionsOf(nodes: readonly Pick<NodeRow, 'name' | 'version' | 'ghost'>[]): Versions {
+export function groupNodesByVersion(nodes: readonly Pick<NodeRow, 'name' | 'version' | 'ghost'>[]): NodesByVersion {
   const byVersion = Map.groupBy(
     nodes.filter(({ ghost }) => !ghost),
     ({ version }) => version,

@@ -2,29 +2,29 @@ import { useSearch } from '@tanstack/react-router'
 import { lazy, Suspense } from 'react'
 import { ClusterFrame, useGuests } from '../../cluster/index.ts'
 import { RunForm } from '../../forms/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { Loading, RunTexts } from '../../ui/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { Loading, WithRunStrings } from '../../ui/index.ts'
 import { PlanLoader } from './PlanPage.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
-import { useStartedHere } from './started-here.ts'
+import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
 
 const YamlForm = lazy(async () => ({ default: (await import('./YamlForm.tsx')).YamlForm }))
 
 /** The form of a runbook. It changes nothing by itself: its last step is the plan. */
-export function AskPage() {
+export function RunFormPage() {
   const { runbook = '', vmid, from, step } = useSearch({ strict: false })
   const guests = useGuests()
-  const { run: started } = useStartedHere()
-  const { change } = useAddress()
+  const { run: started } = useRunOfHistoryEntry()
+  const { change } = useUrlSearch()
   if (started !== null)
     return (
-      <RunTexts fallback={<Loading rows={4} />}>
+      <WithRunStrings fallback={<Loading rows={4} />}>
         <StartedAlready id={started} onAnew={() => change({ step: undefined, draft: undefined })} />
-      </RunTexts>
+      </WithRunStrings>
     )
   return (
-    <RunTexts fallback={<Loading rows={4} />}>
+    <WithRunStrings fallback={<Loading rows={4} />}>
       {step !== 'plan' && (
         <RunCrumbs {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })} />
       )}
@@ -37,6 +37,6 @@ export function AskPage() {
           <RunForm key={`${runbook} ${vmid} ${from}`} runbook={runbook} vmid={vmid} Plan={PlanLoader} />
         )}
       </ClusterFrame>
-    </RunTexts>
+    </WithRunStrings>
   )
 }

@@ -1,28 +1,32 @@
 import type { RunReply } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { KeyValues, Quote } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { KeyValues, UntrustedText } from '../../ui/index.ts'
 
 /**
  * Later changes that an undo would overwrite: the value after this run, the current one, and the one after the undo.
  */
-export function ChangedSince({ run }: { run: RunReply }) {
+export function UndoConflicts({ run }: { run: RunReply }) {
   const t = useT()
   const value = (text: string | null) =>
-    text === null ? <span className="text-ink-3">{t('run:sinceNone')}</span> : <Quote text={text} max={300} mono />
+    text === null ? (
+      <span className="text-ink-3">{t('run:sinceNone')}</span>
+    ) : (
+      <UntrustedText text={text} max={300} mono />
+    )
   return (
     <ul className="grid gap-4">
       {run.changedSince.map(({ step, what, says, left, now, back }) => (
         <li key={`${step} ${what}`}>
           <h3 className="text-base font-medium">
             {what === null ? (
-              sayRun(t, run.steps.find(({ id }) => id === step)?.title ?? run.title)
+              translateRunMessage(t, run.steps.find(({ id }) => id === step)?.title ?? run.title)
             ) : (
-              <Quote text={what} max={100} />
+              <UntrustedText text={what} max={100} />
             )}
           </h3>
           {says ? (
-            <p className="text-sm text-ink-2">{sayRun(t, says)}</p>
+            <p className="text-sm text-ink-2">{translateRunMessage(t, says)}</p>
           ) : (
             <KeyValues
               rows={[

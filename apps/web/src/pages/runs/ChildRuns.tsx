@@ -3,15 +3,15 @@ import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { isOver, pileOf } from '../../runs/index.ts'
-import { Button, MeterPair, Quote, Section } from '../../ui/index.ts'
+import { isRunFinished, runGroupOf } from '../../runs/index.ts'
+import { Button, MeterWithPercent, UntrustedText, Section } from '../../ui/index.ts'
 import { RunList } from './RunList.tsx'
 
 const shownAtMost = 40
 
 /** The sort order of child runs: those that need a user, then failed ones, then running ones, then the rest. */
 const weightOf = (run: RunRow): number => {
-  const pile = pileOf(run)
+  const pile = runGroupOf(run)
   if (pile === 'needsYou') return 0
   if (pile === 'finished') return run.state === 'succeeded' ? 4 : 1
   return pile === 'underWay' ? 2 : 3
@@ -29,7 +29,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
     <Section label={t('run:children')} small={perNodeOf(run.input, t)} heavy>
       <div className="grid content-start gap-4">
         <div className="max-w-96 text-sm">
-          <MeterPair fraction={total === 0 ? 0 : ended / total} label={t('run:percent')} />
+          <MeterWithPercent fraction={total === 0 ? 0 : ended / total} label={t('run:percent')} />
         </div>
         <p className="text-sm">
           {run.state === 'partly'
@@ -54,7 +54,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
 }
 
 const waitingText = (run: RunReply) =>
-  !isOver(run) ? 'run:childrenWaiting' : run.cancelling ? 'run:childrenLeft' : 'run:childrenNot'
+  !isRunFinished(run) ? 'run:childrenWaiting' : run.cancelling ? 'run:childrenLeft' : 'run:childrenNot'
 
 /** Retries or undoes all stuck child runs together. A single one is handled on its own page. */
 function DecideAll({ stuck }: { stuck: readonly RunRow[] }) {
@@ -89,7 +89,7 @@ function DecideAll({ stuck }: { stuck: readonly RunRow[] }) {
       </div>
       {isHalfMade && (
         <p className="text-xs text-ink-3">
-          <Quote text={t('run:removeAllWhy', { names: made.join(', ') })} max={2000} />
+          <UntrustedText text={t('run:removeAllWhy', { names: made.join(', ') })} max={2000} />
         </p>
       )}
     </div>

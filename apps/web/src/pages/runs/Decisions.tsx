@@ -1,11 +1,11 @@
-import type { Cancelling, RunReply } from '@steward/contracts'
+import type { CancelOutcome, RunReply } from '@steward/contracts'
 import { api, invalidate, useNow, useSession, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT, type T } from '../../messages/index.ts'
-import { isUntouched, sayRun } from '../../runs/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT, type T } from '../../messages/index.ts'
+import { hasChangedNothing, translateRunMessage } from '../../runs/index.ts'
 import { Button, Notice, Section } from '../../ui/index.ts'
-import { ChangedSince } from './ChangedSince.tsx'
+import { UndoConflicts } from './ChangedSince.tsx'
 
 type What =
   | 'confirm'
@@ -18,7 +18,7 @@ type What =
   | 'start-now'
   | 'keep-time'
 
-export function useDecide(run: RunReply) {
+export function useRunDecision(run: RunReply) {
   const cluster = useClusterId()
   const submit = useSubmit(async (what: What) => {
     try {
@@ -32,9 +32,9 @@ export function useDecide(run: RunReply) {
 }
 
 /** Stopping the run is possible at any time, so it is offered at the header of the page. */
-export function HeadDecisions({ run }: { run: RunReply }) {
+export function RunHeaderActions({ run }: { run: RunReply }) {
   const t = useT()
-  const submit = useDecide(run)
+  const submit = useRunDecision(run)
   const works = run.state === 'running'
   const isAhead = run.planned !== null
   // Once it has ended, there is nothing left to be cancelled.
@@ -71,17 +71,17 @@ export function HeadDecisions({ run }: { run: RunReply }) {
 }
 
 /** Describes what cancelling would do: what stops at once, and what happens to what the run has created. */
-const whatCancels = ({ ends, made, says }: Cancelling, t: T): string =>
+const whatCancels = ({ ends, made, says }: CancelOutcome, t: T): string =>
   [
     ...(ends ? [t(`run:cancelEnds-${ends}`)] : []),
-    says ? t(`run:cancelThen-${made}`, { how: sayRun(t, says) }) : t('run:cancelThen-keeps'),
+    says ? t(`run:cancelThen-${made}`, { how: translateRunMessage(t, says) }) : t('run:cancelThen-keeps'),
   ].join('\n')
 
 /** The choices for a run that has stopped and waits for a decision. */
-export function Decision({ run }: { run: RunReply }) {
-  const { t, locale } = useSpeech()
+export function RunDecisionPanel({ run }: { run: RunReply }) {
+  const { t, locale } = useLocale()
   const now = useNow()
-  const submit = useDecide(run)
+  const submit = useRunDecision(run)
   const user = useSession()?.session?.user
   const { retry, undo, giveUp, takeOver, keepTime, startNow } = run.may
   if (run.changedSince.length > 0) return <UndoAnyway run={run} />
@@ -89,7 +89,7 @@ export function Decision({ run }: { run: RunReply }) {
   // The object of the plan no longer exists, so another attempt would fail as well.
   const isOther = run.problem?.key === 'engine.other-guest'
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
-  const safe = run.planned !== null || (isUntouched(run.steps) && run.children === null)
+  const safe = run.planned !== null || (hasChangedNothing(run.steps) && run.children === null)
   return (
     <Section
       heavy
@@ -114,7 +114,7 @@ export function Decision({ run }: { run: RunReply }) {
           )}
           {keepTime && run.planned && isScheduled && (
             <Button variant="primary" busy={submit.busy} onClick={() => submit.run('keep-time')}>
-              {t('run:keepTime', { time: formatMoment(Math.max(run.planned.from, now), locale) })}
+              {t('run:keepTime', { time: formatDateTime(Math.max(run.planned.from, now), locale) })}
             </Button>
           )}
           {startNow && run.state === 'needs-attention' && (
@@ -154,12 +154,12 @@ export function Decision({ run }: { run: RunReply }) {
 /** An undo has stopped because it would write over what was set since. */
 function UndoAnyway({ run }: { run: RunReply }) {
   const t = useT()
-  const submit = useDecide(run)
+  const submit = useRunDecision(run)
   const { undoAnyway, giveUp } = run.may
   return (
     <Section label={t('run:since')} small={t('run:sinceSmall')} heavy>
       <div className="grid content-start gap-4">
-        <ChangedSince run={run} />
+        <UndoConflicts run={run} />
         <div className="flex flex-wrap items-center gap-2">
           {giveUp && (
             <Button variant="primary" busy={submit.busy} onClick={() => submit.run('give-up')}>

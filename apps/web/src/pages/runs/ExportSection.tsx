@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun, type RunRequest } from '../../runs/index.ts'
+import { translateRunMessage, type RunRequest } from '../../runs/index.ts'
 import { Button, CodeBlock } from '../../ui/index.ts'
 
 const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']
@@ -53,7 +53,7 @@ function Exported({ reply }: { reply: ExportReply }) {
       )}
       {reply.notes.map((note) => (
         <p key={JSON.stringify(note)} className="text-sm text-ink-2">
-          {sayRun(t, note)}
+          {translateRunMessage(t, note)}
         </p>
       ))}
     </div>

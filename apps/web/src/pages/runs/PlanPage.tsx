@@ -3,15 +3,15 @@ import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths, useAddress } from '../../routes/index.ts'
+import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
-  ableIn,
+  includedGuestsOf,
   Checks,
-  Impact,
+  PlanImpact,
   planKind,
   PlanNotes,
   type PlanView,
-  sayRun,
+  translateRunMessage,
   StartBar,
   StepItem,
   toRunRequest,
@@ -21,11 +21,11 @@ import {
 import {
   Button,
   CheckField,
-  Clauses,
+  HeadlineClauses,
   Loading,
   Notice,
   PageHead,
-  RunTexts,
+  WithRunStrings,
   Section,
   SelectField,
   Steps,
@@ -33,15 +33,15 @@ import {
 import { TryOnCopy } from '../../world-file/index.ts'
 import { ExportSection } from './ExportSection.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
-import { SaveFirst } from './SaveFirst.tsx'
-import { useStartedHere } from './started-here.ts'
+import { SavePointOffer } from './SaveFirst.tsx'
+import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
 
 export function PlanPage() {
   return (
-    <RunTexts fallback={<Loading rows={4} />}>
+    <WithRunStrings fallback={<Loading rows={4} />}>
       <Asked />
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
@@ -53,7 +53,7 @@ function Asked() {
     () => toRunRequest({ ...given({ runbook, input, action, guests, perNode, word }) }),
     [runbook, input, action, guests, perNode, word],
   )
-  const { run: started, forget } = useStartedHere()
+  const { run: started, forget } = useRunOfHistoryEntry()
   if (started !== null) return <StartedAlready id={started} onAnew={forget} />
   if (runRequest) return <PlanLoader key={JSON.stringify(runRequest)} runRequest={runRequest} />
   return (
@@ -82,7 +82,7 @@ export function PlanLoader({ runRequest, onStarted, onBack }: PlannedProps) {
   const t = useT()
   const cluster = useClusterId()
   const router = useRouter()
-  const { keep } = useStartedHere()
+  const { keep } = useRunOfHistoryEntry()
   const view = usePlan(runRequest, (id) => {
     keep(id)
     onStarted?.()
@@ -108,7 +108,7 @@ type Props = {
 
 function Shown({ view, plan, runRequest, onBack }: Props) {
   const t = useT()
-  const title = sayRun(t, plan.title)
+  const title = translateRunMessage(t, plan.title)
   const again = (
     <Button variant="quiet" size="small" icon="restart" busy={view.isReading} onClick={view.again}>
       {t('run:planAgain')}
@@ -126,21 +126,21 @@ function Shown({ view, plan, runRequest, onBack }: Props) {
     <>
       <RunCrumbs subject={plan.subject} />
       <PageHead title={title} size="headline" lead={t(leadOf(plan))}>
-        <Clauses text={title} />
+        <HeadlineClauses text={title} />
       </PageHead>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
       <Section label={t('run:checks')} action={again} heavy>
-        <Checks checks={plan.checks} {...ableIn(plan)} />
+        <Checks checks={plan.checks} {...includedGuestsOf(plan)} />
       </Section>
       {showsValues && steps}
       <Section label={t('run:impact')}>
         <div className="grid content-start gap-4">
-          <Impact impact={plan.impact} />
+          <PlanImpact impact={plan.impact} />
           <PlanNotes plan={plan} />
           {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && (
             <BackupFirst vmid={plan.subject.id} restores={plan.runbook === 'guest-restore'} />
           )}
-          {plan.saves && <SaveFirst vmids={plan.saves} title={title} onSaved={view.again} />}
+          {plan.saves && <SavePointOffer vmids={plan.saves} title={title} onSaved={view.again} />}
           {plan.runbook === 'many' && <PerNode />}
           {big.has(plan.runbook) && <TryOnCopy />}
           {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
@@ -204,7 +204,7 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
  */
 function StartAfter({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
-  const { change } = useAddress()
+  const { change } = useUrlSearch()
   const input: Readonly<Record<string, unknown>> = Object(runRequest.input)
   if (typeof input['start'] !== 'boolean') return null
   return (
@@ -222,7 +222,7 @@ const usual = 4
 /** The option for how many guests to process at a time per node. It is stored in the URL and changes the plan. */
 function PerNode() {
   const t = useT()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   // PVE backs up one guest of a node after the other, whatever is chosen.
   if (search.guests === undefined || search.action === 'backup') return null
   const chosen = Number(search.perNode ?? usual)

@@ -3,17 +3,17 @@ import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { noRoot, RootFields, type RootGiven, toRoot } from '../../runs/index.ts'
+import { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from '../../runs/index.ts'
 import { Button, Section } from '../../ui/index.ts'
 
 /** Asks for root@pam's password for this run only. The password is cleared from memory as soon as it is sent. */
-export function RootForm({ run }: { run: RunReply }) {
+export function RootSignInForm({ run }: { run: RunReply }) {
   const t = useT()
   const cluster = useClusterId()
-  const [given, setGiven] = useState<RootGiven>(noRoot)
+  const [given, setGiven] = useState<RootCredentialInput>(emptyRootCredentials)
   const submit = useSubmit(async () => {
-    setGiven(noRoot)
-    await api.signInForRun({ params: { cluster, run: String(run.id) }, body: toRoot(given) })
+    setGiven(emptyRootCredentials)
+    await api.signInForRun({ params: { cluster, run: String(run.id) }, body: toRootCredentials(given) })
     await invalidate('readRun', 'listRuns')
   })
   return (

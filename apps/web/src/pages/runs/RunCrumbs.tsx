@@ -3,8 +3,8 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName, useRunNavItem } from '../../runs/index.ts'
-import { Crumbs, Icon, Quote } from '../../ui/index.ts'
+import { runLabel, useRunNavItem } from '../../runs/index.ts'
+import { Crumbs, Icon, UntrustedText } from '../../ui/index.ts'
 
 type Props = {
   subject?: RunSubject
@@ -23,14 +23,14 @@ export function RunCrumbs({ subject, id, parent }: Props) {
       {parent !== undefined && parent !== null && (
         <>
           <Icon name="right" size={12} />
-          <Link {...paths.run(cluster, parent)}>{runName(parent)}</Link>
+          <Link {...paths.run(cluster, parent)}>{runLabel(parent)}</Link>
         </>
       )}
       {subject && subject.kind !== 'bulk' && <SubjectCrumb subject={subject} />}
       {id !== undefined && (
         <>
           <Icon name="right" size={12} />
-          <span>{runName(id)}</span>
+          <span>{runLabel(id)}</span>
         </>
       )}
     </Crumbs>
@@ -41,7 +41,7 @@ function SubjectCrumb({ subject }: { subject: RunSubject }) {
   const cluster = useClusterId()
   const guests = useGuests()
   const name = guests.rows.find(({ id }) => subject.kind === 'guest' && id === subject.id)?.name ?? subject.id
-  const word = <Quote text={name} max={63} />
+  const word = <UntrustedText text={name} max={63} />
   if (subject.kind === 'cluster') return null
   return (
     <>

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ButtonLink, inSentence, Section, State } from '../../ui/index.ts'
+import { ButtonLink, sanitizeInlineName, Section, StatusLabel } from '../../ui/index.ts'
 
 const marks = { running: 'run', stopped: 'stop', locked: 'busy', offline: 'off', unknown: 'unknown' } as const
 
@@ -18,18 +18,18 @@ export function RunGuests({ guests = [] }: Pick<RunReply, 'guests'>) {
       <ul className="grid gap-2">
         {guests.map(({ vmid, name, node, state }) => (
           <li key={vmid}>
-            <State mark={marks[state]} wrap>
+            <StatusLabel mark={marks[state]} wrap>
               <Link {...paths.guest(cluster, String(vmid))} className="link">
-                {t(`node:where-${state}`, { name: inSentence(name), node: inSentence(node) })}
+                {t(`node:where-${state}`, { name: sanitizeInlineName(name), node: sanitizeInlineName(node) })}
               </Link>
-            </State>
+            </StatusLabel>
           </li>
         ))}
       </ul>
       {offline.map((node) => (
         <div key={node} className="pt-3">
           <ButtonLink wrap {...paths.node(cluster, node)}>
-            {t('node:whereRecover', { node: inSentence(node) })}
+            {t('node:whereRecover', { node: sanitizeInlineName(node) })}
           </ButtonLink>
         </div>
       ))}

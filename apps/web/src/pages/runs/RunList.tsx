@@ -2,11 +2,11 @@ import type { RunRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
-import { formatDuration, formatMoment } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
+import { formatDuration, formatDateTime } from '../../format/index.ts'
+import { useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { drawnAs, isOver, runName, sayRun, shownState } from '../../runs/index.ts'
-import { Quote, State } from '../../ui/index.ts'
+import { runStateAppearance, isRunFinished, runLabel, translateRunMessage, runDisplayState } from '../../runs/index.ts'
+import { UntrustedText, StatusLabel } from '../../ui/index.ts'
 
 /** Runs with name, state, progress, user and start: one line each, two on a tablet, a card on a phone. */
 export const RunList = ({ runs }: { runs: readonly RunRow[] }) => (
@@ -18,29 +18,29 @@ export const RunList = ({ runs }: { runs: readonly RunRow[] }) => (
 )
 
 function RunLine({ run }: { run: RunRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
-  const { mark, tone } = drawnAs(run)
+  const { mark, tone } = runStateAppearance(run)
   const word =
-    run.state === 'paused' && run.pausedFor ? t(`run:paused-${run.pausedFor}`) : t(`run:state-${shownState(run)}`)
+    run.state === 'paused' && run.pausedFor ? t(`run:paused-${run.pausedFor}`) : t(`run:state-${runDisplayState(run)}`)
   return (
     <li className="relative grid min-h-row items-baseline gap-x-3 gap-y-0.5 border-b border-line py-2 last:border-b-0 hover:bg-hover max-sm:grid-cols-[minmax(0,1fr)_auto] sm:max-lg:grid-cols-[10rem_minmax(0,1fr)_auto] lg:grid-cols-[12rem_minmax(0,1fr)_11rem_13rem_4rem]">
       <span className="max-sm:col-start-1 max-sm:row-start-2">
-        <State mark={mark} tone={tone} wrap>
+        <StatusLabel mark={mark} tone={tone} wrap>
           {word}
-        </State>
+        </StatusLabel>
       </span>
       <Link
         {...paths.run(cluster, run.id)}
         className="font-medium wrap-anywhere after:absolute after:inset-0 max-sm:col-start-1 max-sm:row-start-1 max-sm:text-lg"
       >
-        {sayRun(t, run.title)}
+        {translateRunMessage(t, run.title)}
       </Link>
       <span className="text-ink-3 tabular-nums empty:max-lg:hidden max-sm:col-span-full max-sm:row-start-3 sm:max-lg:col-start-2 sm:max-lg:row-start-2">
         {run.children
           ? t('run:parts', { done: run.children.ended, total: run.children.total })
-          : isOver(run)
-            ? run.told && <Quote text={sayRun(t, run.told)} max={200} />
+          : isRunFinished(run)
+            ? run.told && <UntrustedText text={translateRunMessage(t, run.told)} max={200} />
             : t('run:steps', { done: run.stepsDone, count: run.stepsTotal })}
         {run.children !== null && run.children.failed > 0 && (
           <> · {t('run:childrenFailed', { count: run.children.failed })}</>
@@ -48,25 +48,25 @@ function RunLine({ run }: { run: RunRow }) {
       </span>
       <span className="text-ink-3 max-lg:text-end max-sm:col-start-2 max-sm:row-start-2 sm:max-lg:col-start-3 sm:max-lg:row-start-2">
         {run.planned ? (
-          t('run:startsAt', { time: formatMoment(run.planned.from, locale) })
-        ) : isOver(run) ? (
-          <ByAt run={run} time={formatMoment(run.endedAt ?? run.startedAt, locale)} />
+          t('run:startsAt', { time: formatDateTime(run.planned.from, locale) })
+        ) : isRunFinished(run) ? (
+          <ByAt run={run} time={formatDateTime(run.endedAt ?? run.startedAt, locale)} />
         ) : (
           <SoFar run={run} />
         )}
       </span>
-      <span className="text-end text-ink-3 tabular-nums max-sm:col-start-2 max-sm:row-start-1">{runName(run.id)}</span>
+      <span className="text-end text-ink-3 tabular-nums max-sm:col-start-2 max-sm:row-start-1">{runLabel(run.id)}</span>
     </li>
   )
 }
 
 function ByAt({ run, time }: { run: RunRow; time: string }) {
-  const { t } = useSpeech()
-  return <Quote text={t('run:byAt', { user: run.user, time })} max={120} />
+  const { t } = useLocale()
+  return <UntrustedText text={t('run:byAt', { user: run.user, time })} max={120} />
 }
 
 function SoFar({ run }: { run: RunRow }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const now = useNow()
   return <ByAt run={run} time={formatDuration(now - run.startedAt, locale, true)} />
 }

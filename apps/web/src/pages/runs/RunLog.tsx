@@ -1,13 +1,13 @@
 import type { RunLogEntry, RunReply } from '@steward/contracts'
-import { formatClock, formatMoment } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
-import { sayRun, shownState } from '../../runs/index.ts'
-import { Quote } from '../../ui/index.ts'
+import { formatClock, formatDateTime } from '../../format/index.ts'
+import { type T, useLocale } from '../../messages/index.ts'
+import { translateRunMessage, runDisplayState } from '../../runs/index.ts'
+import { UntrustedText } from '../../ui/index.ts'
 
 /** The run's own log: user, time and event. Lines are only ever added. */
 export function RunLog({ run }: { run: RunReply }) {
-  const { t, locale } = useSpeech()
-  const titles = new Map(run.steps.map((step) => [step.id, sayRun(t, step.title)]))
+  const { t, locale } = useLocale()
+  const titles = new Map(run.steps.map((step) => [step.id, translateRunMessage(t, step.title)]))
   return (
     <ol className="text-sm">
       {run.log.map((entry, index) => (
@@ -16,15 +16,15 @@ export function RunLog({ run }: { run: RunReply }) {
           key={index}
           className="grid grid-cols-[4.75rem_minmax(0,1fr)] gap-x-3 border-t border-line py-1.25 wrap-anywhere first:border-t-0 sm:grid-cols-[4.75rem_minmax(0,1fr)_auto]"
         >
-          <time className="text-ink-3" title={formatMoment(entry.at, locale)}>
+          <time className="text-ink-3" title={formatDateTime(entry.at, locale)}>
             {formatClock(entry.at, true)}
           </time>
           <span>
             {entry.step !== null && <span className="text-ink-2">{titles.get(entry.step) ?? entry.step}: </span>}
-            <What entry={entry} t={t} hasFailed={shownState(run) === 'failed'} />
+            <What entry={entry} t={t} hasFailed={runDisplayState(run) === 'failed'} />
           </span>
           <span className="text-ink-3 max-sm:col-start-2">
-            <Quote text={entry.user} max={80} />
+            <UntrustedText text={entry.user} max={80} />
           </span>
         </li>
       ))}
@@ -74,11 +74,11 @@ function What({ entry: { kind, text }, t, hasFailed }: { entry: RunLogEntry; t: 
   // The log has the stored state, which is `partly` even if all child runs have failed.
   if (word === 'partly' && hasFailed) return t('run:log-all-failed')
   if (word) return t(`run:log-${word}`)
-  if (kind === 'state' || kind === 'person') return <Quote text={text} max={300} />
+  if (kind === 'state' || kind === 'person') return <UntrustedText text={text} max={300} />
   return (
     <>
       <span className="text-ink-3">{t(`run:kind-${kind}`)} </span>
-      <Quote text={text === '' ? '–' : text} max={600} mono />
+      <UntrustedText text={text === '' ? '–' : text} max={600} mono />
     </>
   )
 }

@@ -1,36 +1,47 @@
 import { type RunReply, uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
-import { q, toApiError, useNow } from '../../api/index.ts'
+import { apiQuery, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { formatClock, formatDuration, formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatClock, formatDuration, formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
   Checks,
-  drawnAs,
+  runStateAppearance,
   ForceStop,
-  isOver,
+  isRunFinished,
   needsUser,
   planKind,
-  runName,
-  sayRun,
-  shownState,
+  runLabel,
+  translateRunMessage,
+  runDisplayState,
   stepWithTask,
-  toSearch,
-  useOffered,
+  toPlanSearch,
+  useOfferedRunbooks,
 } from '../../runs/index.ts'
-import { ButtonLink, Clauses, Badge, Icon, Loading, PageHead, Quote, RunTexts, Section, State } from '../../ui/index.ts'
+import {
+  ButtonLink,
+  HeadlineClauses,
+  Badge,
+  Icon,
+  Loading,
+  PageHead,
+  UntrustedText,
+  WithRunStrings,
+  Section,
+  StatusLabel,
+} from '../../ui/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
-import { Decision, HeadDecisions } from './Decisions.tsx'
-import { headOf, leadsOf } from './run-head.ts'
+import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
+import { runHeadlineOf, runSubtitlesOf } from './run-head.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { RunGuests } from './RunGuests.tsx'
 import { RunLog } from './RunLog.tsx'
-import { RunRail, stepsInRow } from './RunRail.tsx'
+import { RunProgressLine, stepsInRow } from './RunRail.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
-import { WaitsFor } from './WaitsFor.tsx'
+import { PausedRunNotice } from './WaitsFor.tsx'
 
 /** The polling interval: a fallback in case the live stream is lost. */
 const askAgainMs = 10_000
@@ -40,9 +51,9 @@ const isSignedOut = (error: Error | null) => error !== null && toApiError(error)
 export function RunPage() {
   const { run: id = '' } = useParams({ strict: false })
   return (
-    <RunTexts fallback={<Loading rows={6} />}>
+    <WithRunStrings fallback={<Loading rows={6} />}>
       <OneRun key={id} id={id} />
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
@@ -50,9 +61,9 @@ function OneRun({ id }: { id: string }) {
   const t = useT()
   const cluster = useClusterId()
   const query = useQuery({
-    ...q('readRun', { params: { cluster, run: id } }),
+    ...apiQuery('readRun', { params: { cluster, run: id } }),
     refetchInterval: ({ state: { data, error } }) =>
-      isSignedOut(error) || (data && isOver(data) && !data.guests) ? false : askAgainMs,
+      isSignedOut(error) || (data && isRunFinished(data) && !data.guests) ? false : askAgainMs,
   })
   // Without a sign-in, or after Steward's data was rolled back, the last state would be shown forever.
   const isGone = query.error !== null && toApiError(query.error).code === 'run-unknown'
@@ -80,14 +91,14 @@ function Shown({ run }: { run: RunReply }) {
       <RunCrumbs subject={run.subject} id={run.id} parent={run.parent} />
       <RunHead run={run} />
       {/* A question with a deadline, or a command, must not be pushed off the screen by the steps. */}
-      {waitsFirst && <WaitsFor run={run} />}
-      {!isMany && run.steps.length > 1 && <RunRail run={run} />}
-      {!waitsFirst && <WaitsFor run={run} />}
-      {run.runbook === 'guest-power' && !isOver(run) && <ForceStop guest={run.subject.id} />}
+      {waitsFirst && <PausedRunNotice run={run} />}
+      {!isMany && run.steps.length > 1 && <RunProgressLine run={run} />}
+      {!waitsFirst && <PausedRunNotice run={run} />}
+      {run.runbook === 'guest-power' && !isRunFinished(run) && <ForceStop guest={run.subject.id} />}
       {run.guests && <RunGuests guests={run.guests} />}
-      {run.state !== 'succeeded' && <Decision run={run} />}
+      {run.state !== 'succeeded' && <RunDecisionPanel run={run} />}
       <NextRuns run={run} />
-      {run.state === 'succeeded' && <Decision run={run} />}
+      {run.state === 'succeeded' && <RunDecisionPanel run={run} />}
       {isMany && <ChildRuns run={run} />}
       {!isMany && (
         <div className={task ? 'grid gap-x-8 lg:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]' : undefined}>
@@ -116,27 +127,30 @@ function guestsIn(input: unknown): ReadonlySet<string> {
 }
 
 function RunHead({ run }: { run: RunReply }) {
-  const { t, locale } = useSpeech()
-  const head = headOf(run, t, locale)
-  const leads = leadsOf(run, t, locale)
-  const title = sayRun(t, run.title)
+  const { t, locale } = useLocale()
+  const head = runHeadlineOf(run, t, locale)
+  const leads = runSubtitlesOf(run, t, locale)
+  const title = translateRunMessage(t, run.title)
   const isHeldUp = needsUser(run) || (run.state === 'running' && run.runs.some(needsUser))
   return (
     <>
       <div className="mt-4 mb-2 flex flex-wrap items-center gap-x-3 gap-y-1 text-sm text-ink-2">
-        <Badge kind={drawnAs(isHeldUp ? { state: 'needs-attention', pausedFor: null } : run).flag}>
+        <Badge kind={runStateAppearance(isHeldUp ? { state: 'needs-attention', pausedFor: null } : run).flag}>
           {t(
             isHeldUp && run.state !== 'needs-attention'
               ? 'run:needsYou'
               : run.pausedFor === 'time'
                 ? 'run:paused-time'
-                : `run:state-${shownState(run)}`,
+                : `run:state-${runDisplayState(run)}`,
           )}
-          {!isOver(run) && run.planned === null && <SoFar since={run.startedAt} />}
+          {!isRunFinished(run) && run.planned === null && <SoFar since={run.startedAt} />}
         </Badge>
         {run.state !== 'succeeded' && <span>{title}</span>}
         <span className="text-ink-3">
-          <Quote text={t('run:byAt', { user: run.user, time: formatMoment(run.startedAt, locale) })} max={120} />
+          <UntrustedText
+            text={t('run:byAt', { user: run.user, time: formatDateTime(run.startedAt, locale) })}
+            max={120}
+          />
         </span>
         {run.endedAt !== null && (
           <span className="text-ink-3">
@@ -145,7 +159,7 @@ function RunHead({ run }: { run: RunReply }) {
         )}
       </div>
       <PageHead
-        title={`${head} ${runName(run.id)}`}
+        title={`${head} ${runLabel(run.id)}`}
         size="headline"
         lead={
           <>
@@ -155,16 +169,16 @@ function RunHead({ run }: { run: RunReply }) {
             <Proof run={run} />
           </>
         }
-        aside={<HeadDecisions run={run} />}
+        aside={<RunHeaderActions run={run} />}
       >
-        <Clauses text={head} />
+        <HeadlineClauses text={head} />
       </PageHead>
     </>
   )
 }
 
 function SoFar({ since }: { since: number }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const now = useNow()
   return <> · {formatDuration(now - since, locale, true)}</>
 }
@@ -174,12 +188,12 @@ function Proof({ run }: { run: RunReply }) {
   const t = useT()
   const last = run.steps.at(-1)
   if (run.state !== 'succeeded' || run.children !== null || !last) return null
-  if (last.problem) return <p>{sayRun(t, last.problem)}</p>
+  if (last.problem) return <p>{translateRunMessage(t, last.problem)}</p>
   return (
     <div className="text-sm">
-      <State mark="ok" tone="ok">
+      <StatusLabel mark="ok" tone="ok">
         {t('run:proof', { time: formatClock(last.endedAt ?? run.endedAt ?? run.startedAt, true) })}
-      </State>
+      </StatusLabel>
     </div>
   )
 }
@@ -188,7 +202,7 @@ function Proof({ run }: { run: RunReply }) {
 function NextRuns({ run }: { run: RunReply }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const next = run.next.filter(({ runbook }) => offered.has(runbook))
   if (next.length === 0) return null
   return (
@@ -200,9 +214,9 @@ function NextRuns({ run }: { run: RunReply }) {
             wrap
             {...(ask
               ? paths.askRun(cluster, { runbook, ...givenIn(input) })
-              : paths.planRun(cluster, toSearch(uncheckedRequest({ runbook, input }))))}
+              : paths.planRun(cluster, toPlanSearch(uncheckedRequest({ runbook, input }))))}
           >
-            {sayRun(t, title)}
+            {translateRunMessage(t, title)}
             <Icon name="arrow" size={14} />
           </ButtonLink>
         ))}

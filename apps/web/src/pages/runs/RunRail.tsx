@@ -1,21 +1,26 @@
 import type { RunReply } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
-import { type RailLook, railOf, sayRun, standingOf } from '../../runs/index.ts'
+import { useLocale } from '../../messages/index.ts'
+import {
+  type ProgressStepVariant,
+  progressStepVariants,
+  translateRunMessage,
+  stepDisplayState,
+} from '../../runs/index.ts'
 import { cx, Icon } from '../../ui/index.ts'
 
 /** More steps than this are listed vertically. */
 export const stepsInRow = 9
 const gradient = '@max-xl:[--to:180deg] @xl:[--to:90deg]'
 /** The line from one step to the next: broken where the run is paused, half drawn at the current step. */
-const ways: Record<RailLook, string> = {
+const ways: Record<ProgressStepVariant, string> = {
   done: 'bg-ink',
   now: `${gradient} bg-[linear-gradient(var(--to),var(--color-accent)_46%,var(--color-line-2)_46%)]`,
   stop: `${gradient} bg-[repeating-linear-gradient(var(--to),var(--color-line-2)_0_6px,transparent_6px_10px)]`,
   wait: 'bg-line-2',
 }
-const marks: Record<RailLook, string> = {
+const marks: Record<ProgressStepVariant, string> = {
   done: 'rounded-full border-ink bg-ink text-on-ink',
   now: 'rounded-full border-accent bg-ground',
   stop: 'rounded-md border-warn-fill bg-warn-fill font-semibold text-on-warn',
@@ -23,11 +28,11 @@ const marks: Record<RailLook, string> = {
 }
 
 /** A run's progress as a line of steps. On a phone, or with many steps, it is vertical. */
-export function RunRail({ run }: { run: RunReply }) {
-  const { t, locale } = useSpeech()
+export function RunProgressLine({ run }: { run: RunReply }) {
+  const { t, locale } = useLocale()
   const now = useNow()
-  const variants = railOf(run)
-  function noteOf(step: RunReply['steps'][number], variant: RailLook): string {
+  const variants = progressStepVariants(run)
+  function noteOf(step: RunReply['steps'][number], variant: ProgressStepVariant): string {
     if (step.startedAt === null || variant === 'wait') return ''
     const until = step.endedAt ?? now
     if (variant === 'now') return t('run:stepSoFar', { time: formatDuration(until - step.startedAt, locale, true) })
@@ -67,10 +72,12 @@ export function RunRail({ run }: { run: RunReply }) {
               <span
                 className={cx('block text-balance wrap-anywhere', variant === 'wait' ? 'text-ink-2' : 'font-medium')}
               >
-                {sayRun(t, step.title)}
+                {translateRunMessage(t, step.title)}
               </span>
               <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, variant)}</span>
-              <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, variant) })}</span>
+              <span className="sr-only">
+                {t(`run:step-${stepDisplayState(step, run)}`, { time: noteOf(step, variant) })}
+              </span>
             </li>
           )
         })}

@@ -1,8 +1,16 @@
 import type { PausedFor, RunReply, RunStepView } from '@steward/contracts'
-import { useSpeech, useT } from '../../messages/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
-import { isOver, railOf, repeatsWords, sayRun, standingOf, StepItem, type Standing } from '../../runs/index.ts'
-import { cx, type MarkName, Quote, State, Steps, type Tone } from '../../ui/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import {
+  isRunFinished,
+  progressStepVariants,
+  alreadyQuotesPveMessage,
+  translateRunMessage,
+  stepDisplayState,
+  StepItem,
+  type StepDisplayState,
+} from '../../runs/index.ts'
+import { cx, type StatusIconName, UntrustedText, StatusLabel, Steps, type Tone } from '../../ui/index.ts'
 
 const drawn = {
   waiting: { mark: 'stop', tone: 'plain' },
@@ -17,11 +25,11 @@ const drawn = {
   cancelled: { mark: 'off', tone: 'plain' },
   unanswered: { mark: 'notice', tone: 'notice' },
   'not-started': { mark: 'off', tone: 'plain' },
-} as const satisfies Record<Standing, { mark: MarkName; tone: Tone }>
+} as const satisfies Record<StepDisplayState, { mark: StatusIconName; tone: Tone }>
 
 /** Each step with its state, and errors with both Steward's and PVE's message. */
 export function RunSteps({ run }: { run: RunReply }) {
-  const variants = railOf(run)
+  const variants = progressStepVariants(run)
   return (
     <Steps>
       {run.steps.map((step, index) => (
@@ -33,7 +41,7 @@ export function RunSteps({ run }: { run: RunReply }) {
           aside={
             <StepState
               step={step}
-              standing={standingOf(step, run)}
+              standing={stepDisplayState(step, run)}
               waitsFor={run.state === 'paused' ? run.pausedFor : null}
             />
           }
@@ -49,23 +57,24 @@ export function RunSteps({ run }: { run: RunReply }) {
 /** Removes the planned details of a step that no longer apply. */
 const stillTrue = ({ waitsSec, confirmWithinSec, ...step }: RunStepView, run: RunReply): RunStepView => ({
   ...step,
-  ...(waitsSec !== undefined && !isOver(run) && step.endedAt === null && { waitsSec }),
-  ...(confirmWithinSec !== undefined && !isOver(run) && step.endedAt === null && { confirmWithinSec }),
+  ...(waitsSec !== undefined && !isRunFinished(run) && step.endedAt === null && { waitsSec }),
+  ...(confirmWithinSec !== undefined && !isRunFinished(run) && step.endedAt === null && { confirmWithinSec }),
   undo: step.undo?.possible && !mayStillGoBack(run) ? null : step.undo,
 })
 
 /** A finished run no longer shows how to undo it, unless an undo is offered. */
-const mayStillGoBack = (run: RunReply) => !isOver(run) || run.may.undo
+const mayStillGoBack = (run: RunReply) => !isRunFinished(run) || run.may.undo
 
-type StateProps = { step: RunStepView; standing: Standing; waitsFor: PausedFor | null }
+type StateProps = { step: RunStepView; standing: StepDisplayState; waitsFor: PausedFor | null }
 
 function StepState({ step, standing, waitsFor }: StateProps) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const { mark, tone } = drawn[standing]
-  if (step.state === 'doing' && waitsFor !== null) return <State mark="paused">{t(`run:paused-${waitsFor}`)}</State>
+  if (step.state === 'doing' && waitsFor !== null)
+    return <StatusLabel mark="paused">{t(`run:paused-${waitsFor}`)}</StatusLabel>
   const time = step.endedAt === null ? null : formatClock(step.endedAt, true)
   return (
-    <State mark={mark} tone={tone}>
+    <StatusLabel mark={mark} tone={tone}>
       {standing === 'done' && time !== null ? (
         <time>{time}</time>
       ) : standing === 'unanswered' ? (
@@ -73,7 +82,7 @@ function StepState({ step, standing, waitsFor }: StateProps) {
       ) : (
         t(`run:step-${standing}`)
       )}
-    </State>
+    </StatusLabel>
   )
 }
 
@@ -81,7 +90,7 @@ function Found({ step: { found } }: { step: RunStepView }) {
   const t = useT()
   return Object.entries(found).map(([name, value]) => (
     <p key={name} className="mt-1 text-ink-2">
-      {sayRun(t, { key: `output.${name}` })}: <Quote text={String(value)} max={200} mono />
+      {translateRunMessage(t, { key: `output.${name}` })}: <UntrustedText text={String(value)} max={200} mono />
     </p>
   ))
 }
@@ -89,16 +98,16 @@ function Found({ step: { found } }: { step: RunStepView }) {
 function Problem({ step: { problem, words: pveMessage, state, act } }: { step: RunStepView }) {
   const t = useT()
   if (!problem && pveMessage === null) return null
-  const isSaid = repeatsWords({ problem, words: pveMessage })
+  const isSaid = alreadyQuotesPveMessage({ problem, words: pveMessage })
   // A read-only step shows what it found, and a clone step shows how to sign in.
   const isResult = state === 'done' && (act.kind === 'look' || (problem?.key.startsWith('clone.sign-in') ?? false))
   return (
     <div className={cx('mt-3 grid gap-1 border-s-3 ps-3', isResult ? 'border-line-2' : 'border-warn-fill')}>
-      {problem && <p>{sayRun(t, problem)}</p>}
+      {problem && <p>{translateRunMessage(t, problem)}</p>}
       {pveMessage !== null && pveMessage !== '' && !isSaid && (
         <p className="text-xs">
           <span className="text-ink-3">{t('run:pveSays')}: </span>
-          <Quote text={pveMessage} max={600} mono />
+          <UntrustedText text={pveMessage} max={600} mono />
         </p>
       )}
     </div>

@@ -1,19 +1,19 @@
 import type { RunRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
-import { useAdministers, useSession } from '../../api/index.ts'
+import { useIsClusterAdmin, useSession } from '../../api/index.ts'
 import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { SavePoints, toPiles, useRuns } from '../../runs/index.ts'
-import { Button, Empty, Loading, RunTexts, Section } from '../../ui/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { SavePoints, groupRuns, useRuns } from '../../runs/index.ts'
+import { Button, EmptyState, Loading, WithRunStrings, Section } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
 
 export function RunsPage() {
   return (
-    <RunTexts fallback={<Loading rows={6} />}>
+    <WithRunStrings fallback={<Loading rows={6} />}>
       <Runs />
-    </RunTexts>
+    </WithRunStrings>
   )
 }
 
@@ -29,7 +29,7 @@ function Runs() {
         <Loading rows={6} />
       ) : rows.length === 0 ? (
         <>
-          <Empty title={t('run:none')}>{t('run:noneWhy')}</Empty>
+          <EmptyState title={t('run:none')}>{t('run:noneWhy')}</EmptyState>
           <SavePoints />
         </>
       ) : (
@@ -43,7 +43,7 @@ const shownAtMost = 50
 
 function WorkList({ rows }: { rows: readonly RunRow[] }) {
   const t = useT()
-  const piles = toPiles(rows)
+  const piles = groupRuns(rows)
   return (
     <>
       {piles.needsYou.length > 0 && <Pile label={t('run:needsYou')} runs={piles.needsYou} />}
@@ -76,8 +76,8 @@ function FreezeControl() {
   const t = useT()
   const cluster = useClusterId()
   const { clusterStatus: source } = useCluster()
-  const { search, change } = useAddress()
-  const administers = useAdministers(cluster)
+  const { search, change } = useUrlSearch()
+  const administers = useIsClusterAdmin(cluster)
   const name = useSession()?.clusters.find(({ id }) => id === cluster)?.name ?? cluster
   if (!administers || !source) return null
   return (

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { useT } from '../../messages/index.ts'
-import { isOver, PlanDialog, RunResult, useOffered, useRunHere } from '../../runs/index.ts'
+import { isRunFinished, PlanDialog, RunResult, useOfferedRunbooks, useInlineRun } from '../../runs/index.ts'
 import { Button } from '../../ui/index.ts'
 
 /** `title`: of the change that comes next. `onSaved`: its plan was read before the snapshots, and is outdated. */
@@ -11,12 +11,12 @@ const longestLabel = 60
 const mostGuests = 200
 
 /** Before a larger change: a save point of its guests, without leaving its plan. */
-export function SaveFirst({ vmids, title, onSaved }: Props) {
+export function SavePointOffer({ vmids, title, onSaved }: Props) {
   const t = useT()
-  const offered = useOffered()
-  const here = useRunHere()
+  const offered = useOfferedRunbooks()
+  const here = useInlineRun()
   const [isAsked, setAsked] = useState(false)
-  const hasEnded = here.run !== null && isOver(here.run)
+  const hasEnded = here.run !== null && isRunFinished(here.run)
   useEffect(() => {
     if (hasEnded) onSaved()
     // oxlint-disable-next-line react/exhaustive-deps -- once for each save point

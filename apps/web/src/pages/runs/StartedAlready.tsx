@@ -1,7 +1,7 @@
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName, sayRun, useRuns } from '../../runs/index.ts'
+import { runLabel, translateRunMessage, useRuns } from '../../runs/index.ts'
 import { Button, ButtonLink, PageHead } from '../../ui/index.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 
@@ -14,12 +14,12 @@ export function StartedAlready({ id, onAnew }: { id: number; onAnew: () => void 
     <>
       <RunCrumbs {...(run && { subject: run.subject })} />
       <PageHead
-        title={t(run?.state === 'succeeded' ? 'run:planDone' : 'run:planStarted', { id: runName(id) })}
-        {...(run && { lead: sayRun(t, run.title) })}
+        title={t(run?.state === 'succeeded' ? 'run:planDone' : 'run:planStarted', { id: runLabel(id) })}
+        {...(run && { lead: translateRunMessage(t, run.title) })}
       />
       <div className="flex flex-wrap items-center gap-2">
         <ButtonLink {...paths.run(cluster, id)} variant="primary">
-          {t('run:busyOpen', { id: runName(id) })}
+          {t('run:busyOpen', { id: runLabel(id) })}
         </ButtonLink>
         <Button onClick={onAnew}>{t('run:planAnew')}</Button>
       </div>

@@ -4,7 +4,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { MeterPair, Quote, Section, Unknown } from '../../ui/index.ts'
+import { MeterWithPercent, UntrustedText, Section, UnknownValue } from '../../ui/index.ts'
 import { downloadSize, LogView, parseProgress, useTask, useTaskLog } from '../activity/index.ts'
 
 /** The live log of PVE's own task. */
@@ -25,7 +25,7 @@ function Task({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
     >
       <div className="grid content-start gap-2">
         {isAway ? (
-          <Unknown why={t('run:taskAway')} />
+          <UnknownValue why={t('run:taskAway')} />
         ) : (
           <Log
             of={{ node: parsedUpid.node, upid, running, endSeenAt }}
@@ -33,7 +33,7 @@ function Task({ upid, parsedUpid }: { upid: string; parsedUpid: Upid }) {
           />
         )}
         <Link {...paths.task(cluster, upid)} className="link text-xs">
-          <Quote text={upid} max={200} mono />
+          <UntrustedText text={upid} max={200} mono />
         </Link>
       </div>
     </Section>
@@ -48,7 +48,7 @@ function Log({ of, fileName }: { of: Parameters<typeof useTaskLog>[0]; fileName:
   const bytes = downloadSize(lines)
   return (
     <>
-      {fraction !== null && <MeterPair fraction={fraction} label={t('run:percent')} />}
+      {fraction !== null && <MeterWithPercent fraction={fraction} label={t('run:percent')} />}
       {fraction !== null && bytes !== null && (
         <p className="text-sm text-ink-2">
           {t('run:uploadOf', { sent: formatSize(bytes * fraction), bytes: formatSize(bytes) })}

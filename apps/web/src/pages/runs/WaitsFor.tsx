@@ -1,26 +1,34 @@
 import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { currentAppPath, q, useAdministers, useMayOpen, useNow, useSession, signInHere } from '../../api/index.ts'
+import {
+  currentAppPath,
+  apiQuery,
+  useIsClusterAdmin,
+  useMayOpenConsole,
+  useNow,
+  useSession,
+  openSignInDialog,
+} from '../../api/index.ts'
 import { useCluster, useClusterId } from '../../cluster/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { currentStep, sayRun, StepCall } from '../../runs/index.ts'
-import { ButtonLink, CodeLine, Quote, Section, State } from '../../ui/index.ts'
-import { Confirm } from './Confirm.tsx'
-import { RootForm } from './RootForm.tsx'
-import { freezeWords } from './run-head.ts'
+import { currentStepIndex, translateRunMessage, StepCall } from '../../runs/index.ts'
+import { ButtonLink, CodeLine, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
+import { RollbackCountdown } from './Confirm.tsx'
+import { RootSignInForm } from './RootForm.tsx'
+import { describeFreeze } from './run-head.ts'
 
 /** The reason why a run is paused, and what this user can do about it. */
-export function WaitsFor({ run }: { run: RunReply }) {
+export function PausedRunNotice({ run }: { run: RunReply }) {
   if (run.state !== 'paused') return null
   switch (run.pausedFor) {
     case 'person':
       return <YourTurn run={run} />
     case 'confirmation':
-      return <Confirm run={run} />
+      return <RollbackCountdown run={run} />
     case 'root-sign-in':
-      return run.may.signInAsRoot ? <RootForm run={run} /> : null
+      return run.may.signInAsRoot ? <RootSignInForm run={run} /> : null
     case 'sign-in':
       return <SignIn run={run} />
     case 'freeze':
@@ -36,7 +44,7 @@ export function WaitsFor({ run }: { run: RunReply }) {
 
 function YourTurn({ run }: { run: RunReply }) {
   const t = useT()
-  const step = run.steps[currentStep(run)]
+  const step = run.steps[currentStepIndex(run)]
   if (step?.act.kind !== 'shell' && step?.act.kind !== 'person') return null
   const { act } = step
   return (
@@ -48,14 +56,14 @@ function YourTurn({ run }: { run: RunReply }) {
               {t('run:runThis', { node: act.node })}
             </h3>
           )}
-          <p className="text-sm text-ink-2">{sayRun(t, step.title)}</p>
+          <p className="text-sm text-ink-2">{translateRunMessage(t, step.title)}</p>
         </div>
         {act.kind === 'shell' ? <CodeLine command={act.command} /> : <StepCall act={act} />}
         {act.kind === 'shell' && <OpenShell node={act.node} />}
         <div className="text-sm text-ink-2">
-          <State mark="busy" wrap>
+          <StatusLabel mark="busy" wrap>
             {t('run:watching')}
-          </State>
+          </StatusLabel>
         </div>
         {run.user === 'root@pam' && <BySsh node={act.kind === 'shell' ? act.node : null} />}
       </div>
@@ -66,7 +74,7 @@ function YourTurn({ run }: { run: RunReply }) {
 function OpenShell({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()
-  if (!useMayOpen('shells', cluster)) return null
+  if (!useMayOpenConsole('shells', cluster)) return null
   return (
     <div className="flex flex-wrap items-center gap-2">
       <ButtonLink {...paths.shell(cluster, node)}>{t('run:openShell', { node })}</ButtonLink>
@@ -78,8 +86,8 @@ function OpenShell({ node }: { node: string }) {
 function BySsh({ node }: { node: string | null }) {
   const t = useT()
   const cluster = useClusterId()
-  const mayView = useAdministers(cluster)
-  const { data, isPending } = useQuery({ ...q('readChannel', { params: { cluster } }), enabled: mayView })
+  const mayView = useIsClusterAdmin(cluster)
+  const { data, isPending } = useQuery({ ...apiQuery('readChannel', { params: { cluster } }), enabled: mayView })
   if (!mayView || isPending) return null
   // A manual step stays manual even with SSH access.
   if (node === null && data?.nodes.every(({ state }) => state === 'proven')) return null
@@ -104,7 +112,7 @@ function SignIn({ run }: { run: RunReply }) {
         <p>{t('run:signInWhy', { user: run.user })}</p>
         {own && (
           <div className="flex flex-wrap items-center gap-2">
-            <ButtonLink {...paths.signIn({ from: currentAppPath() })} onClick={signInHere} variant="primary">
+            <ButtonLink {...paths.signIn({ from: currentAppPath() })} onClick={openSignInDialog} variant="primary">
               {t('run:signIn')}
             </ButtonLink>
           </div>
@@ -115,15 +123,15 @@ function SignIn({ run }: { run: RunReply }) {
 }
 
 function Frozen() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const freeze = useCluster().clusterStatus?.freeze
   return (
     <Section label={t('run:state-paused')} heavy>
       <div className="grid content-start gap-2">
         {freeze && (
-          <State mark="frozen" tone="frozen" wrap>
-            {freezeWords(freeze, t, locale)}
-          </State>
+          <StatusLabel mark="frozen" tone="frozen" wrap>
+            {describeFreeze(freeze, t, locale)}
+          </StatusLabel>
         )}
         <p className="text-sm text-ink-2">{t('run:freezeWhy')}</p>
       </div>
@@ -138,16 +146,16 @@ function Away({ returnsAt }: { returnsAt: number | undefined }) {
   return (
     <Section label={t('run:state-paused')} heavy>
       <div className="grid content-start gap-2">
-        <State mark="busy" wrap>
+        <StatusLabel mark="busy" wrap>
           {returnsAt === undefined
             ? t('run:awayWhy')
             : left > 0
               ? t('run:awayReturns', { count: left })
               : t('run:awayReturned')}
-        </State>
+        </StatusLabel>
         {connection?.state === 'away' && (
           <p className="text-sm">
-            <Quote text={connection.message} max={300} mono />
+            <UntrustedText text={connection.message} max={300} mono />
           </p>
         )}
       </div>

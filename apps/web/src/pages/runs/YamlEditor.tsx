@@ -1,10 +1,10 @@
 import { useId, useRef } from 'react'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { cx, State } from '../../ui/index.ts'
-import type { Wrong } from './yaml-document.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { cx, StatusLabel } from '../../ui/index.ts'
+import type { YamlError } from './yaml-document.ts'
 
-type Props = { text: string; wrong: readonly Wrong[]; onChange: (text: string) => void }
+type Props = { text: string; wrong: readonly YamlError[]; onChange: (text: string) => void }
 
 const shownAtMost = 20
 
@@ -15,7 +15,7 @@ export function YamlEditor({ text, wrong, onChange }: Props) {
   const area = useRef<HTMLTextAreaElement>(null)
   const lines = text.split('\n')
   const marked = new Set(wrong.map(({ line }) => line))
-  const show = ({ offset }: Wrong) => {
+  const show = ({ offset }: YamlError) => {
     area.current?.focus()
     const end = text.indexOf('\n', offset)
     area.current?.setSelectionRange(offset, end < 0 ? text.length : end)
@@ -50,12 +50,12 @@ export function YamlEditor({ text, wrong, onChange }: Props) {
         <ul id={id} className="grid gap-1.5 text-sm" aria-live="polite">
           {wrong.slice(0, shownAtMost).map((one) => (
             <li key={`${one.offset} ${JSON.stringify(one.says)}`}>
-              <State mark="critical" tone="critical" wrap>
+              <StatusLabel mark="critical" tone="critical" wrap>
                 <button type="button" className="link tap" onClick={() => show(one)}>
                   {t('yaml:place', { line: one.line, column: one.column })}
                 </button>{' '}
-                {sayRun(t, one.says)}
-              </State>
+                {translateRunMessage(t, one.says)}
+              </StatusLabel>
             </li>
           ))}
           {wrong.length > shownAtMost && <li>{t('yaml:more', { count: wrong.length - shownAtMost })}</li>}

@@ -1,22 +1,40 @@
-import { decodeTextFile, type GuestRow, type RunPlan, type Said, uncheckedRequest } from '@steward/contracts'
-import { mostGuests, stateOf } from '@steward/runbooks/forms'
+import {
+  decodeTextFile,
+  type GuestRow,
+  type RunPlan,
+  type TranslatableMessage,
+  uncheckedRequest,
+} from '@steward/contracts'
+import { maxDocumentGuests, guestDocumentOf } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { useRouter, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
-import { api, pve, q, queryClient, toApiError, useSubmit } from '../../api/index.ts'
+import { api, pveQuery, apiQuery, queryClient, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun, type RunRequest } from '../../runs/index.ts'
-import { Button, CopyButton, inSentence, Loading, Notice, PageHead, saveAs, Section, State } from '../../ui/index.ts'
+import { translateRunMessage, type RunRequest } from '../../runs/index.ts'
+import {
+  Button,
+  CopyButton,
+  sanitizeInlineName,
+  Loading,
+  Notice,
+  PageHead,
+  saveAs,
+  Section,
+  StatusLabel,
+} from '../../ui/index.ts'
 import { PlanLoader } from './PlanPage.tsx'
-import { type Guests, readDocument, writeDocument, type Wrong } from './yaml-document.ts'
+import { type DesiredGuests, parseGuestDocument, writeGuestDocument, type YamlError } from './yaml-document.ts'
 import { YamlEditor } from './YamlEditor.tsx'
 
 /** Guests as a document to read, keep and edit. Pasting it back makes a plan of each difference. */
 export function YamlForm({ vmids }: { vmids: readonly string[] }) {
   const t = useT()
-  if (vmids.length <= mostGuests) return <Exported vmids={vmids} />
-  return <Notice tone="warn">{sayRun(t, { key: 'rule.guests', params: { max: mostGuests } })}</Notice>
+  if (vmids.length <= maxDocumentGuests) return <Exported vmids={vmids} />
+  return (
+    <Notice tone="warn">{translateRunMessage(t, { key: 'rule.guests', params: { max: maxDocumentGuests } })}</Notice>
+  )
 }
 
 function Exported({ vmids }: { vmids: readonly string[] }) {
@@ -26,7 +44,7 @@ function Exported({ vmids }: { vmids: readonly string[] }) {
   const [guests] = useState(() => rows.filter(({ id }) => vmids.includes(id)))
   const queries = useQueries({
     queries: guests.map(({ node, kind, vmid }) => ({
-      ...pve(cluster, 'guestConfig', { node, kind, vmid }),
+      ...pveQuery(cluster, 'guestConfig', { node, kind, vmid }),
       staleTime: 0,
       gcTime: 0,
     })),
@@ -35,9 +53,12 @@ function Exported({ vmids }: { vmids: readonly string[] }) {
   if (failed) return <ErrorNotice error={toApiError(failed.error)} onAgain={() => void failed.refetch()} />
   const configs = queries.flatMap(({ data }) => (data ? [data.data] : []))
   if (configs.length < guests.length) return <Loading rows={8} />
-  const states = guests.map(({ vmid, kind, node }, at) => ({ vmid, state: stateOf(kind, configs[at] ?? {}, node) }))
+  const states = guests.map(({ vmid, kind, node }, at) => ({
+    vmid,
+    state: guestDocumentOf(kind, configs[at] ?? {}, node),
+  }))
   const remarks = [t('yaml:remark-left-out'), t('yaml:remark-lists'), t('yaml:remark-digest')]
-  return <Filled key={vmids.join()} guests={guests} first={() => writeDocument(states, remarks)} />
+  return <Filled key={vmids.join()} guests={guests} first={() => writeGuestDocument(states, remarks)} />
 }
 
 function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => string }) {
@@ -47,15 +68,18 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const { step } = useSearch({ strict: false })
   const router = useRouter()
   const typed = useDeferredValue(text)
-  const read = useMemo(() => readDocument(typed), [typed])
-  const [told, setTold] = useState<{ same: Said | null; wrong: readonly Wrong[] }>({ same: null, wrong: [] })
+  const read = useMemo(() => parseGuestDocument(typed), [typed])
+  const [told, setTold] = useState<{ same: TranslatableMessage | null; wrong: readonly YamlError[] }>({
+    same: null,
+    wrong: [],
+  })
   const [runRequest, setRunRequest] = useState<RunRequest | null>(null)
   const change = (next: string) => {
     setText(next)
     setTold({ same: null, wrong: [] })
   }
   const submit = useSubmit(async (anyDigest: boolean) => {
-    const now = readDocument(text)
+    const now = parseGuestDocument(text)
     if (!now.guests) return
     const asked = toYamlRunRequest(now.guests, anyDigest)
     const plan = await api.planRun({ params: { cluster }, body: asked })
@@ -64,14 +88,14 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     setTold({ same: same?.says ?? null, wrong })
     if (same || wrong.length > 0) return
     const next = uncheckedRequest(plan)
-    queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, plan)
+    queryClient.setQueryData(apiQuery('planRun', { params: { cluster }, body: next }).queryKey, plan)
     setRunRequest(next)
     // Add a history entry, so that Back returns to the document as it was left.
     void router.navigate({ to: '.', search: (before) => ({ ...before, step: 'plan' }) })
   })
   if (runRequest && step === 'plan') return <PlanLoader runRequest={runRequest} onBack={() => router.history.back()} />
   const [only] = guests
-  const name = guests.length === 1 && only ? inSentence(only.name ?? only.id, 63) : null
+  const name = guests.length === 1 && only ? sanitizeInlineName(only.name ?? only.id, 63) : null
   const isOld = told.wrong.some(({ says }) => says.key === 'wanted.old')
   return (
     <>
@@ -86,7 +110,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
           <YamlEditor text={text} wrong={read.wrong.length > 0 ? read.wrong : told.wrong} onChange={change} />
           {told.same && (
             <div role="status">
-              <Notice>{sayRun(t, told.same)}</Notice>
+              <Notice>{translateRunMessage(t, told.same)}</Notice>
             </div>
           )}
           <FormError error={submit.error} />
@@ -145,9 +169,9 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
       />
       {isUndecodable && (
         <span role="alert">
-          <State mark="critical" tone="critical" wrap>
+          <StatusLabel mark="critical" tone="critical" wrap>
             {t('yaml:encoding')}
-          </State>
+          </StatusLabel>
         </span>
       )}
     </div>
@@ -155,7 +179,7 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
 }
 
 /** Builds the run request: a single run for one guest, or a bulk run with a child run per guest. */
-function toYamlRunRequest(guests: Guests, anyDigest: boolean): RunRequest {
+function toYamlRunRequest(guests: DesiredGuests, anyDigest: boolean): RunRequest {
   const asked = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
     vmid: Number(vmid),
     guest: { ...guest, ...(digest !== undefined && !anyDigest && { digest }) },
@@ -167,7 +191,10 @@ function toYamlRunRequest(guests: Guests, anyDigest: boolean): RunRequest {
 }
 
 /** Blocking checks that concern a line of the document, shown at that line. The plan itself shows all others. */
-function wrongIn({ blocked, checks, subject }: RunPlan, { placeOf }: ReturnType<typeof readDocument>): Wrong[] {
+function wrongIn(
+  { blocked, checks, subject }: RunPlan,
+  { placeOf }: ReturnType<typeof parseGuestDocument>,
+): YamlError[] {
   if (!blocked) return []
   return checks.flatMap(({ id, says, level }) => {
     const [vmid = '', name = ''] = id.includes('/') ? id.split('/') : [subject.id, id]

@@ -7,10 +7,10 @@ import type { ReactNode } from 'react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
-import { HeadDecisions } from './Decisions.tsx'
-import { headOf, leadsOf } from './run-head.ts'
+import { RunHeaderActions } from './Decisions.tsx'
+import { runHeadlineOf, runSubtitlesOf } from './run-head.ts'
 import { RunLog } from './RunLog.tsx'
 
 const clone = (id: number, name: string): RunRow => ({
@@ -62,15 +62,15 @@ test.each([
   ['en', 'Cancelled. 2 clones exist without their settings, 6 not created'],
   ['zh-CN', '已取消。2 台克隆已创建但缺少设置，6 台未创建'],
 ] as const)('the page says what cancelling has left (%s)', async (locale, sentence) => {
-  await loadRunTexts(locale)
-  const t = await loadTexts(locale)
-  expect(headOf(cancelled, t, locale)).toBe(sentence)
-  expect(leadsOf(cancelled, t, locale)).toEqual([])
+  await loadRunStrings(locale)
+  const t = await loadStartupStrings(locale)
+  expect(runHeadlineOf(cancelled, t, locale)).toBe(sentence)
+  expect(runSubtitlesOf(cancelled, t, locale)).toEqual([])
 })
 
 async function show(component: () => ReactNode) {
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
   const root = createRootRoute()
   const page = createRoute({ getParentRoute: () => root, path: '/', component })
   const router = createRouter({ routeTree: root.addChildren([page]), history: createMemoryHistory() })
@@ -89,7 +89,7 @@ test('a child run that was skipped on request has not failed, and a finished run
   const run = { ...cancelled, may: { cancel: false } } as RunReply
   await show(() => (
     <>
-      <HeadDecisions run={run} />
+      <RunHeaderActions run={run} />
       <ChildRuns run={run} />
     </>
   ))

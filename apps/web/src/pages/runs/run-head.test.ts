@@ -1,7 +1,7 @@
 import type { RunRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import type { T } from '../../messages/index.ts'
-import { headOf, leadsOf } from './run-head.ts'
+import { runHeadlineOf, runSubtitlesOf } from './run-head.ts'
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the names of the texts are what is compared
 const t = ((key: string) => key) as unknown as T
@@ -29,28 +29,32 @@ test('the headline says what a child run waits for, with the number of finished 
     children: { total: 3, ended: 1, failed: 0 },
   } as const
   const waiting = { ...many, runs: [childRun, { ...childRun, state: 'running', pausedFor: null } as RunRow] }
-  expect(headOf(waiting, said, 'en')).toBe('run:head-person {"node":"attic"}')
-  expect(leadsOf(waiting, said, 'en')).toEqual(['run:headMany {"done":1,"total":3}'])
-  expect(headOf({ ...many, runs: [childRun, childRun] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
-  expect(headOf(many, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
+  expect(runHeadlineOf(waiting, said, 'en')).toBe('run:head-person {"node":"attic"}')
+  expect(runSubtitlesOf(waiting, said, 'en')).toEqual(['run:headMany {"done":1,"total":3}'])
+  expect(runHeadlineOf({ ...many, runs: [childRun, childRun] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
+  expect(runHeadlineOf(many, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
   const resumed = { ...waiting, state: 'paused', pausedFor: 'sign-in' } as const
-  expect(headOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
+  expect(runHeadlineOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
 })
 
 test('the reason of a single failed child run is the headline', () => {
   const childRun = { state: 'needs-attention', told: { key: 'engine.no-space' } } as RunRow
   const problem = { key: 'many.all-failed' }
   const partly = { ...run, left: null, problem, state: 'partly' as const, runs: [childRun] }
-  expect(headOf({ ...partly, children: { total: 1, ended: 0, failed: 1 } }, t, 'en')).toBe('runs:engine.no-space')
-  expect(headOf({ ...partly, children: { total: 2, ended: 0, failed: 2 } }, t, 'en')).toBe('runs:many.all-failed')
+  expect(runHeadlineOf({ ...partly, children: { total: 1, ended: 0, failed: 1 } }, t, 'en')).toBe(
+    'runs:engine.no-space',
+  )
+  expect(runHeadlineOf({ ...partly, children: { total: 2, ended: 0, failed: 2 } }, t, 'en')).toBe(
+    'runs:many.all-failed',
+  )
 })
 
 test('the headline says that a guest is gone, with the reason below', () => {
   for (const state of ['needs-attention', 'given-up', 'cancelled'] as const) {
-    expect(headOf({ ...run, state }, t, 'en')).toBe('runs:engine.left-gone')
-    expect(leadsOf({ ...run, state }, t, 'en')).toContain('runs:engine.task-failed')
+    expect(runHeadlineOf({ ...run, state }, t, 'en')).toBe('runs:engine.left-gone')
+    expect(runSubtitlesOf({ ...run, state }, t, 'en')).toContain('runs:engine.task-failed')
   }
   // After a retry, the guest is about to come back.
-  expect(headOf({ ...run, state: 'running' }, t, 'en')).toBe('run:headRunning')
-  expect(headOf({ ...run, left: null, state: 'needs-attention' }, t, 'en')).toBe('runs:engine.task-failed')
+  expect(runHeadlineOf({ ...run, state: 'running' }, t, 'en')).toBe('run:headRunning')
+  expect(runHeadlineOf({ ...run, left: null, state: 'needs-attention' }, t, 'en')).toBe('runs:engine.task-failed')
 })

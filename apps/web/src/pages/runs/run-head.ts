@@ -1,8 +1,15 @@
 import type { Freeze, RunReply, RunRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { formatMoment, ownZone } from '../../format/index.ts'
+import { formatDateTime, browserTimeZone } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
-import { changedSteps, currentStep, isUntouched, needsUser, nodeOf, sayRun } from '../../runs/index.ts'
+import {
+  changedSteps,
+  currentStepIndex,
+  hasChangedNothing,
+  needsUser,
+  stepNodeOf,
+  translateRunMessage,
+} from '../../runs/index.ts'
 import { cleanText } from '../../ui/index.ts'
 
 type Said = Pick<
@@ -21,25 +28,27 @@ type Said = Pick<
 >
 
 /** The headline: the state of the run in one sentence. */
-export function headOf(run: Said, t: T, locale: Locale): string {
-  const title = sayRun(t, run.title)
-  if (isShort(run)) return sayRun(t, run.left)
-  const step = run.steps[currentStep(run)]
+export function runHeadlineOf(run: Said, t: T, locale: Locale): string {
+  const title = translateRunMessage(t, run.title)
+  if (isShort(run)) return translateRunMessage(t, run.left)
+  const step = run.steps[currentStepIndex(run)]
   switch (run.state) {
     case 'running':
       if (run.children) return waitingHead(run.runs, t) ?? doneOf(run.children, t)
-      return t('run:headRunning', { step: sayRun(t, step?.title ?? run.title) })
+      return t('run:headRunning', { step: translateRunMessage(t, step?.title ?? run.title) })
     case 'paused':
       // After a sign-in, the child runs continue before the parent run is saved again.
       if (run.children && run.pausedFor === 'sign-in' && run.runs.some(({ state }) => state === 'running'))
         return doneOf(run.children, t)
       return run.planned && run.pausedFor === 'time'
-        ? t('run:head-time', { time: formatMoment(run.planned.from, locale) })
+        ? t('run:head-time', { time: formatDateTime(run.planned.from, locale) })
         : run.pausedFor === 'pve' && run.returnsAt !== undefined
           ? t('run:head-returns')
-          : pausedHead(run, step ? nodeOf(step) : null, t)
+          : pausedHead(run, step ? stepNodeOf(step) : null, t)
     case 'needs-attention':
-      return run.problem ? sayRun(t, run.problem) : t('run:headAttention', { at: Math.max(1, currentStep(run) + 1) })
+      return run.problem
+        ? translateRunMessage(t, run.problem)
+        : t('run:headAttention', { at: Math.max(1, currentStepIndex(run) + 1) })
     case 'succeeded':
       return t('run:headSucceeded', { title })
     case 'failed':
@@ -48,7 +57,7 @@ export function headOf(run: Said, t: T, locale: Locale): string {
       return partlyHead(run, t)
     case 'cancelled':
       return run.children && run.problem
-        ? t('run:headCancelledMany', { what: sayRun(t, run.problem) })
+        ? t('run:headCancelledMany', { what: translateRunMessage(t, run.problem) })
         : t('run:headCancelled')
     case 'undone':
       return t('run:headUndone')
@@ -65,7 +74,8 @@ function waitingHead(childRuns: readonly RunRow[], t: T): string | null {
   const [first] = waiting
   if (!first) return null
   if (waiting.length > 1) return t('run:nowNeeds', { count: waiting.length })
-  if (first.state === 'needs-attention') return first.told ? sayRun(t, first.told) : t('run:nowNeeds', { count: 1 })
+  if (first.state === 'needs-attention')
+    return first.told ? translateRunMessage(t, first.told) : t('run:nowNeeds', { count: 1 })
   return pausedHead(first, first.waitsOn, t)
 }
 
@@ -73,8 +83,8 @@ function waitingHead(childRuns: readonly RunRow[], t: T): string | null {
 function partlyHead({ children, runs, problem }: Said, t: T): string {
   const { failed = 0, total = 0 } = children ?? {}
   const told = total === 1 ? runs[0]?.told : null
-  if (told) return sayRun(t, told)
-  return problem ? sayRun(t, problem) : t('run:headPartly', { failed, total })
+  if (told) return translateRunMessage(t, told)
+  return problem ? translateRunMessage(t, problem) : t('run:headPartly', { failed, total })
 }
 
 /** A guest that is gone or off is the headline; the reason is shown below it. */
@@ -106,18 +116,18 @@ function pausedHead(run: Pick<RunRow, 'pausedFor' | 'user'>, node: string | null
 }
 
 /** The lines below the headline: what is known to have been changed so far. */
-export function leadsOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: Locale): string[] {
+export function runSubtitlesOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: Locale): string[] {
   const { state, pausedFor, steps } = run
   const changed = changedSteps(steps).length
-  const untouched = isUntouched(steps)
+  const untouched = hasChangedNothing(steps)
   const leads: string[] = []
   if (state === 'running' && steps.length > 1)
-    leads.push(t('run:leadStep', { at: Math.max(1, currentStep(run) + 1), total: steps.length }))
+    leads.push(t('run:leadStep', { at: Math.max(1, currentStepIndex(run) + 1), total: steps.length }))
   if (state === 'running' && run.children && run.children.total > 1 && run.runs.some(needsUser))
     leads.push(doneOf(run.children, t))
   if (run.planned && state === 'paused') {
     if (run.planned.until !== null)
-      leads.push(t('run:leadWindow', { time: formatMoment(run.planned.until, locale), zone: ownZone() }))
+      leads.push(t('run:leadWindow', { time: formatDateTime(run.planned.until, locale), zone: browserTimeZone() }))
     leads.push(t(run.pausedFor === 'sign-in' ? 'run:leadSignAgain' : 'run:leadPlanned', { user: run.user }))
     return leads
   }
@@ -131,7 +141,7 @@ export function leadsOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: 
   }
   const isInHead = state === 'cancelled' && run.children !== null
   const isBelow = state === 'failed' || state === 'cancelled' || state === 'undone' || isShort(run)
-  if (isBelow && run.problem && !isInHead) leads.push(sayRun(t, run.problem))
+  if (isBelow && run.problem && !isInHead) leads.push(translateRunMessage(t, run.problem))
   if (pausedFor === 'pve' && !untouched) leads.push(t('run:leadAway'))
   if (run.cancelling && state === 'running')
     leads.push(t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling'))
@@ -139,10 +149,10 @@ export function leadsOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: 
 }
 
 /** The user who froze the cluster, the end of the freeze and the reason. */
-export function freezeWords(freeze: Freeze, t: T, locale: Locale): string {
+export function describeFreeze(freeze: Freeze, t: T, locale: Locale): string {
   const reason = freeze.reason === '' ? t('run:noReason') : cleanText(freeze.reason, 200).plain
   const by = cleanText(freeze.by, 80).plain
   return freeze.until === null
     ? t('run:frozenOpen', { by, reason })
-    : t('run:frozenUntil', { by, reason, time: formatMoment(freeze.until, locale) })
+    : t('run:frozenUntil', { by, reason, time: formatDateTime(freeze.until, locale) })
 }

@@ -3,9 +3,9 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { createMemoryHistory, createRootRoute, createRoute, createRouter, RouterProvider } from '@tanstack/react-router'
 import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
-import { q, queryClient } from '../../api/index.ts'
+import { apiQuery, queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
-import { loadRunTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
+import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
 import { RunPage } from './RunPage.tsx'
 
 afterEach(() => {
@@ -17,15 +17,15 @@ afterEach(() => {
 })
 
 test('the page of a run stops asking when it needs a sign-in', async () => {
-  await loadRunTexts('en')
-  const t = await loadTexts('en')
+  await loadRunStrings('en')
+  const t = await loadStartupStrings('en')
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const asked: string[] = []
   vi.stubGlobal('fetch', async (path: string) => {
     asked.push(path)
     return Response.json({ code: 'signed-out', requestId: '1', message: '' }, { status: 401 })
   })
-  queryClient.setQueryData(q('readSession').queryKey, { session: { mode: 'known', ownGuests: [] } } as never)
+  queryClient.setQueryData(apiQuery('readSession').queryKey, { session: { mode: 'known', ownGuests: [] } } as never)
   const root = createRootRoute()
   const routeTree = root.addChildren([createRoute({ getParentRoute: () => root, path: '$run', component: RunPage })])
   const router = createRouter({ routeTree, history: createMemoryHistory({ initialEntries: ['/7'] }) })

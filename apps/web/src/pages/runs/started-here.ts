@@ -9,7 +9,7 @@ const nameOf = (entry: string) => `started ${entry}`
  * again, and its checks would fail because of what the run has done. `keep` writes it down, `forget` asks for a new
  * plan.
  */
-export function useStartedHere() {
+export function useRunOfHistoryEntry() {
   const entry = useLocation({ select: ({ state }) => state.__TSR_key ?? '' })
   // Read once per entry, so that the plan stays until the page of its run opens.
   const run = useMemo(() => Number(sessionStorage.getItem(nameOf(entry))) || null, [entry])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readDocument } from './yaml-document.ts'
+import { parseGuestDocument } from './yaml-document.ts'
 
-const keysOf = (text: string) => readDocument(text).wrong.map(({ says }) => says.key)
+const keysOf = (text: string) => parseGuestDocument(text).wrong.map(({ says }) => says.key)
 
 test('aliases that expand beyond the document are refused and never followed', () => {
   const bomb = [

@@ -1,6 +1,6 @@
-import { stateOf } from '@steward/runbooks/forms'
+import { guestDocumentOf } from '@steward/runbooks/forms'
 import { expect, test } from 'vitest'
-import { readDocument, writeDocument } from './yaml-document.ts'
+import { parseGuestDocument, writeGuestDocument } from './yaml-document.ts'
 
 const config = {
   name: 'no',
@@ -11,14 +11,14 @@ const config = {
   net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,firewall=1',
   scsi0: 'nas:101/vm-101-disk-0.qcow2,discard=on,size=32G',
 }
-const text = writeDocument([{ vmid: 101, state: stateOf('qemu', config, 'alder') }], ['First.', 'Second.'])
+const text = writeGuestDocument([{ vmid: 101, state: guestDocumentOf('qemu', config, 'alder') }], ['First.', 'Second.'])
 const wrongIn = (given: string) =>
-  readDocument(given).wrong.map(({ line, column, says }) => `${line}:${column} ${says.key}`)
+  parseGuestDocument(given).wrong.map(({ line, column, says }) => `${line}:${column} ${says.key}`)
 
 test('a written document is read back unchanged, whatever notes and names contain', () => {
   expect(text).toMatch(/^# First\.\n# Second\.\n\nguests:\n {2}101:\n {4}name: no\n/)
   expect(text).toContain('tags: [a, "010"]')
-  const { guests, wrong } = readDocument(text)
+  const { guests, wrong } = parseGuestDocument(text)
   expect(wrong).toEqual([])
   expect(guests?.['101']).toMatchObject({
     name: 'no',
@@ -43,7 +43,7 @@ test('errors are reported with line and column', () => {
 })
 
 test('a missing path resolves to its nearest parent', () => {
-  const { placeOf } = readDocument('guests:\n  101:\n    disks:\n      scsi0: {size: 1G}\n')
+  const { placeOf } = parseGuestDocument('guests:\n  101:\n    disks:\n      scsi0: {size: 1G}\n')
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'size'])).toMatchObject({ line: 4, column: 15 })
   expect(placeOf(['guests', '101', 'disks', 'scsi0', 'storage'])).toMatchObject({ line: 4 })
   expect(placeOf(['guests', '102'])).toMatchObject({ line: 1 })

@@ -1,16 +1,16 @@
-import { mostGuests, problemsOf, type DesiredGuest, WantedGuests } from '@steward/runbooks/forms'
-import type { Said } from '@steward/contracts'
+import { maxDocumentGuests, documentErrors, type DesiredGuest, DesiredGuestsInput } from '@steward/runbooks/forms'
+import type { TranslatableMessage } from '@steward/contracts'
 import { Document, isAlias, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
 
 /** The desired state of each guest, by VMID. */
-export type Guests = Readonly<Record<string, DesiredGuest>>
+export type DesiredGuests = Readonly<Record<string, DesiredGuest>>
 /** Lines and columns begin at 1. */
 export type TextPosition = { offset: number; line: number; column: number }
-export type Wrong = TextPosition & { says: Said }
-export type Read = {
+export type YamlError = TextPosition & { says: TranslatableMessage }
+export type ParsedGuestDocument = {
   /** null while the document has errors. */
-  guests: Guests | null
-  wrong: readonly Wrong[]
+  guests: DesiredGuests | null
+  wrong: readonly YamlError[]
   /** The position of a value or of its nearest parent; null if none of them exists. */
   placeOf: (path: readonly string[]) => TextPosition | null
 }
@@ -20,7 +20,7 @@ const mostCharacters = 600_000
 const inOneLine = new Set(['tags', 'boot'])
 
 /** `remarks` are put above it as comments. */
-export function writeDocument(
+export function writeGuestDocument(
   guests: readonly { vmid: number; state: DesiredGuest }[],
   remarks: readonly string[],
 ): string {
@@ -39,25 +39,25 @@ export function writeDocument(
  * Parses a document that a user has edited or received. All values stay strings until the schema reads them. YAML
  * aliases are refused, because a few lines of them can expand to gigabytes.
  */
-export function readDocument(text: string): Read {
+export function parseGuestDocument(text: string): ParsedGuestDocument {
   const lines = new LineCounter()
   const toPlace = (offset: number): TextPosition => {
     const { line, col } = lines.linePos(offset)
     return { offset, line: Math.max(1, line), column: Math.max(1, col) }
   }
-  const nothing = (says: Said): Read => ({
+  const nothing = (says: TranslatableMessage): ParsedGuestDocument => ({
     guests: null,
     wrong: [{ offset: 0, line: 1, column: 1, says }],
     placeOf: () => null,
   })
-  if (text.length > mostCharacters) return nothing({ key: 'wanted.long', params: { max: mostGuests } })
+  if (text.length > mostCharacters) return nothing({ key: 'wanted.long', params: { max: maxDocumentGuests } })
   const document = parse(text, lines)
   if (!document) return nothing({ key: 'wanted.syntax' })
   const placeOf = (path: readonly string[]) => {
     const offset = offsetOf(document.contents, path)
     return offset === null ? null : toPlace(offset)
   }
-  const broken: Wrong[] = [...document.errors, ...document.warnings].map(({ code, pos }) => ({
+  const broken: YamlError[] = [...document.errors, ...document.warnings].map(({ code, pos }) => ({
     ...toPlace(pos[0]),
     says: { key: syntax[code] ?? 'wanted.syntax' },
   }))
@@ -68,9 +68,9 @@ export function readDocument(text: string): Read {
     },
   })
   if (broken.length > 0) return { guests: null, wrong: onceEach(broken), placeOf }
-  const parsed = WantedGuests.safeParse(document.toJS({ maxAliasCount: 0 }))
+  const parsed = DesiredGuestsInput.safeParse(document.toJS({ maxAliasCount: 0 }))
   if (parsed.success) return { guests: parsed.data.guests, wrong: [], placeOf }
-  const wrong = problemsOf(parsed.error).map(({ path, says }) => ({ ...(placeOf(path) ?? toPlace(0)), says }))
+  const wrong = documentErrors(parsed.error).map(({ path, says }) => ({ ...(placeOf(path) ?? toPlace(0)), says }))
   return { guests: null, wrong: wrong.toSorted((a, b) => a.offset - b.offset), placeOf }
 }
 
@@ -81,7 +81,7 @@ const syntax: Readonly<Record<string, string>> = {
 }
 
 /** Keeps one error per position: a single typo can break several YAML rules there. */
-const onceEach = (wrong: readonly Wrong[]): Wrong[] =>
+const onceEach = (wrong: readonly YamlError[]): YamlError[] =>
   wrong.filter(({ offset, says }, index) =>
     wrong.slice(0, index).every((other) => other.offset !== offset || other.says.key !== says.key),
   )

@@ -3,8 +3,18 @@ import { type FormEvent, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Disclosure, Entries, Entry, Fingerprint, IconButton, Quote, State, TextField } from '../../ui/index.ts'
-import { ProofForm, wantsProof } from './ProofForm.tsx'
+import {
+  Button,
+  Disclosure,
+  Entries,
+  Entry,
+  Fingerprint,
+  IconButton,
+  UntrustedText,
+  StatusLabel,
+  TextField,
+} from '../../ui/index.ts'
+import { AddressProofForm, needsAddressProof } from './ProofForm.tsx'
 
 type Row = { key: number; node: string | null; host: string; port: string; known: ConnectionEndpoint | null }
 type Props = { connection: Connection; onChange: (connection: Connection) => void }
@@ -48,7 +58,7 @@ export function AddressesForm({ connection, onChange }: Props) {
             <div className="grid content-start gap-2">
               <div className="grid max-w-136 grid-cols-[minmax(0,1fr)_6rem_auto] items-end gap-3">
                 <TextField
-                  label={row.node === null ? t('settings:host') : <Quote text={row.node} max={63} />}
+                  label={row.node === null ? t('settings:host') : <UntrustedText text={row.node} max={63} />}
                   mono
                   value={row.host}
                   onChange={(event) => change(row.key, { host: event.target.value })}
@@ -71,8 +81,8 @@ export function AddressesForm({ connection, onChange }: Props) {
           </Entry>
         ))}
       </Entries>
-      {wantsProof(submit.error) ? (
-        <ProofForm error={submit.error} busy={submit.busy} onProof={submit.run} />
+      {needsAddressProof(submit.error) ? (
+        <AddressProofForm error={submit.error} busy={submit.busy} onProof={submit.run} />
       ) : (
         <FormError error={submit.error} />
       )}
@@ -104,17 +114,19 @@ function EndpointState({ endpoint }: { endpoint: ConnectionEndpoint }) {
   return (
     <div className="text-sm text-ink-2">
       {reachable === null ? (
-        <State mark="unknown">{t('settings:notTried')}</State>
+        <StatusLabel mark="unknown">{t('settings:notTried')}</StatusLabel>
       ) : reachable ? (
-        <State mark="ok">{t('settings:reachable', { ms: roundTripMs === null ? '?' : Math.round(roundTripMs) })}</State>
+        <StatusLabel mark="ok">
+          {t('settings:reachable', { ms: roundTripMs === null ? '?' : Math.round(roundTripMs) })}
+        </StatusLabel>
       ) : (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {t('settings:notReachable')}
-        </State>
+        </StatusLabel>
       )}
       {lastError !== null && (
         <p>
-          <Quote text={lastError} max={160} mono />
+          <UntrustedText text={lastError} max={160} mono />
         </p>
       )}
       {fingerprint === null ? (

@@ -4,25 +4,25 @@ import { Link } from '@tanstack/react-router'
 import { useDeferredValue, useState } from 'react'
 import { api, toApiError } from '../../api/index.ts'
 import { ClusterFrame } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { type T, useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { sayRun } from '../../runs/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
 import {
   Button,
   type Column,
   DataTable,
-  Empty,
+  EmptyState,
   FilterBar,
   Disclosure,
   Loading,
-  type MarkName,
+  type StatusIconName,
   PageHead,
-  Quote,
-  RunTexts,
+  UntrustedText,
+  WithRunStrings,
   SearchBox,
   Section,
-  State,
+  StatusLabel,
   type Tone,
   saveAs,
 } from '../../ui/index.ts'
@@ -32,7 +32,7 @@ const drawn = {
   done: { mark: 'ok', tone: 'plain' },
   failed: { mark: 'critical', tone: 'critical' },
   refused: { mark: 'warn', tone: 'warn' },
-} as const satisfies Record<AuditRow['outcome'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<AuditRow['outcome'], { mark: StatusIconName; tone: Tone }>
 
 const known = [
   'connection-created',
@@ -76,7 +76,9 @@ const known = [
 const isKnown = (action: string): action is (typeof known)[number] => known.some((word) => word === action)
 
 function whatOf(t: T, { action, cluster, run }: AuditLine) {
-  const title = run && cluster !== null && <Link {...paths.run(cluster, run.id)}>{sayRun(t, run.title)}</Link>
+  const title = run && cluster !== null && (
+    <Link {...paths.run(cluster, run.id)}>{translateRunMessage(t, run.title)}</Link>
+  )
   if (isKnown(action))
     return (
       <>
@@ -86,7 +88,7 @@ function whatOf(t: T, { action, cluster, run }: AuditLine) {
     )
   if (title) return title
   if (action.startsWith('run-')) return t('settings:action-run', { runbook: action.slice('run-'.length) })
-  return <Quote text={action} max={60} />
+  return <UntrustedText text={action} max={60} />
 }
 
 const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
@@ -98,7 +100,7 @@ const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
         {whatOf(t, row)}
         {row.detail !== '' && (
           <p className="text-sm text-ink-2 font-normal">
-            <Quote text={row.detail} max={200} />
+            <UntrustedText text={row.detail} max={200} />
           </p>
         )}
         {row.calls.length > 0 && <Calls calls={row.calls} />}
@@ -110,7 +112,7 @@ const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
     head: t('settings:auditOutcome'),
     onPhone: 'beside',
     width: '9rem',
-    cell: ({ outcome }) => <State {...drawn[outcome]}>{t(`settings:outcome-${outcome}`)}</State>,
+    cell: ({ outcome }) => <StatusLabel {...drawn[outcome]}>{t(`settings:outcome-${outcome}`)}</StatusLabel>,
   },
   {
     id: 'who',
@@ -118,7 +120,8 @@ const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
     onPhone: 'below',
     cell: ({ user, address }) => (
       <>
-        <Quote text={user} max={80} /> <span className="text-ink-3">{t('settings:auditFrom', { address })}</span>
+        <UntrustedText text={user} max={80} />{' '}
+        <span className="text-ink-3">{t('settings:auditFrom', { address })}</span>
       </>
     ),
   },
@@ -126,13 +129,13 @@ const columnsOf = (t: T, when: (at: number) => string): Column<AuditLine>[] => [
 ]
 
 function Calls({ calls }: { calls: AuditRow['calls'] }) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   return (
     <Disclosure summary={<span className="font-normal">{t('settings:auditCalls', { count: calls.length })}</span>}>
       {calls.map((call, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- the calls of one entry never change
         <p key={index} className="text-sm font-normal">
-          <Quote text={`${call.method} ${call.path} · ${call.status ?? '–'} ${call.result}`} max={300} mono />
+          <UntrustedText text={`${call.method} ${call.path} · ${call.status ?? '–'} ${call.result}`} max={300} mono />
         </p>
       ))}
     </Disclosure>
@@ -140,7 +143,7 @@ function Calls({ calls }: { calls: AuditRow['calls'] }) {
 }
 
 export function AuditPage() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const [searchText, setSearchText] = useState('')
   const text = useDeferredValue(searchText.trim())
   const query = useInfiniteQuery({
@@ -175,16 +178,16 @@ export function AuditPage() {
         </FilterBar>
         <ClusterFrame source={source}>
           {rows.length === 0 ? (
-            <Empty title={t(text === '' ? 'settings:auditEmpty' : 'settings:auditNoMatch')} />
+            <EmptyState title={t(text === '' ? 'settings:auditEmpty' : 'settings:auditNoMatch')} />
           ) : (
-            <RunTexts fallback={<Loading rows={rows.length} />}>
+            <WithRunStrings fallback={<Loading rows={rows.length} />}>
               <DataTable
                 label={t('settings:audit')}
-                columns={columnsOf(t, (at) => formatMoment(at, locale))}
+                columns={columnsOf(t, (at) => formatDateTime(at, locale))}
                 rows={rows}
                 keyOf={({ seq }) => String(seq)}
               />
-            </RunTexts>
+            </WithRunStrings>
           )}
           {query.hasNextPage && (
             <p className="flex flex-wrap items-center gap-2 mt-4">
@@ -202,7 +205,7 @@ export function AuditPage() {
 
 /** Downloads all matching entries, not only those on screen. */
 function SaveButton({ text }: { text: string }) {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle')
   const save = async () => {
     setState('busy')
@@ -229,7 +232,7 @@ function SaveButton({ text }: { text: string }) {
 
 /** The proof that no line was removed or changed. The server computes it on request. */
 function ChainSection() {
-  const { t } = useSpeech()
+  const { t } = useLocale()
   const check = useQuery({
     queryKey: ['checkAudit'],
     queryFn: ({ signal }) => api.checkAudit({}, signal),
@@ -241,11 +244,11 @@ function ChainSection() {
       {data && (
         <p className="text-sm">
           {data.firstBroken === null ? (
-            <State mark="ok">{t('settings:chainHolds', { count: data.rows })}</State>
+            <StatusLabel mark="ok">{t('settings:chainHolds', { count: data.rows })}</StatusLabel>
           ) : (
-            <State mark="critical" tone="critical">
+            <StatusLabel mark="critical" tone="critical">
               {t('settings:chainBroken', { seq: data.firstBroken })}
-            </State>
+            </StatusLabel>
           )}
         </p>
       )}

@@ -1,13 +1,22 @@
 import type { Connection } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, toApiError, useSession } from '../../api/index.ts'
+import { apiQuery, toApiError, useSession } from '../../api/index.ts'
 import { ClusterFrame } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, Empty, Icon, PageHead, Quote, Section } from '../../ui/index.ts'
+import {
+  ButtonLink,
+  type Column,
+  DataTable,
+  EmptyState,
+  Icon,
+  PageHead,
+  UntrustedText,
+  Section,
+} from '../../ui/index.ts'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
-import { readingWords } from './reading-words.ts'
+import { describeReadingMode } from './reading-words.ts'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const columnsOf = (t: T): Column<Connection>[] => [
@@ -16,7 +25,7 @@ const columnsOf = (t: T): Column<Connection>[] => [
     head: t('settings:name'),
     cell: ({ id, name }) => (
       <Link {...paths.clusterSetting(id)}>
-        <Quote text={name} max={64} />
+        <UntrustedText text={name} max={64} />
       </Link>
     ),
   },
@@ -30,7 +39,7 @@ const columnsOf = (t: T): Column<Connection>[] => [
     id: 'reading',
     head: t('settings:reading'),
     onPhone: 'below',
-    cell: (connection) => readingWords(connection, t),
+    cell: (connection) => describeReadingMode(connection, t),
   },
   {
     id: 'nodes',
@@ -44,7 +53,7 @@ const columnsOf = (t: T): Column<Connection>[] => [
 export function ClustersPage() {
   const t = useT()
   const session = useSession()?.session
-  const query = useQuery(q('listConnections'))
+  const query = useQuery(apiQuery('listConnections'))
   const source = {
     isLoading: query.isPending,
     error: query.data === undefined && query.error ? toApiError(query.error) : null,
@@ -66,7 +75,7 @@ export function ClustersPage() {
       <Section label={t('settings:clusters')} heavy>
         <ClusterFrame source={source}>
           {query.data?.length === 0 ? (
-            <Empty title={t('settings:noClusters')}>{t('settings:noClustersTail')}</Empty>
+            <EmptyState title={t('settings:noClusters')}>{t('settings:noClustersTail')}</EmptyState>
           ) : (
             <DataTable
               label={t('settings:clusters')}

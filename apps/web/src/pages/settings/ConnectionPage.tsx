@@ -5,29 +5,29 @@ import { type FormEvent, lazy, Suspense, useState } from 'react'
 import {
   api,
   invalidate,
-  q,
+  apiQuery,
   refreshSession,
   toApiError,
-  useAdministers,
-  useIsTerminal,
+  useIsClusterAdmin,
+  useIsTerminalCodeSession,
   useNow,
   useSubmit,
 } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
 import { formatAge, formatClock } from '../../format/index.ts'
-import { loadChannelTexts, type T, useSpeech, useT } from '../../messages/index.ts'
+import { loadSshAccessStrings, type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
   ButtonLink,
   Button,
   type Column,
   DataTable,
-  LateTexts,
+  WithLazyStrings,
   Loading,
   PageHead,
-  Quote,
+  UntrustedText,
   Section,
-  State,
+  StatusLabel,
   TextField,
 } from '../../ui/index.ts'
 import { ReadingChoice } from '../setup/index.ts'
@@ -35,8 +35,8 @@ import { OpenIdAddress } from '../sign-in/index.ts'
 import { AddressesForm } from './AddressesForm.tsx'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
 import { NotAdmin } from './NotAdmin.tsx'
-import { readingWords } from './reading-words.ts'
-import { Repin } from './Repin.tsx'
+import { describeReadingMode } from './reading-words.ts'
+import { ConfirmChangedCertificate } from './Repin.tsx'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const route = getRouteApi('/inside/settings/clusters/$cluster')
@@ -44,11 +44,11 @@ const route = getRouteApi('/inside/settings/clusters/$cluster')
 export function ConnectionPage() {
   const t = useT()
   const { cluster } = route.useParams()
-  const admin = useAdministers(cluster)
-  const query = useQuery(q('listConnections'))
+  const admin = useIsClusterAdmin(cluster)
+  const query = useQuery(apiQuery('listConnections'))
   const client = useQueryClient()
   const onChange = (changed: Connection) => {
-    client.setQueryData(q('listConnections').queryKey, (all) =>
+    client.setQueryData(apiQuery('listConnections').queryKey, (all) =>
       all?.map((connection) => (connection.id === changed.id ? changed : connection)),
     )
     void refreshSession()
@@ -82,15 +82,15 @@ type Props = { connection: Connection; admin: boolean; onChange: (connection: Co
 function ConnectionSettings({ connection, admin, onChange }: Props) {
   const t = useT()
   const { state } = connection
-  const isTerminal = useIsTerminal()
+  const isTerminal = useIsTerminalCodeSession()
   const { do: asked } = route.useSearch()
   return (
     <>
       <PageHead title={connection.name} lead={<ConnectionStateText state={state} />}>
-        <Quote text={connection.name} max={64} />
+        <UntrustedText text={connection.name} max={64} />
       </PageHead>
       {!admin && <NotAdmin reason={t('settings:notAdmin')} />}
-      {(admin || isTerminal) && <Repin connection={connection} onChange={onChange} />}
+      {(admin || isTerminal) && <ConfirmChangedCertificate connection={connection} onChange={onChange} />}
       <Section label={t('settings:reading')} heavy>
         <ReadingSettings connection={connection} admin={admin} openFirst={asked === 'reading'} />
       </Section>
@@ -130,7 +130,7 @@ function ReadingSettings({ connection, admin, openFirst }: Omit<Props, 'onChange
   const [open, setOpen] = useState(openFirst || connection.reading === null)
   return (
     <div className="grid content-start gap-4">
-      <p>{readingWords(connection, t)}</p>
+      <p>{describeReadingMode(connection, t)}</p>
       <div className="flex flex-wrap items-center gap-2">
         {admin && !open && <Button onClick={() => setOpen(true)}>{t('settings:changeReading')}</Button>}
         <Link {...paths.permissions(connection.id)} className="link text-sm">
@@ -183,9 +183,9 @@ const columnsOf = (t: T): Column<SectionStatus>[] => [
     onPhone: 'below',
     cell: ({ error }) =>
       error && (
-        <State mark="warn" tone="warn">
-          <Quote text={error.message} max={160} mono /> {formatClock(error.since)}
-        </State>
+        <StatusLabel mark="warn" tone="warn">
+          <UntrustedText text={error.message} max={160} mono /> {formatClock(error.since)}
+        </StatusLabel>
       ),
   },
 ]
@@ -204,7 +204,7 @@ function SectionsTable({ sections }: { sections: readonly SectionStatus[] }) {
 }
 
 function ReadAt({ at }: { at: number | null }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   if (at === null) return <span className="text-ink-3">{t('shell:readNever')}</span>
   return <span title={formatClock(at, true)}>{t('shell:readAgo', { age: formatAge(now - at, locale) })}</span>
@@ -246,9 +246,9 @@ function RenameForm({ connection, onChange }: RenameFormProps) {
 /** A link from a cluster's settings to its SSH access page. */
 function ChannelLink({ cluster }: { cluster: string }) {
   return (
-    <LateTexts load={loadChannelTexts} fallback={<Loading rows={2} />}>
+    <WithLazyStrings load={loadSshAccessStrings} fallback={<Loading rows={2} />}>
       <LinkSection cluster={cluster} />
-    </LateTexts>
+    </WithLazyStrings>
   )
 }
 

@@ -1,6 +1,6 @@
 import type { ConnectionState } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { type MarkName, State, type Tone } from '../../ui/index.ts'
+import { type StatusIconName, StatusLabel, type Tone } from '../../ui/index.ts'
 
 const drawn = {
   connected: { mark: 'ok', tone: 'plain' },
@@ -10,9 +10,9 @@ const drawn = {
   'certificate-changed': { mark: 'critical', tone: 'critical' },
   'token-refused': { mark: 'critical', tone: 'critical' },
   'waiting-for-sign-in': { mark: 'unknown', tone: 'unknown' },
-} as const satisfies Record<ConnectionState['state'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<ConnectionState['state'], { mark: StatusIconName; tone: Tone }>
 
 export function ConnectionStateText({ state }: { state: ConnectionState }) {
   const t = useT()
-  return <State {...drawn[state.state]}>{t(`settings:state-${state.state}`)}</State>
+  return <StatusLabel {...drawn[state.state]}>{t(`settings:state-${state.state}`)}</StatusLabel>
 }

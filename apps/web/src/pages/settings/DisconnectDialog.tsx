@@ -1,11 +1,11 @@
 import type { CallResult, Connection } from '@steward/contracts'
-import { separateNames } from '@steward/messages'
+import { localizeListSeparators } from '@steward/messages'
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
-import { api, invalidate, q, refreshSession, toApiError, useSubmit } from '../../api/index.ts'
+import { api, invalidate, apiQuery, refreshSession, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, CheckField, CodeBlock, Dialog, Loading, Notice } from '../../ui/index.ts'
 import { PlannedCalls } from '../setup/index.ts'
@@ -16,7 +16,7 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
   const { id, name } = connection
   const [removeReader, setRemoveReader] = useState(false)
   const [results, setResults] = useState<readonly CallResult[]>([])
-  const plan = useQuery({ ...q('planRemoval', { params: { cluster: id } }), enabled: removeReader })
+  const plan = useQuery({ ...apiQuery('planRemoval', { params: { cluster: id } }), enabled: removeReader })
   const submit = useSubmit(async () => {
     const reply = await api.removeConnection({ params: { cluster: id }, body: { removeReader } })
     setResults(reply.results)
@@ -62,14 +62,16 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
 
 /** Steward cannot remove its own files from a node, and the page with the commands goes away with the cluster. */
 function SshAccessLeft({ cluster }: { cluster: string }) {
-  const { t, locale } = useSpeech()
-  const { data, error } = useQuery(q('readChannel', { params: { cluster } }))
+  const { t, locale } = useLocale()
+  const { data, error } = useQuery(apiQuery('readChannel', { params: { cluster } }))
   if (!data) return error ? <Notice tone="warn">{t('settings:disconnectSshUnknown')}</Notice> : <Loading rows={1} />
   const nodes = data.nodes.filter(({ state }) => state !== 'off').map(({ node }) => node)
   if (nodes.length === 0) return null
   return (
     <>
-      <Notice tone="warn">{t('settings:disconnectSsh', { nodes: separateNames(nodes.join(', '), locale) })}</Notice>
+      <Notice tone="warn">
+        {t('settings:disconnectSsh', { nodes: localizeListSeparators(nodes.join(', '), locale) })}
+      </Notice>
       <CodeBlock label={t('settings:disconnectSshCommands')} text={data.remove} />
     </>
   )

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { q, useSession } from '../../api/index.ts'
+import { apiQuery, useSession } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
 import { AddressLine, CodeLine } from '../../ui/index.ts'
 
@@ -7,7 +7,7 @@ import { AddressLine, CodeLine } from '../../ui/index.ts'
 export function OpenToDevices() {
   const t = useT()
   const session = useSession()?.session
-  const { data } = useQuery({ ...q('readAbout'), enabled: session?.mode === 'signed-in' && session.admin })
+  const { data } = useQuery({ ...apiQuery('readAbout'), enabled: session?.mode === 'signed-in' && session.admin })
   const listen = data?.installation.listen
   if (listen?.file === null)
     return (

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
-import { api, invalidate, q, useSubmit } from '../../api/index.ts'
+import { api, invalidate, apiQuery, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech } from '../../messages/index.ts'
-import { Button, Quote } from '../../ui/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale } from '../../messages/index.ts'
+import { Button, UntrustedText } from '../../ui/index.ts'
 
 /** Other sessions of this account, each of which can be ended here. */
 export function OwnSessions() {
-  const { t, locale } = useSpeech()
-  const { data } = useQuery(q('listSessions'))
+  const { t, locale } = useLocale()
+  const { data } = useQuery(apiQuery('listSessions'))
   const submit = useSubmit(async (id: string) => {
     await api.endSession({ body: { id } })
     await invalidate('listSessions', 'readSession')
@@ -26,16 +26,16 @@ export function OwnSessions() {
               ) : device === null ? (
                 t('settings:deviceUnknown')
               ) : (
-                <Quote text={device} max={60} />
+                <UntrustedText text={device} max={60} />
               )}
               {address !== null && (
                 <>
                   {' · '}
-                  <Quote text={address} max={60} mono />
+                  <UntrustedText text={address} max={60} mono />
                 </>
               )}
               {' · '}
-              {t('settings:sessionSeen', { time: formatMoment(lastSeenAt, locale) })}
+              {t('settings:sessionSeen', { time: formatDateTime(lastSeenAt, locale) })}
             </span>
             <Button busy={submit.busy} onClick={() => submit.run(id)}>
               {t('settings:signOutThere')}

@@ -15,10 +15,11 @@ const proofErrors = new Set([
 ])
 
 /** Whether the server needs more proof than the permission to change settings before it trusts this address. */
-export const wantsProof = (error: ApiError | null): error is ApiError => error !== null && proofErrors.has(error.code)
+export const needsAddressProof = (error: ApiError | null): error is ApiError =>
+  error !== null && proofErrors.has(error.code)
 
 /** Passwords are sent to this address from now on: root at the old address, or the code in Steward's log, confirms it. */
-export function ProofForm({ error, busy, onProof }: Props) {
+export function AddressProofForm({ error, busy, onProof }: Props) {
   const t = useT()
   const [by, setBy] = useState<'root' | 'code'>('root')
   const [secret, setSecret] = useState('')

@@ -1,22 +1,22 @@
 import type { Connection, TrustProof } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { api, toApiError, useIsTerminal, useSubmit } from '../../api/index.ts'
+import { api, toApiError, useIsTerminalCodeSession, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Fingerprint, KeyValues, Loading, Notice, Section } from '../../ui/index.ts'
 import { CertificateConfirm, CompareAndTrust } from '../setup/index.ts'
 import { changedEndpoint } from './changed-endpoint.ts'
-import { ProofForm, wantsProof } from './ProofForm.tsx'
+import { AddressProofForm, needsAddressProof } from './ProofForm.tsx'
 
 type Changed = NonNullable<ReturnType<typeof changedEndpoint>>
 type Props = { connection: Connection; onChange: (connection: Connection) => void }
 type TrustProps = { changed: Changed; busy: boolean; error: ReactNode; onTrust: (fingerprint: string) => void }
 
 /** Confirms a changed certificate after the user has compared its fingerprint, as during setup. */
-export function Repin({ connection, onChange }: Props) {
+export function ConfirmChangedCertificate({ connection, onChange }: Props) {
   const t = useT()
-  const isTerminal = useIsTerminal()
+  const isTerminal = useIsTerminalCodeSession()
   const changed = changedEndpoint(connection)
   const [chosen, setChosen] = useState('')
   const pin = useSubmit(async (fingerprint: string, proof?: TrustProof) => {
@@ -26,8 +26,8 @@ export function Repin({ connection, onChange }: Props) {
     onChange(await api.repinEndpoint({ params: { cluster: connection.id }, body }))
   })
   if (!changed) return null
-  const error = wantsProof(pin.error) ? (
-    <ProofForm error={pin.error} busy={pin.busy} onProof={(proof) => pin.run(chosen, proof)} />
+  const error = needsAddressProof(pin.error) ? (
+    <AddressProofForm error={pin.error} busy={pin.busy} onProof={(proof) => pin.run(chosen, proof)} />
   ) : (
     <FormError error={pin.error} />
   )

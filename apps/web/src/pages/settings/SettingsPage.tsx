@@ -1,15 +1,15 @@
 import { Link, type LinkOptions, useRouter } from '@tanstack/react-router'
-import { leave, useSession, useSubmit } from '../../api/index.ts'
+import { signOutAndClear, useSession, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { LanguageChoice, ThemeChoice } from '../../shell/index.ts'
-import { Button, Icon, KeyValues, PageHead, Quote, Section } from '../../ui/index.ts'
+import { Button, Icon, KeyValues, PageHead, UntrustedText, Section } from '../../ui/index.ts'
 import { OwnSessions } from './OwnSessions.tsx'
 
 export function SettingsPage() {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const state = useSession()
   const session = state?.session
   const pages: readonly { name: string; about: string; link: LinkOptions }[] = [
@@ -55,10 +55,10 @@ export function SettingsPage() {
           <div className="grid content-start gap-4">
             <KeyValues
               rows={[
-                { label: t('settings:sessionUser'), value: <Quote text={session.user} /> },
+                { label: t('settings:sessionUser'), value: <UntrustedText text={session.user} /> },
                 { label: t('settings:sessionMode'), value: t(`settings:mode-${session.mode}`) },
-                { label: t('settings:sessionIdle'), value: formatMoment(session.idleExpiresAt, locale) },
-                { label: t('settings:sessionEnds'), value: formatMoment(session.expiresAt, locale) },
+                { label: t('settings:sessionIdle'), value: formatDateTime(session.idleExpiresAt, locale) },
+                { label: t('settings:sessionEnds'), value: formatDateTime(session.expiresAt, locale) },
                 { label: t('settings:sessionOthers'), value: state.otherSessions },
               ]}
             />
@@ -75,7 +75,7 @@ function LeaveButtons() {
   const t = useT()
   const router = useRouter()
   const submit = useSubmit(async (everywhere: boolean) => {
-    await leave(everywhere, () => router.navigate(paths.signIn()))
+    await signOutAndClear(everywhere, () => router.navigate(paths.signIn()))
   })
   return (
     <div className="flex flex-wrap items-center gap-2">

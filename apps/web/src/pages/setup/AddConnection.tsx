@@ -3,10 +3,10 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Loading, Quote, Section } from '../../ui/index.ts'
+import { Button, Loading, UntrustedText, Section } from '../../ui/index.ts'
 import { AddressForm, forgetTypedAddress, typedAddress } from './AddressForm.tsx'
 import { CertificateConfirm } from './CertificateConfirm.tsx'
-import { readJoinText } from './join-text.ts'
+import { parseJoinInformation } from './join-text.ts'
 import { PermissionReport } from './PermissionReport.tsx'
 import { ReadingChoice } from './ReadingChoice.tsx'
 
@@ -45,7 +45,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
   const create = useSubmit(connect)
   const probeAction = useSubmit(async (typed: string) => {
     const isInstalled = typed === installed?.address
-    const told = isInstalled ? installed : readJoinText(typed)
+    const told = isInstalled ? installed : parseJoinInformation(typed)
     const probe = await api.probeAddress({ body: { address: told?.address ?? typed } })
     if (isInstalled && told?.fingerprint === probe.certificate.fingerprint.toUpperCase()) await connect(probe)
     else setStage({ at: 'certificate', probe, told: told?.fingerprint ?? null, isInstalled })
@@ -92,7 +92,7 @@ export function AddConnection({ before, installed, onSignedIn, finish }: Props) 
       return (
         <Section label={t('setup:readTitle')} small={step(3)}>
           <p className="mb-4 flex flex-wrap items-center gap-x-3">
-            <Quote text={stage.address} mono />
+            <UntrustedText text={stage.address} mono />
             <Button variant="quiet" size="small" onClick={() => setStage({ at: 'address' })}>
               {t('setup:certOther')}
             </Button>

@@ -2,8 +2,17 @@ import type { ProbeReply } from '@steward/contracts'
 import { type ReactNode, useState } from 'react'
 import { serverNow } from '../../api/index.ts'
 import { formatDay } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { Button, CheckField, CodeLine, Fingerprint, KeyValues, Mark, Notice, Quote } from '../../ui/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import {
+  Button,
+  CheckField,
+  CodeLine,
+  Fingerprint,
+  KeyValues,
+  StatusIcon,
+  Notice,
+  UntrustedText,
+} from '../../ui/index.ts'
 
 type Props = {
   probe: ProbeReply
@@ -19,7 +28,7 @@ type Props = {
 
 /** The details to check before a node is trusted: the certificate's owner, its validity and its fingerprint. */
 export function CertificateConfirm({ probe, told = null, isInstalled = false, busy, error, onTrust, onOther }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const { certificate, compareCommand, host, port } = probe
   const day = (at: number) => formatDay(at, locale, 0)
   const range = t('setup:certRange', { from: day(certificate.validFrom), to: day(certificate.validTo) })
@@ -28,7 +37,7 @@ export function CertificateConfirm({ probe, told = null, isInstalled = false, bu
   return (
     <div className="grid content-start gap-4">
       <p className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-        <Quote text={`${host}:${port}`} />
+        <UntrustedText text={`${host}:${port}`} />
       </p>
       {told !== null && !isTold && (
         <Notice tone="critical">{t(isInstalled ? 'setup:certNotInstalled' : 'setup:certNotTold')}</Notice>
@@ -38,16 +47,16 @@ export function CertificateConfirm({ probe, told = null, isInstalled = false, bu
       </p>
       <KeyValues
         rows={[
-          { label: t('setup:certSubject'), value: <Quote text={certificate.subject} /> },
+          { label: t('setup:certSubject'), value: <UntrustedText text={certificate.subject} /> },
           {
             label: t('setup:certIssuer'),
-            value: certificate.selfSigned ? t('setup:certSelf') : <Quote text={certificate.issuer} />,
+            value: certificate.selfSigned ? t('setup:certSelf') : <UntrustedText text={certificate.issuer} />,
           },
           {
             label: t('setup:certValid'),
             value: isExpired ? (
               <span className="inline-flex items-center gap-1.75 align-middle text-warn whitespace-normal">
-                <Mark name="warn" />
+                <StatusIcon name="warn" />
                 <span>
                   {range} {t('setup:certExpired')}
                 </span>
@@ -56,7 +65,7 @@ export function CertificateConfirm({ probe, told = null, isInstalled = false, bu
               range
             ),
           },
-          { label: t('setup:certNames'), value: <Quote text={certificate.altNames.join(', ')} max={300} /> },
+          { label: t('setup:certNames'), value: <UntrustedText text={certificate.altNames.join(', ')} max={300} /> },
           { label: t('setup:certPrint'), value: <Fingerprint value={certificate.fingerprint} /> },
         ]}
       />

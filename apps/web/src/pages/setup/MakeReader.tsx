@@ -1,7 +1,7 @@
-import type { CallResult, MakeReaderReply, PermissionCheck } from '@steward/contracts'
+import type { CallResult, CreateReadTokenReply, PermissionCheck } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
-import { api, q, toApiError, useSubmit } from '../../api/index.ts'
+import { api, apiQuery, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, Notice, TextField } from '../../ui/index.ts'
@@ -18,9 +18,9 @@ export type ReadingProps = {
 /**
  * Creates the reading account with one administrator sign-in. Lists every call before it is sent, and then its result.
  */
-export function MakeReader({ cluster, onDone, onSignedIn }: ReadingProps) {
+export function CreateReadingAccount({ cluster, onDone, onSignedIn }: ReadingProps) {
   const t = useT()
-  const plan = useQuery(q('planReader', { params: { cluster } }))
+  const plan = useQuery(apiQuery('planReader', { params: { cluster } }))
   const [results, setResults] = useState<readonly CallResult[]>([])
   const [made, setMade] = useState<{ check: PermissionCheck | null } | null>(null)
   if (plan.error) return <ErrorNotice error={toApiError(plan.error)} onAgain={() => void plan.refetch()} />
@@ -54,7 +54,7 @@ export function MakeReader({ cluster, onDone, onSignedIn }: ReadingProps) {
   )
 }
 
-type SignInProps = { cluster: string; signIn: boolean; onReply: (reply: MakeReaderReply) => Promise<void> }
+type SignInProps = { cluster: string; signIn: boolean; onReply: (reply: CreateReadTokenReply) => Promise<void> }
 
 function AdminSignIn({ cluster, signIn, onReply }: SignInProps) {
   const t = useT()

@@ -1,12 +1,12 @@
 import type { FeatureCheck, PermissionCheck } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { CodeLine, Entry, Entries, type MarkName, Notice, State, type Tone } from '../../ui/index.ts'
+import { CodeLine, Entry, Entries, type StatusIconName, Notice, StatusLabel, type Tone } from '../../ui/index.ts'
 
 const drawn = {
   on: { mark: 'ok', tone: 'plain' },
   partly: { mark: 'notice', tone: 'notice' },
   off: { mark: 'off', tone: 'plain' },
-} as const satisfies Record<FeatureCheck['state'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<FeatureCheck['state'], { mark: StatusIconName; tone: Tone }>
 
 /** For each feature: whether it is on, partly on or off, the missing permissions, and the commands that grant them. */
 export function PermissionReport({ check }: { check: PermissionCheck }) {
@@ -48,7 +48,7 @@ function Feature({ feature: { feature, state, needs, commands } }: { feature: Fe
   const t = useT()
   return (
     <Entry
-      aside={<State {...drawn[state]}>{t(`permissions:state-${state}`)}</State>}
+      aside={<StatusLabel {...drawn[state]}>{t(`permissions:state-${state}`)}</StatusLabel>}
       {...(commands.length > 0 && { below: <Commands commands={commands} /> })}
     >
       <p className="font-medium">{t(`permissions:${feature}`)}</p>

@@ -1,13 +1,13 @@
 import type { CallResult, PlannedCall } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { CodeLine, type MarkName, Quote, State, Step, Steps, type Tone } from '../../ui/index.ts'
+import { CodeLine, type StatusIconName, UntrustedText, StatusLabel, Step, Steps, type Tone } from '../../ui/index.ts'
 
 const drawn = {
   done: { mark: 'ok', tone: 'plain' },
   'already-there': { mark: 'ok', tone: 'plain' },
   failed: { mark: 'critical', tone: 'critical' },
   'not-tried': { mark: 'off', tone: 'plain' },
-} as const satisfies Record<CallResult['outcome'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<CallResult['outcome'], { mark: StatusIconName; tone: Tone }>
 
 type Props = { calls: readonly PlannedCall[]; results: readonly CallResult[] }
 
@@ -25,7 +25,9 @@ export function PlannedCalls({ calls, results }: Props) {
             number={index + 1}
             variant={result?.outcome === 'done' || result?.outcome === 'already-there' ? 'done' : 'wait'}
             title={t(`setup:purpose-${call.purpose}`)}
-            aside={result && <State {...drawn[result.outcome]}>{t(`setup:outcome-${result.outcome}`)}</State>}
+            aside={
+              result && <StatusLabel {...drawn[result.outcome]}>{t(`setup:outcome-${result.outcome}`)}</StatusLabel>
+            }
           >
             <p className="text-ink-2">
               <code>
@@ -35,7 +37,7 @@ export function PlannedCalls({ calls, results }: Props) {
             <CodeLine command={call.command} />
             {result?.message && result.outcome !== 'already-there' && (
               <p className="mt-2 text-ink-2">
-                <Quote text={result.message} max={300} mono />
+                <UntrustedText text={result.message} max={300} mono />
               </p>
             )}
           </Step>

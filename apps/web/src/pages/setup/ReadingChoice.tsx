@@ -4,7 +4,7 @@ import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
-import { MakeReader, type ReadingProps } from './MakeReader.tsx'
+import { CreateReadingAccount, type ReadingProps } from './MakeReader.tsx'
 
 const ways = ['Make', 'Paste', 'SignIn'] as const
 type Way = (typeof ways)[number]
@@ -40,7 +40,7 @@ export function ReadingChoice({ cluster, onDone, onSignedIn }: ReadingProps) {
           </label>
         ))}
       </fieldset>
-      {way === 'Make' && <MakeReader cluster={cluster} onDone={onDone} onSignedIn={onSignedIn} />}
+      {way === 'Make' && <CreateReadingAccount cluster={cluster} onDone={onDone} onSignedIn={onSignedIn} />}
       {way === 'Paste' && <PasteToken cluster={cluster} onDone={onDone} />}
       {way === 'SignIn' && (
         <div className="grid content-start gap-2">

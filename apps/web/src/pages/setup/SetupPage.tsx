@@ -1,25 +1,25 @@
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
-import { api, q, refreshSession, useSubmit } from '../../api/index.ts'
+import { api, apiQuery, refreshSession, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
-import { Button, Level, PageHead, Section, TextField } from '../../ui/index.ts'
+import { Button, SpiritLevel, PageHead, Section, TextField } from '../../ui/index.ts'
 import { AddConnection } from './AddConnection.tsx'
 
 export function SetupPage() {
   const t = useT()
   const navigate = useNavigate()
-  const session = useQuery(q('readSession'))
+  const session = useQuery(apiQuery('readSession'))
   // The last page of the setup stays when the session says that it is done.
   const [isOpen, setOpen] = useState(false)
   if (!isOpen && session.data?.setup === 'open') setOpen(true)
   return (
     <PlainPage>
       <PageHead title={t('setup:title')} size="headline" lead={t('setup:lead')} />
-      <Level worst="fine" />
+      <SpiritLevel worst="fine" />
       {isOpen ? (
         <AddConnection
           before={1}

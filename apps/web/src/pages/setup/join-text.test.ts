@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readJoinText } from './join-text.ts'
+import { parseJoinInformation } from './join-text.ts'
 
 const fingerprint = Array<string>(32).fill('a1').join(':')
 const textOf = (told: unknown) => btoa(JSON.stringify(told))
@@ -8,9 +8,9 @@ const told = { fingerprint, peerLinks: { 0: '10.0.0.1' }, ring_addr: ['10.0.0.1'
 test('the join information of PVE names an address and its certificate, also where a mail has broken its lines', () => {
   const text = textOf({ ipAddress: '10.0.0.1', ...told })
   const expected = { address: '10.0.0.1', fingerprint: fingerprint.toUpperCase() }
-  expect(readJoinText(text)).toEqual(expected)
-  expect(readJoinText(`${text.slice(0, 76)}\n${text.slice(76)}\n`)).toEqual(expected)
-  expect(readJoinText(textOf({ ipAddress: 'fd00::1', ...told }))?.address).toBe('[fd00::1]')
+  expect(parseJoinInformation(text)).toEqual(expected)
+  expect(parseJoinInformation(`${text.slice(0, 76)}\n${text.slice(76)}\n`)).toEqual(expected)
+  expect(parseJoinInformation(textOf({ ipAddress: 'fd00::1', ...told }))?.address).toBe('[fd00::1]')
 })
 
 test.each([
@@ -20,4 +20,4 @@ test.each([
   'a'.repeat(200),
   textOf({ ...told, ipAddress: 7 }),
   textOf(null),
-])('%j is not accepted as join information', (text) => expect(readJoinText(text)).toBeNull())
+])('%j is not accepted as join information', (text) => expect(parseJoinInformation(text)).toBeNull())

@@ -1,7 +1,7 @@
-export type JoinText = { address: string; fingerprint: string }
+export type JoinInformation = { address: string; fingerprint: string }
 
 /** PVE's "Join Information": JSON in base64, made by its own page (pve-manager: www/manager6/dc/Cluster.js). */
-export function readJoinText(text: string): JoinText | null {
+export function parseJoinInformation(text: string): JoinInformation | null {
   const packed = text.replaceAll(/\s/g, '')
   if (packed.length < 100 || !/^[A-Za-z0-9+/]+=*$/.test(packed)) return null
   try {

@@ -3,7 +3,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { Button, Entry, Entries } from '../../ui/index.ts'
 import { splitUser } from './split-user.ts'
 
-export type Filled = { key: string; username: string; realm: string; password: string }
+export type PrefilledAccount = { key: string; username: string; realm: string; password: string }
 
 const told = ['root@pam', 'lena@pve', 'mia@pve', 'otto@pve', 'nobody@pve', 'auditor@pve'] as const
 
@@ -13,7 +13,7 @@ const noteOf = ({ username, note }: DemoInfo['accounts'][number], t: T): string 
   return known ? t(`session:demo-${known}`) : note
 }
 
-export function DemoAccounts({ demo, onFill }: { demo: DemoInfo; onFill: (filled: Filled) => void }) {
+export function DemoAccounts({ demo, onFill }: { demo: DemoInfo; onFill: (filled: PrefilledAccount) => void }) {
   const t = useT()
   return (
     <Entries>

@@ -3,13 +3,13 @@ import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Disclosure, Section } from '../../ui/index.ts'
-import { DemoAccounts, type Filled } from './DemoAccounts.tsx'
+import { DemoAccounts, type PrefilledAccount } from './DemoAccounts.tsx'
 
 type Props = {
   demo: DemoInfo
   cluster: string
   onDone: (session: Session) => Promise<void>
-  onFill: (filled: Filled) => void
+  onFill: (filled: PrefilledAccount) => void
 }
 
 /** One press signs in as root@pam. The other accounts fill in the form below. */

@@ -1,6 +1,6 @@
 import { openIdReturnPath } from '@steward/contracts'
 import { useEffect, useRef, useState } from 'react'
-import { api, fullAddress, useSubmit } from '../../api/index.ts'
+import { api, absoluteUrlOf, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { AddressLine, Button, Notice } from '../../ui/index.ts'
@@ -54,7 +54,7 @@ export function OpenIdAddress() {
   return (
     <div>
       <p className="text-sm text-ink-2">{t('session:openIdAddress')}</p>
-      <AddressLine address={fullAddress(openIdReturnPath)} />
+      <AddressLine address={absoluteUrlOf(openIdReturnPath)} />
     </div>
   )
 }

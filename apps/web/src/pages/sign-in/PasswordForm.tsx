@@ -1,9 +1,9 @@
-import type { ClusterChoice, ConnectionNews, Session } from '@steward/contracts'
+import type { ClusterChoice, RecentConnectionChange, Session } from '@steward/contracts'
 import { type FormEvent, useEffect, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { Button, Notice, SelectField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, useTypedUser } from './CredentialFields.tsx'
 import { OpenIdButtons } from './OpenId.tsx'
@@ -75,11 +75,11 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
 }
 
 /** A recent change of the address that the password will be sent to. */
-function News({ of: news }: { of: ConnectionNews | null }) {
-  const { t, locale } = useSpeech()
+function News({ of: news }: { of: RecentConnectionChange | null }) {
+  const { t, locale } = useLocale()
   if (!news) return null
   const by = news.by === 'set-up' ? t('session:newsSetUp') : news.by
-  const values = { by, address: news.address, time: formatMoment(news.at, locale) }
+  const values = { by, address: news.address, time: formatDateTime(news.at, locale) }
   return <Notice tone="warn">{t(newsTexts[news.what], values)}</Notice>
 }
 

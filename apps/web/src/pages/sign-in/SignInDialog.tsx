@@ -1,6 +1,6 @@
 import { Link, useLocation } from '@tanstack/react-router'
 import { useEffect, useEffectEvent, useState } from 'react'
-import { refreshSession, useSession, useSignInElsewhere } from '../../api/index.ts'
+import { refreshSession, useSession, useCrossTabSignIn } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, Dialog, Notice } from '../../ui/index.ts'
@@ -23,7 +23,7 @@ export function SignInDialog({ cluster, user, hasEnded, onClose }: Props) {
   const from = useLocation({ select: ({ href }) => href })
   const [challenge, setChallenge] = useState<Challenge | null>(null)
   // Without a connection, the form stays as it is.
-  const tellOthers = useSignInElsewhere(() => void refreshSession().catch(() => undefined))
+  const tellOthers = useCrossTabSignIn(() => void refreshSession().catch(() => undefined))
   const isSignedIn = state?.session?.clusters.includes(cluster) ?? false
   const [wasSignedIn] = useState(isSignedIn)
   const close = useEffectEvent(onClose)

@@ -2,14 +2,14 @@ import type { Session, SessionState } from '@steward/contracts'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { getRouteApi, Navigate, useRouter } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
-import { api, ownPath, q, refreshSession, toApiError, useSignInElsewhere, useSubmit } from '../../api/index.ts'
+import { api, basePath, apiQuery, refreshSession, toApiError, useCrossTabSignIn, useSubmit } from '../../api/index.ts'
 import { currentCluster, ErrorNotice, FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
-import { Button, Level, Loading, Notice, PageHead, Section, TextField } from '../../ui/index.ts'
-import { accessOf } from './access-of.ts'
-import type { Filled } from './DemoAccounts.tsx'
+import { Button, SpiritLevel, Loading, Notice, PageHead, Section, TextField } from '../../ui/index.ts'
+import { sessionAccessLevel } from './access-of.ts'
+import type { PrefilledAccount } from './DemoAccounts.tsx'
 import { EnterDemo } from './EnterDemo.tsx'
 import { OpenIdReturn } from './OpenId.tsx'
 import { PasswordForm } from './PasswordForm.tsx'
@@ -25,24 +25,24 @@ export function SignInPage() {
   const router = useRouter()
   const client = useQueryClient()
   const { cluster: requested, from, openid } = route.useSearch()
-  const state = useQuery({ ...q('readSession'), refetchOnMount: 'always' })
+  const state = useQuery({ ...apiQuery('readSession'), refetchOnMount: 'always' })
   const enterAt = async (to: string | undefined, first: string) => {
     // Earlier data belongs to another user, or to none.
     client.removeQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'readSession' })
     await refreshSession()
     // The provider's response can be used only once, so Back must not return to it.
     const replace = openid !== undefined
-    if (isOwnAddress(to)) router.history[replace ? 'replace' : 'push'](`${ownPath}${to}`)
+    if (isOwnAddress(to)) router.history[replace ? 'replace' : 'push'](`${basePath}${to}`)
     else await router.navigate({ ...paths.overview(first), replace })
   }
   const [challenge, setChallenge] = useState<Challenge | null>(null)
-  const [filled, setFilled] = useState<Filled | null>(null)
-  const tellOthers = useSignInElsewhere(() => {
+  const [filled, setFilled] = useState<PrefilledAccount | null>(null)
+  const tellOthers = useCrossTabSignIn(() => {
     const before = state.data
     if (!before) return
     void refreshSession().then(
       ({ session, clusters }) => {
-        if (accessOf(session, requested) > accessOf(before.session, requested))
+        if (sessionAccessLevel(session, requested) > sessionAccessLevel(before.session, requested))
           void enterAt(from, requested ?? currentCluster(clusters) ?? '')
       },
       // Without a connection, the form stays as it is.
@@ -79,7 +79,7 @@ export function SignInPage() {
         size="headline"
         lead={challenge ? t('session:secondLead', { user: challenge.user }) : t('session:lead')}
       />
-      <Level worst="fine" />
+      <SpiritLevel worst="fine" />
       {/* An earlier answer may be the session that this tab has just ended. */}
       {state.isFetchedAfterMount && (
         <SignedInAlready state={state.data} cluster={requested} onEnter={() => enterAt(from, cluster)} />
@@ -120,7 +120,7 @@ type AlreadyProps = { state: SessionState; cluster: string | undefined; onEnter:
 /** The page was opened again, or by its address, with a valid session: the form is still there for another account. */
 function SignedInAlready({ state: { session }, cluster, onEnter }: AlreadyProps) {
   const t = useT()
-  const [user] = useState(accessOf(session, cluster) === 2 ? session?.user : undefined)
+  const [user] = useState(sessionAccessLevel(session, cluster) === 2 ? session?.user : undefined)
   if (user === undefined || session?.user !== user) return null
   return (
     <Notice>

@@ -1,6 +1,6 @@
 import type { Session } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { accessOf } from './access-of.ts'
+import { sessionAccessLevel } from './access-of.ts'
 
 const session = (mode: Session['mode'], clusters: string[]): Session => ({
   user: 'lena@pve',
@@ -17,10 +17,10 @@ const session = (mode: Session['mode'], clusters: string[]): Session => ({
 })
 
 test('only a sign-in gives everything, and in a named cluster only its own', () => {
-  expect(accessOf(null, undefined)).toBe(0)
-  expect(accessOf(session('known', []), undefined)).toBe(1)
-  expect(accessOf(session('terminal', []), 'home')).toBe(1)
-  expect(accessOf(session('signed-in', ['home']), undefined)).toBe(2)
-  expect(accessOf(session('signed-in', ['home']), 'home')).toBe(2)
-  expect(accessOf(session('signed-in', ['home']), 'office')).toBe(1)
+  expect(sessionAccessLevel(null, undefined)).toBe(0)
+  expect(sessionAccessLevel(session('known', []), undefined)).toBe(1)
+  expect(sessionAccessLevel(session('terminal', []), 'home')).toBe(1)
+  expect(sessionAccessLevel(session('signed-in', ['home']), undefined)).toBe(2)
+  expect(sessionAccessLevel(session('signed-in', ['home']), 'home')).toBe(2)
+  expect(sessionAccessLevel(session('signed-in', ['home']), 'office')).toBe(1)
 })

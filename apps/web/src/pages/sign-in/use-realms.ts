@@ -1,6 +1,6 @@
 import type { Realm } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q } from '../../api/index.ts'
+import { apiQuery } from '../../api/index.ts'
 
 // Every PVE has these two; they are offered when the list cannot be read.
 const always: readonly Realm[] = [
@@ -10,7 +10,7 @@ const always: readonly Realm[] = [
 
 /** A cluster's realms. `realms` use a password; `openId` realms sign in at their provider's page. */
 export function useRealms(cluster: string) {
-  const query = useQuery({ ...q('listRealms', { params: { cluster } }), enabled: cluster !== '' })
+  const query = useQuery({ ...apiQuery('listRealms', { params: { cluster } }), enabled: cluster !== '' })
   const all = query.data ?? []
   const withPassword = all.filter(({ usable }) => usable)
   const realms = withPassword.length > 0 ? withPassword : always

@@ -2,15 +2,15 @@ import type { StorageRow } from '@steward/contracts'
 import type { StorageVolume } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { pve } from '../../api/index.ts'
-import { PveAnswer, useClusterId, useGuests, whyUnknown } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { NodeQueryBoundary, useClusterId, useGuests, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, inSentence, Notice, Section } from '../../ui/index.ts'
-import { ownerOf } from './content.ts'
+import { Button, sanitizeInlineName, Notice, Section } from '../../ui/index.ts'
+import { volumeOwnerOf } from './content.ts'
 import { ContentTable } from './ContentTable.tsx'
 import { GuestTotals } from './GuestTotals.tsx'
-import { storageRight } from './StorageChart.tsx'
+import { storageAuditPermission } from './StorageChart.tsx'
 
 /**
  * On a share that does not respond, the call hangs and holds a worker of the node. So such a storage is read on
@@ -21,19 +21,19 @@ export function ContentSection({ row }: { row: StorageRow }) {
   const cluster = useClusterId()
   const [asked, setAsked] = useState(row.unknown === null)
   const query = useQuery({
-    ...pve(cluster, 'storageContent', { node: row.node, storage: row.storage }),
+    ...pveQuery(cluster, 'storageContent', { node: row.node, storage: row.storage }),
     enabled: asked,
     staleTime: Infinity,
     retry: false,
   })
-  const node = inSentence(row.node)
+  const node = sanitizeInlineName(row.node)
   if (!asked && !query.data)
     return (
       <Section label={t('storage:contents')} small={t('storage:contentsSmall', { node })}>
         <div className="grid content-start gap-4">
           <p className="text-sm text-ink-2 max-w-[68ch]">{t('storage:askWhy')}</p>
           {row.unknown !== null && (
-            <Notice tone="warn">{t('storage:askUnknown', { why: whyUnknown(row.unknown, t) })}</Notice>
+            <Notice tone="warn">{t('storage:askUnknown', { why: unknownReasonLabel(row.unknown, t) })}</Notice>
           )}
           <div className="flex flex-wrap items-center gap-2">
             <Button onClick={() => setAsked(true)}>{t('storage:ask')}</Button>
@@ -44,7 +44,12 @@ export function ContentSection({ row }: { row: StorageRow }) {
   return (
     <>
       <Section label={t('storage:contents')} small={t('storage:contentsSmall', { node })}>
-        <PveAnswer query={query} right={storageRight(row.storage)} node={node} what={t('storage:reading')}>
+        <NodeQueryBoundary
+          query={query}
+          right={storageAuditPermission(row.storage)}
+          node={node}
+          what={t('storage:reading')}
+        >
           {(volumes, { readAt }) => (
             <>
               <p className="text-sm text-ink-2 flex flex-wrap items-center gap-2 mb-3">
@@ -62,7 +67,7 @@ export function ContentSection({ row }: { row: StorageRow }) {
               <Volumes row={row} volumes={volumes} />
             </>
           )}
-        </PveAnswer>
+        </NodeQueryBoundary>
       </Section>
       {query.data && <GuestTotals volumes={query.data.data} />}
     </>
@@ -76,7 +81,8 @@ function Volumes({ row, volumes }: { row: StorageRow; volumes: readonly StorageV
   const known = guests.isLoading || guests.error || guests.readAt === null ? null : guests.rows
   const place = useMemo(() => ({ node: row.node, shared: row.shared, guests: known }), [row.node, row.shared, known])
   const orphans = useMemo(
-    () => volumes.filter((volume) => volume.content !== 'backup' && ownerOf(volume, place).kind === 'orphan').length,
+    () =>
+      volumes.filter((volume) => volume.content !== 'backup' && volumeOwnerOf(volume, place).kind === 'orphan').length,
     [volumes, place],
   )
   if (volumes.length === 0) return <p className="text-sm text-ink-2">{t('storage:empty')}</p>

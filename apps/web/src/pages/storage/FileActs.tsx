@@ -2,17 +2,17 @@ import type { StorageVolume } from '@steward/pve-format'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch, useOffered } from '../../runs/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink } from '../../ui/index.ts'
-import { shortName } from './content.ts'
+import { shortVolumeName } from './content.ts'
 
 /** The actions for an uploaded or downloaded file. */
-export function FileActs({ volume: { volid, content }, node }: { volume: StorageVolume; node: string }) {
+export function FileActions({ volume: { volid, content }, node }: { volume: StorageVolume; node: string }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const storage = volid.split(':')[0] ?? ''
-  const name = shortName(volid)
+  const name = shortVolumeName(volid)
   if (content === 'backup' && offered.has('backup-restore'))
     return (
       <ButtonLink
@@ -38,7 +38,7 @@ export function FileActs({ volume: { volid, content }, node }: { volume: Storage
       <ButtonLink
         size="small"
         aria-label={`${t('storage:deleteFile')} ${name}`}
-        {...paths.planRun(cluster, toSearch({ runbook: 'storage-file-delete', input: { node, volid } }))}
+        {...paths.planRun(cluster, toPlanSearch({ runbook: 'storage-file-delete', input: { node, volid } }))}
       >
         {t('storage:deleteFile')}
       </ButtonLink>

@@ -2,12 +2,12 @@ import type { StorageVolume } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
 import { type GuestNames, useClusterId } from '../../cluster/index.ts'
-import { sizeFigure } from '../../format/index.ts'
+import { sizeQuantity } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, type Column, DataTable, FigureText, Quote, Section } from '../../ui/index.ts'
+import { Button, type Column, DataTable, QuantityText, UntrustedText, Section } from '../../ui/index.ts'
 import { useGuestNames } from '../activity/index.ts'
-import { type GuestTotal, totalsOf } from './content.ts'
+import { type GuestTotal, usageByGuest } from './content.ts'
 
 const shownAtMost = 10
 
@@ -17,7 +17,7 @@ export function GuestTotals({ volumes }: { volumes: readonly StorageVolume[] }) 
   const cluster = useClusterId()
   const names = useGuestNames()
   const [opened, setOpened] = useState(false)
-  const totals = useMemo(() => totalsOf(volumes), [volumes])
+  const totals = useMemo(() => usageByGuest(volumes), [volumes])
   const columns = useMemo(() => toColumns(t, cluster, names), [t, cluster, names])
   if (totals.length === 0) return null
   return (
@@ -41,7 +41,7 @@ export function GuestTotals({ volumes }: { volumes: readonly StorageVolume[] }) 
 }
 
 const size = (bytes: number) =>
-  bytes === 0 ? <span className="text-ink-3">–</span> : <FigureText quantity={sizeFigure(bytes)} />
+  bytes === 0 ? <span className="text-ink-3">–</span> : <QuantityText quantity={sizeQuantity(bytes)} />
 
 const toColumns = (t: T, cluster: string, names: GuestNames): Column<GuestTotal>[] => [
   {
@@ -54,7 +54,7 @@ const toColumns = (t: T, cluster: string, names: GuestNames): Column<GuestTotal>
       if (name === undefined) return <span className="text-ink-2">{id}</span>
       return (
         <Link {...paths.guest(cluster, id)} preload={false}>
-          <Quote text={name ?? id} max={48} /> <span className="text-ink-3 text-xs font-normal">{id}</span>
+          <UntrustedText text={name ?? id} max={48} /> <span className="text-ink-3 text-xs font-normal">{id}</span>
         </Link>
       )
     },

@@ -1,17 +1,17 @@
 import type { StorageRow } from '@steward/contracts'
-import { capacityOf } from '@steward/pve-format'
+import { usableCapacityOf } from '@steward/pve-format'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { pve } from '../../api/index.ts'
-import { Chart, toSpan, toTable } from '../../charts/index.ts'
-import { PveAnswer, useClusterId } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { Chart, parseChartSpan, toChartTable } from '../../charts/index.ts'
+import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { inSentence, Section } from '../../ui/index.ts'
-import { SpanPick, useChartTime } from '../nodes/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { sanitizeInlineName, Section } from '../../ui/index.ts'
+import { ChartSpanPicker, useChartTime } from '../nodes/index.ts'
 
-export const storageRight = (storage: string) => ({
+export const storageAuditPermission = (storage: string) => ({
   privilege: 'Datastore.Audit',
   path: `/storage/${storage}`,
 })
@@ -23,19 +23,24 @@ const tenMinutes = 600_000
 export function StorageChart({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   // A storage fills over days, not minutes.
-  const span = toSpan(search.span ?? 'month')
+  const span = parseChartSpan(search.span ?? 'month')
   const mayAsk = row.unknown !== 'node-offline' && row.unknown !== 'node-silent'
   const history = useQuery({
-    ...pve(cluster, 'storageHistory', { node: row.node, storage: row.storage }, { timeframe: span, cf: 'AVERAGE' }),
+    ...pveQuery(
+      cluster,
+      'storageHistory',
+      { node: row.node, storage: row.storage },
+      { timeframe: span, cf: 'AVERAGE' },
+    ),
     enabled: mayAsk,
     staleTime: tenMinutes,
     placeholderData: keepPreviousData,
   })
   const formatTime = useChartTime(span)
   const readings = history.data?.data
-  const table = useMemo(() => toTable(readings ?? [], ['used']), [readings])
+  const table = useMemo(() => toChartTable(readings ?? [], ['used']), [readings])
   if (!mayAsk) return null
   const chart = (
     <Chart
@@ -45,18 +50,25 @@ export function StorageChart({ row }: { row: StorageRow }) {
       format={bytes}
       formatTime={formatTime}
       notRead={t('node:notRead')}
-      max={capacityOf(row)}
+      max={usableCapacityOf(row)}
       isBinary
     />
   )
   return (
-    <Section label={t('storage:chart')} action={<SpanPick span={span} onPick={(next) => change({ span: next })} />}>
+    <Section
+      label={t('storage:chart')}
+      action={<ChartSpanPicker span={span} onPick={(next) => change({ span: next })} />}
+    >
       {history.isPending ? (
         chart
       ) : (
-        <PveAnswer query={history} right={storageRight(row.storage)} node={inSentence(row.node)}>
+        <NodeQueryBoundary
+          query={history}
+          right={storageAuditPermission(row.storage)}
+          node={sanitizeInlineName(row.node)}
+        >
           {(data) => (data.length === 0 ? <p className="text-sm text-ink-2">{t('node:noHistory')}</p> : chart)}
-        </PveAnswer>
+        </NodeQueryBoundary>
       )}
     </Section>
   )

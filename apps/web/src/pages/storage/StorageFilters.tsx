@@ -1,25 +1,25 @@
 import { useMemo } from 'react'
 import { useT } from '../../messages/index.ts'
-import { FilterBar, inSentence, PickBox, SearchBox, sortRows } from '../../ui/index.ts'
+import { FilterBar, sanitizeInlineName, FilterSelect, SearchBox, sortRows } from '../../ui/index.ts'
 import { groupings, storageFilters } from './lines.ts'
 import type { StorageView } from './use-storage-view.ts'
-import { contentWord, inContentOrder, kindWord } from './words.ts'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 export function StorageFilters({ view: { all, search, grouping, change } }: { view: StorageView }) {
   const t = useT()
   const choices = useMemo(() => {
     const nodes = [...new Set(all.flatMap((line) => line.nodes))].map((node) => ({
       value: node,
-      label: inSentence(node),
+      label: sanitizeInlineName(node),
     }))
     const kinds = [...new Set(all.map(({ kind }) => kind))].flatMap((kind) =>
-      kind === null ? [] : [{ value: kind, label: kindWord(kind, t) }],
+      kind === null ? [] : [{ value: kind, label: storageTypeLabel(kind, t) }],
     )
-    const content = inContentOrder([...new Set(all.flatMap((line) => line.content))])
+    const content = sortContentTypes([...new Set(all.flatMap((line) => line.content))])
     return {
       node: sortRows(nodes, ({ label }) => label, false),
       kind: sortRows(kinds, ({ label }) => label, false),
-      content: content.map((value) => ({ value, label: contentWord(value, t) })),
+      content: content.map((value) => ({ value, label: contentTypeLabel(value, t) })),
     }
   }, [all, t])
   return (
@@ -30,7 +30,7 @@ export function StorageFilters({ view: { all, search, grouping, change } }: { vi
         placeholder={t('storage:placeholder')}
         label={t('storage:searchLabel')}
       />
-      <PickBox
+      <FilterSelect
         label={t('storage:state')}
         value={search.state}
         any={t('storage:any')}
@@ -38,7 +38,7 @@ export function StorageFilters({ view: { all, search, grouping, change } }: { vi
         onPick={(state) => change({ state })}
       />
       {(['node', 'kind', 'content'] as const).map((name) => (
-        <PickBox
+        <FilterSelect
           key={name}
           label={t(`storage:${name}`)}
           value={search[name]}
@@ -47,7 +47,7 @@ export function StorageFilters({ view: { all, search, grouping, change } }: { vi
           onPick={(value) => change({ [name]: value })}
         />
       ))}
-      <PickBox
+      <FilterSelect
         label={t('storage:groupBy')}
         value={grouping === 'none' ? undefined : grouping}
         any={t('storage:group-none')}

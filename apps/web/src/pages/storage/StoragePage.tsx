@@ -1,39 +1,45 @@
 import type { StorageRow } from '@steward/contracts'
-import { capacityOf, usageRatio } from '@steward/pve-format'
+import { usableCapacityOf, usageRatio } from '@steward/pve-format'
 import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { StorageActions } from '../../actions/index.ts'
-import { ClusterFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../cluster/index.ts'
+import {
+  ClusterFrame,
+  useClusterId,
+  useFindingsBySubject,
+  useStorages,
+  unknownReasonLabel,
+} from '../../cluster/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { paths, storageTabs, tabsOfStorage, useAddress, useTab } from '../../routes/index.ts'
+import { paths, storageTabs, tabsOfStorage, useUrlSearch, useTab } from '../../routes/index.ts'
 import {
   Crumbs,
   cx,
-  Empty,
-  FigureText,
+  EmptyState,
+  QuantityText,
   Icon,
-  inSentence,
+  sanitizeInlineName,
   Meter,
-  meterFigure,
+  meterQuantity,
   ObjectHead,
   PageHead,
   PageTabs,
-  Quote,
+  UntrustedText,
   Section,
-  State,
+  StatusLabel,
   TabRows,
-  toneText,
-  Unknown,
+  toneTextClasses,
+  UnknownValue,
 } from '../../ui/index.ts'
-import { OwnProblems } from '../findings/index.ts'
+import { ObjectProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
 import { StorageChart } from './StorageChart.tsx'
 import { StorageSettings } from './StorageSettings.tsx'
-import { StorageViews } from './StorageViews.tsx'
+import { StorageStatusByNode } from './StorageViews.tsx'
 import { UploadSection } from './UploadSection.tsx'
-import { contentWord, inContentOrder, kindWord } from './words.ts'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 export function StoragePage() {
   const t = useT()
@@ -43,12 +49,12 @@ export function StoragePage() {
   const row = source.rows.find((one) => one.node === node && one.storage === storage)
   const views = useMemo(() => source.rows.filter((one) => one.storage === storage), [source.rows, storage])
   if (row) return <OneStorage key={row.id} row={row} views={views} />
-  const said = t('storage:missing', { storage: inSentence(storage), node: inSentence(node) })
+  const said = t('storage:missing', { storage: sanitizeInlineName(storage), node: sanitizeInlineName(node) })
   return (
     <>
-      <PageHead title={source.isLoading || source.error ? inSentence(storage) : said} />
+      <PageHead title={source.isLoading || source.error ? sanitizeInlineName(storage) : said} />
       <ClusterFrame source={source}>
-        <Empty
+        <EmptyState
           title={said}
           action={
             <Link {...paths.storages(cluster)} className="link">
@@ -57,7 +63,7 @@ export function StoragePage() {
           }
         >
           {t('storage:missingWhy')}
-        </Empty>
+        </EmptyState>
       </ClusterFrame>
     </>
   )
@@ -67,12 +73,12 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(storageTabs)
-  const { search } = useAddress()
+  const { search } = useUrlSearch()
   const fraction = usageRatio(row)
-  const found = useOwnFindings().storage(row)
+  const found = useFindingsBySubject().storage(row)
   const values = new Map([
     ['content', contentsOf(row, t)],
-    ['options', kindWord(row.kind, t)],
+    ['options', storageTypeLabel(row.kind, t)],
   ])
   const tabs = tabsOfStorage(t, cluster, row).map((one) => ({ ...one, value: values.get(one.key) }))
   // Links from before the tabs filter the content at the storage's own address.
@@ -84,11 +90,11 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
       <PageTabs tabs={tabs} current={tab} hasRows />
       {tab === 'summary' && (
         <>
-          <OwnProblems rows={found} />
+          <ObjectProblems rows={found} />
           <Fill row={row} fraction={fraction} />
           <TabRows tabs={tabs} />
           <StorageChart row={row} />
-          <StorageViews row={row} views={views} />
+          <StorageStatusByNode row={row} views={views} />
         </>
       )}
       {tab === 'content' && (
@@ -104,32 +110,32 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
 }
 
 const contentsOf = ({ content }: StorageRow, t: T): string =>
-  inContentOrder(content)
-    .map((one) => contentWord(one, t))
+  sortContentTypes(content)
+    .map((one) => contentTypeLabel(one, t))
     .join(t('comma'))
 
 function Head({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const kind = kindWord(row.kind, t)
+  const kind = storageTypeLabel(row.kind, t)
   return (
     <>
       <Crumbs label={t('storage:title')}>
         <Link {...paths.storages(cluster)}>{t('storage:title')}</Link>
         <Icon name="right" size={12} />
         <Link {...paths.node(cluster, row.node)}>
-          <Quote text={row.node} max={63} />
+          <UntrustedText text={row.node} max={63} />
         </Link>
         <Icon name="right" size={12} />
-        <Quote text={row.storage} max={63} />
+        <UntrustedText text={row.storage} max={63} />
       </Crumbs>
       <ObjectHead
         name={row.storage}
         state={
           row.unknown === null ? (
-            <State mark="run">{t('storage:isAvailable')}</State>
+            <StatusLabel mark="run">{t('storage:isAvailable')}</StatusLabel>
           ) : (
-            <Unknown why={`${t('facts:storageUnknown')}: ${whyUnknown(row.unknown, t)}`} />
+            <UnknownValue why={`${t('facts:storageUnknown')}: ${unknownReasonLabel(row.unknown, t)}`} />
           )
         }
         actions={<StorageActions storage={row} />}
@@ -138,7 +144,7 @@ function Head({ row }: { row: StorageRow }) {
             label: t('storage:kind'),
             value: row.shared
               ? t('storage:headShared', { kind })
-              : t('storage:headLocal', { kind, node: inSentence(row.node) }),
+              : t('storage:headLocal', { kind, node: sanitizeInlineName(row.node) }),
             onPhone: true,
           },
           { label: t('storage:content'), value: contentsOf(row, t) },
@@ -151,10 +157,10 @@ function Head({ row }: { row: StorageRow }) {
 type FillProps = { row: StorageRow; fraction: number | null }
 
 function Fill({ row, fraction }: FillProps) {
-  const { tone, mark } = useOwnFindings().meter('storage', fraction)
+  const { tone, mark } = useFindingsBySubject().meter('storage', fraction)
   const t = useT()
   const { used, free } = row
-  const max = capacityOf(row)
+  const max = usableCapacityOf(row)
   const reserved = (row.max ?? 0) - (max ?? 0)
   return (
     <Section label={t('storage:now')}>
@@ -164,8 +170,8 @@ function Fill({ row, fraction }: FillProps) {
           row.unknown !== null && 'text-ink-3',
         )}
       >
-        <p className={cx('text-3xl leading-[1.1] tracking-[-0.03em]', tone && toneText[tone])}>
-          <FigureText quantity={fraction === null ? null : meterFigure(fraction, free === null)} />
+        <p className={cx('text-3xl leading-[1.1] tracking-[-0.03em]', tone && toneTextClasses[tone])}>
+          <QuantityText quantity={fraction === null ? null : meterQuantity(fraction, free === null)} />
         </p>
         <div className="grid content-start gap-2">
           <Meter fraction={fraction} isMinimum={free === null} tone={tone} mark={mark} label={t('storage:filled')} />
@@ -179,7 +185,7 @@ function Fill({ row, fraction }: FillProps) {
               {reserved > (row.max ?? 0) / 100 && <> · {t('storage:reserved', { size: formatSize(reserved) })}</>}
             </p>
           ) : (
-            <Unknown why={whyUnknown(row.unknown ?? 'not-read-yet', t)} />
+            <UnknownValue why={unknownReasonLabel(row.unknown ?? 'not-read-yet', t)} />
           )}
           {tone && fraction !== null && (
             <p className="text-sm text-warn" title={formatPercent(fraction)}>

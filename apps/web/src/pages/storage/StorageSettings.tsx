@@ -1,11 +1,11 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
-import { PveAnswer, useClusterId } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { inSentence, KeyValues, Quote, Section } from '../../ui/index.ts'
-import { storageRight } from './StorageChart.tsx'
+import { sanitizeInlineName, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
+import { storageAuditPermission } from './StorageChart.tsx'
 
 const shown = [
   ['server', 'server'],
@@ -21,15 +21,15 @@ const shown = [
 export function StorageSettings({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const query = useQuery({ ...pve(cluster, 'storageConfig', {}), staleTime: 60_000 })
+  const query = useQuery({ ...pveQuery(cluster, 'storageConfig', {}), staleTime: 60_000 })
   return (
     <Section label={t('storage:config')} small={t('storage:configSmall')}>
-      <PveAnswer query={query} right={storageRight(row.storage)} node={inSentence(row.node)}>
+      <NodeQueryBoundary query={query} right={storageAuditPermission(row.storage)} node={sanitizeInlineName(row.node)}>
         {(all) => {
           const found = all.find(({ storage }) => storage === row.storage)
           return found ? <Settings found={found} /> : <p className="text-sm text-ink-2">{t('storage:noConfig')}</p>
         }}
-      </PveAnswer>
+      </NodeQueryBoundary>
     </Section>
   )
 }
@@ -39,7 +39,7 @@ function Settings({ found }: { found: StorageConfig }) {
   const rows = shown.flatMap(([key, word]) => {
     const value = found[key]
     if (value === undefined || value === '') return []
-    return [{ label: t(`storage:${word}`), value: <Quote text={value} max={200} mono />, raw: key }]
+    return [{ label: t(`storage:${word}`), value: <UntrustedText text={value} max={200} mono />, raw: key }]
   })
   const prune = found['prune-backups']
   const kept =
@@ -54,10 +54,10 @@ function Settings({ found }: { found: StorageConfig }) {
         ...rows,
         ...(kept === undefined
           ? []
-          : [{ label: t('storage:prune'), value: <Quote text={kept} max={200} mono />, raw: 'prune-backups' }]),
+          : [{ label: t('storage:prune'), value: <UntrustedText text={kept} max={200} mono />, raw: 'prune-backups' }]),
         {
           label: t('storage:onlyNodes'),
-          value: found.nodes === undefined ? t('storage:allNodes') : <Quote text={found.nodes} max={200} />,
+          value: found.nodes === undefined ? t('storage:allNodes') : <UntrustedText text={found.nodes} max={200} />,
           raw: 'nodes',
         },
         ...(found.disable === 1 ? [{ label: t('storage:off'), value: t('storage:offYes'), raw: 'disable' }] : []),

@@ -1,28 +1,28 @@
 import type { StorageRow } from '@steward/contracts'
-import { capacityOf, usageRatio } from '@steward/pve-format'
+import { usableCapacityOf, usageRatio } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { type OwnFindings, useClusterId, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
+import { type FindingsBySubject, useClusterId, useFindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
   type Column,
   DataTable,
-  inSentence,
-  MeterPair,
-  Quote,
+  sanitizeInlineName,
+  MeterWithPercent,
+  UntrustedText,
   Section,
   sortRows,
-  State,
-  Unknown,
+  StatusLabel,
+  UnknownValue,
 } from '../../ui/index.ts'
 
 /** Which nodes see a storage of this name, and how each sees it. */
-export function StorageViews({ row, views }: { row: StorageRow; views: readonly StorageRow[] }) {
+export function StorageStatusByNode({ row, views }: { row: StorageRow; views: readonly StorageRow[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   const columns = useMemo(() => toColumns({ t, cluster, here: row.id, findings }), [t, cluster, row.id, findings])
   const sorted = useMemo(() => sortRows(views, ({ node }) => node, false), [views])
   if (views.length < 2) return null
@@ -39,7 +39,7 @@ export function StorageViews({ row, views }: { row: StorageRow; views: readonly 
   )
 }
 
-type Around = { t: T; cluster: string; here: string; findings: OwnFindings }
+type Around = { t: T; cluster: string; here: string; findings: FindingsBySubject }
 
 const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[] => [
   {
@@ -49,11 +49,12 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     cell: ({ id, node, storage }) =>
       id === here ? (
         <>
-          <Quote text={node} max={63} /> <span className="text-ink-3 font-normal text-xs">{t('storage:thisView')}</span>
+          <UntrustedText text={node} max={63} />{' '}
+          <span className="text-ink-3 font-normal text-xs">{t('storage:thisView')}</span>
         </>
       ) : (
         <Link {...paths.storage(cluster, node, storage)}>
-          <Quote text={node} max={63} />
+          <UntrustedText text={node} max={63} />
         </Link>
       ),
   },
@@ -63,7 +64,11 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     onPhone: 'beside',
     width: '17rem',
     cell: ({ unknown }) =>
-      unknown === null ? <State mark="ok">{t('storage:viewFine')}</State> : <Unknown why={whyUnknown(unknown, t)} />,
+      unknown === null ? (
+        <StatusLabel mark="ok">{t('storage:viewFine')}</StatusLabel>
+      ) : (
+        <UnknownValue why={unknownReasonLabel(unknown, t)} />
+      ),
   },
   {
     id: 'filled',
@@ -72,10 +77,10 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     cell: (row) => {
       const { storage } = row
       return (
-        <MeterPair
+        <MeterWithPercent
           {...findings.meter('storage', usageRatio(row))}
           isMinimum={row.free === null}
-          label={t('overview:filledOf', { storage: inSentence(storage) })}
+          label={t('overview:filledOf', { storage: sanitizeInlineName(storage) })}
         />
       )
     },
@@ -87,7 +92,7 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     align: 'end',
     width: '13rem',
     cell: (row) => {
-      const max = capacityOf(row)
+      const max = usableCapacityOf(row)
       if (row.used === null || max === null) return <span className="text-ink-3">?</span>
       return t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {
         used: formatSize(row.used),

@@ -2,12 +2,12 @@ import { useMemo } from 'react'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, DataTable, Empty, inSentence, PageHead, Sums } from '../../ui/index.ts'
-import { type Grouping, groupOf, stateOf, type StorageLine } from './lines.ts'
+import { Button, DataTable, EmptyState, sanitizeInlineName, PageHead, StateCountFilters } from '../../ui/index.ts'
+import { type Grouping, groupOf, storageFilterStateOf, type StorageLine } from './lines.ts'
 import { storageColumns } from './storage-columns.tsx'
 import { StorageFilters } from './StorageFilters.tsx'
 import { type StorageView, useStorageView } from './use-storage-view.ts'
-import { kindWord } from './words.ts'
+import { storageTypeLabel } from './words.ts'
 
 export function StoragesPage() {
   const t = useT()
@@ -18,12 +18,12 @@ export function StoragesPage() {
       <PageHead title={t('storage:title')} lead={<StorageSums view={view} />} />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (
-          <Empty title={t('storage:none')}>{t('storage:noneWhy')}</Empty>
+          <EmptyState title={t('storage:none')}>{t('storage:noneWhy')}</EmptyState>
         ) : (
           <>
             <StorageFilters view={view} />
             {rows.length === 0 ? (
-              <Empty
+              <EmptyState
                 title={t('storage:noneFits')}
                 action={<Button onClick={view.clear}>{t('storage:clear')}</Button>}
               />
@@ -70,11 +70,11 @@ const groupHead = (props: GroupHeadProps) => <GroupHead {...props} />
 
 function GroupHead({ group, count, grouping }: GroupHeadProps) {
   const t = useT()
-  const shared = group === '' ? t('storage:groupShared') : inSentence(group, 63)
+  const shared = group === '' ? t('storage:groupShared') : sanitizeInlineName(group, 63)
   return (
     <span className="flex items-baseline gap-2.5">
       <span className="font-semibold text-ink">
-        {grouping === 'kind' ? kindWord(group === '' ? null : group, t) : shared}
+        {grouping === 'kind' ? storageTypeLabel(group === '' ? null : group, t) : shared}
       </span>
       <span className="text-ink-3">{t('storage:groupCount', { count })}</span>
     </span>
@@ -88,13 +88,13 @@ function StorageSums({ view: { all, rows, change } }: { view: StorageView }) {
   const t = useT()
   if (all.length === 0) return null
   return (
-    <Sums
+    <StateCountFilters
       shown={t(rows.length === all.length ? 'storage:shownAll' : 'storage:shownOf', {
         shown: formatCount(rows.length),
         all: formatCount(all.length),
       })}
       sums={told.map((state) => {
-        const count = all.filter((line) => stateOf(line) === state).length
+        const count = all.filter((line) => storageFilterStateOf(line) === state).length
         return {
           key: state,
           count,

@@ -6,7 +6,7 @@ import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
  * The owner of a volume. `orphan`: the guest with this VMID is not visible. It may still exist for other users, so this
  * is no advice to delete the volume. `elsewhere`: the guest is on another node than this local disk.
  */
-export type Owner =
+export type VolumeOwner =
   | { kind: 'none' }
   | { kind: 'unknown'; id: string }
   | { kind: 'guest'; id: string; name: string | null }
@@ -18,7 +18,7 @@ export type ContentScope = { node: string; shared: boolean; guests: readonly Gue
 
 const isDisk = (volume: StorageVolume) => volume.content === 'images' || volume.content === 'rootdir'
 
-export function ownerOf(volume: StorageVolume, { node, shared, guests }: ContentScope): Owner {
+export function volumeOwnerOf(volume: StorageVolume, { node, shared, guests }: ContentScope): VolumeOwner {
   if (volume.vmid === undefined) return { kind: 'none' }
   const id = String(volume.vmid)
   // Until the guests have been read, none can be missing.
@@ -31,7 +31,7 @@ export function ownerOf(volume: StorageVolume, { node, shared, guests }: Content
 }
 
 /** A volume's id without the storage, which is already in the headline. */
-export const shortName = (volid: string): string => volid.slice(volid.indexOf(':') + 1)
+export const shortVolumeName = (volid: string): string => volid.slice(volid.indexOf(':') + 1)
 
 type Filter = {
   readonly q?: string | undefined
@@ -59,7 +59,7 @@ const values: Readonly<Record<string, (volume: StorageVolume) => SortValue>> = {
 export const isSortable = (column: string): boolean => column in values
 
 /** Sorts volumes. The default is by guest and then newest first, which suits finding a backup. */
-export function arrangeVolumes(volumes: readonly StorageVolume[], sort: Sort | null): StorageVolume[] {
+export function sortVolumes(volumes: readonly StorageVolume[], sort: Sort | null): StorageVolume[] {
   const valueOf = sort === null ? undefined : values[sort.column]
   if (valueOf && sort) return sortRows(volumes, valueOf, sort.descending)
   const newest = sortRows(volumes, ({ ctime }) => ctime ?? null, true)
@@ -69,7 +69,7 @@ export function arrangeVolumes(volumes: readonly StorageVolume[], sort: Sort | n
 export type GuestTotal = { id: string; disks: number; backups: number; count: number }
 
 /** How much each guest takes, the largest first. Volumes of unknown size are only counted. */
-export function totalsOf(volumes: readonly StorageVolume[]): GuestTotal[] {
+export function usageByGuest(volumes: readonly StorageVolume[]): GuestTotal[] {
   const totals = new Map<string, GuestTotal>()
   for (const volume of volumes) {
     if (volume.vmid === undefined) continue

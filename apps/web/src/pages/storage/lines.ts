@@ -1,20 +1,20 @@
 import type { StorageRow } from '@steward/contracts'
-import { type FoldedStorage, foldStorages, type OwnFindings } from '../../cluster/index.ts'
+import { type DistinctStorage, mergeSharedStorages, type FindingsBySubject } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 /** A storage as users count them, with what each node says about it. */
-export type StorageLine = FoldedStorage & {
+export type StorageLine = DistinctStorage & {
   content: readonly string[]
   views: readonly StorageRow[]
   /** The colour of its meter. */
-  fill: ReturnType<OwnFindings['meter']>['tone']
+  fill: ReturnType<FindingsBySubject['meter']>['tone']
 }
 
-export function toLines(rows: readonly StorageRow[], findings: OwnFindings): StorageLine[] {
+export function toStorageLines(rows: readonly StorageRow[], findings: FindingsBySubject): StorageLine[] {
   const views = Map.groupBy(rows, (row) => (row.shared ? row.storage : row.id))
   // A node without data must not hide that another node can use the same storage.
   const wellFirst = rows.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null))
-  return foldStorages(wellFirst).map((folded) => {
+  return mergeSharedStorages(wellFirst).map((folded) => {
     const own = views.get(folded.id) ?? []
     // A node without access reports no content, so that of another node is used.
     return {
@@ -29,7 +29,7 @@ export function toLines(rows: readonly StorageRow[], findings: OwnFindings): Sto
 export const storageFilters = ['full', 'available', 'unknown'] as const
 export type StorageFilterState = (typeof storageFilters)[number]
 
-export const stateOf = (line: StorageLine): StorageFilterState =>
+export const storageFilterStateOf = (line: StorageLine): StorageFilterState =>
   line.unknown !== null ? 'unknown' : line.fill !== undefined ? 'full' : 'available'
 
 type Filter = {
@@ -41,14 +41,14 @@ type Filter = {
 }
 
 /** `textOf` returns the displayed text of a storage, so that a search finds it in the user's language. */
-export function filterLines(
+export function filterStorageLines(
   lines: readonly StorageLine[],
   { q = '', state, node, kind, content }: Filter,
   textOf: (line: StorageLine) => string,
 ): readonly StorageLine[] {
   const terms = q.toLowerCase().split(/\s+/).filter(Boolean)
   return lines.filter((line) => {
-    if (state !== undefined && stateOf(line) !== state) return false
+    if (state !== undefined && storageFilterStateOf(line) !== state) return false
     if (node !== undefined && !line.nodes.includes(node)) return false
     if (kind !== undefined && line.kind !== kind) return false
     if (content !== undefined && !line.content.includes(content)) return false
@@ -74,7 +74,7 @@ const values: Readonly<Record<string, (line: StorageLine) => SortValue>> = {
 }
 export const isSortable = (column: string): boolean => column in values
 
-export function arrangeLines(lines: readonly StorageLine[], sort: Sort, grouping: Grouping): StorageLine[] {
+export function sortAndGroupStorages(lines: readonly StorageLine[], sort: Sort, grouping: Grouping): StorageLine[] {
   const valueOf = values[sort.column]
   const sorted = valueOf ? sortRows(lines, valueOf, sort.descending) : [...lines]
   if (grouping === 'none') return sorted

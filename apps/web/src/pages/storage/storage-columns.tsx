@@ -1,17 +1,17 @@
 import type { StorageRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type OwnFindings, whyUnknown } from '../../cluster/index.ts'
+import { type FindingsBySubject, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, inSentence, MeterPair, Quote, Unknown } from '../../ui/index.ts'
+import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import type { StorageLine } from './lines.ts'
-import { contentWord, inContentOrder, kindWord } from './words.ts'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 const sorted = () => null
 
-export function storageColumns(t: T, cluster: string, findings: OwnFindings): Column<StorageLine>[] {
+export function storageColumns(t: T, cluster: string, findings: FindingsBySubject): Column<StorageLine>[] {
   const columns: Column<StorageLine>[] = [
     {
       id: 'storage',
@@ -20,12 +20,12 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
       cell: ({ storage, node, shared }) => (
         <>
           <Link {...paths.storage(cluster, node, storage)}>
-            <Quote text={storage} max={63} />
+            <UntrustedText text={storage} max={63} />
           </Link>
           <FindingMark rows={findings.storage({ storage, node, shared })} />
           {!shared && (
             <small className="block text-xs leading-[1.35] text-ink-3 font-normal">
-              {t('storage:onNode', { node: inSentence(node) })}
+              {t('storage:onNode', { node: sanitizeInlineName(node) })}
             </small>
           )}
         </>
@@ -36,7 +36,7 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
       head: t('storage:kind'),
       onPhone: 'beside',
       width: '10rem',
-      cell: ({ kind }) => <span className="text-ink-2">{kindWord(kind, t)}</span>,
+      cell: ({ kind }) => <span className="text-ink-2">{storageTypeLabel(kind, t)}</span>,
     },
     {
       id: 'filled',
@@ -44,10 +44,10 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
       onPhone: 'below',
       width: '17rem',
       cell: ({ fraction, isExact, storage }) => (
-        <MeterPair
+        <MeterWithPercent
           {...findings.meter('storage', fraction)}
           isMinimum={!isExact}
-          label={t('overview:filledOf', { storage: inSentence(storage) })}
+          label={t('overview:filledOf', { storage: sanitizeInlineName(storage) })}
         />
       ),
     },
@@ -68,8 +68,8 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
           <span className="text-ink-3">{t('storage:holdsNothing')}</span>
         ) : (
           <span className="text-ink-2">
-            {inContentOrder(content)
-              .map((one) => contentWord(one, t))
+            {sortContentTypes(content)
+              .map((one) => contentTypeLabel(one, t))
               .join(', ')}
           </span>
         ),
@@ -87,7 +87,7 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
 
 function Used({ line: { used, max, reserved, isExact, unknown } }: { line: StorageLine }) {
   const t = useT()
-  if (unknown !== null && (used === null || max === null)) return <Unknown why={whyUnknown(unknown, t)} />
+  if (unknown !== null && (used === null || max === null)) return <UnknownValue why={unknownReasonLabel(unknown, t)} />
   return (
     <>
       {used === null ? '?' : formatSize(used)}{' '}
@@ -102,7 +102,7 @@ function Used({ line: { used, max, reserved, isExact, unknown } }: { line: Stora
       )}
       {unknown !== null && (
         <small className="block text-xs leading-[1.35]">
-          {t('storage:lastKnown', { why: whyUnknown(unknown, t) })}
+          {t('storage:lastKnown', { why: unknownReasonLabel(unknown, t) })}
         </small>
       )}
     </>
@@ -119,7 +119,7 @@ function SeenBy({ views }: { views: readonly StorageRow[] }) {
       {t('storage:seenSome', { seen: views.length - lost.length, all: views.length })}
       {lost.slice(0, 3).map(({ node, unknown }) => (
         <small key={node} className="block text-xs leading-[1.35] text-ink-3">
-          {inSentence(node)}: {unknown !== null && whyUnknown(unknown, t)}
+          {sanitizeInlineName(node)}: {unknown !== null && unknownReasonLabel(unknown, t)}
         </small>
       ))}
     </span>

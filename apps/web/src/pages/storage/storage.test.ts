@@ -1,9 +1,9 @@
 import type { StorageRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { ownFindings } from '../../cluster/own-findings.ts'
-import { arrangeVolumes, filterVolumes, ownerOf, shortName, totalsOf } from './content.ts'
-import { arrangeLines, filterLines, stateOf, toLines } from './lines.ts'
+import { indexFindingsBySubject } from '../../cluster/own-findings.ts'
+import { sortVolumes, filterVolumes, volumeOwnerOf, shortVolumeName, usageByGuest } from './content.ts'
+import { sortAndGroupStorages, filterStorageLines, storageFilterStateOf, toStorageLines } from './lines.ts'
 
 const row = (node: string, storage: string, given: Partial<StorageRow> = {}): StorageRow => ({
   id: `${node}/${storage}`,
@@ -19,11 +19,11 @@ const row = (node: string, storage: string, given: Partial<StorageRow> = {}): St
   free: null,
   ...given,
 })
-const nothingFound = ownFindings([], 1)
+const nothingFound = indexFindingsBySubject([], 1)
 
 test('a shared storage is one line, a local one a line for each node', () => {
   const shared = { shared: true, kind: 'nfs', content: ['backup'] }
-  const lines = toLines(
+  const lines = toStorageLines(
     [
       row('alder', 'local'),
       row('birch', 'local'),
@@ -34,31 +34,31 @@ test('a shared storage is one line, a local one a line for each node', () => {
   )
   expect(lines.map(({ id }) => id)).toEqual(['alder/local', 'birch/local', 'nas'])
   expect(lines[2]).toMatchObject({ content: ['backup'], fraction: 0.5, unknown: null })
-  expect(filterLines(lines, { node: 'birch', content: 'backup' }, () => '').map(({ id }) => id)).toEqual(['nas'])
-  const byNode = arrangeLines(lines, { column: 'storage', descending: false }, 'node')
+  expect(filterStorageLines(lines, { node: 'birch', content: 'backup' }, () => '').map(({ id }) => id)).toEqual(['nas'])
+  const byNode = sortAndGroupStorages(lines, { column: 'storage', descending: false }, 'node')
   expect(byNode.map(({ id }) => id)).toEqual(['nas', 'alder/local', 'birch/local'])
 })
 
 test('what is not known is neither full nor available', () => {
-  const findings = ownFindings([], 1, { storage: { warn: 85, critical: 95 } })
+  const findings = indexFindingsBySubject([], 1, { storage: { warn: 85, critical: 95 } })
   const rows = [row('alder', 'a', { unknown: 'no-right', used: null, max: null }), row('alder', 'b', { used: 95 })]
-  const [lost, full] = toLines(rows, findings)
-  expect(lost && stateOf(lost)).toBe('unknown')
-  expect(full && stateOf(full)).toBe('full')
+  const [lost, full] = toStorageLines(rows, findings)
+  expect(lost && storageFilterStateOf(lost)).toBe('unknown')
+  expect(full && storageFilterStateOf(full)).toBe('full')
 })
 
 const disk = { volid: 'local:105/vm-105-disk-0.qcow2', content: 'images', vmid: 105, size: 10 }
 const at = { node: 'alder', shared: false, guests: [guest(104), guest(106, { node: 'birch' })] }
 
 test('the owner of a volume is said with care', () => {
-  expect(ownerOf({ ...disk, vmid: 104 }, at)).toEqual({ kind: 'guest', id: '104', name: 'guest-104' })
-  expect(ownerOf({ ...disk, vmid: 106 }, at)).toMatchObject({ kind: 'elsewhere', node: 'birch' })
-  expect(ownerOf({ ...disk, vmid: 106 }, { ...at, shared: true }).kind).toBe('guest')
-  expect(ownerOf({ ...disk, vmid: 106, content: 'backup' }, at).kind).toBe('guest')
-  expect(ownerOf(disk, at)).toEqual({ kind: 'orphan', id: '105' })
+  expect(volumeOwnerOf({ ...disk, vmid: 104 }, at)).toEqual({ kind: 'guest', id: '104', name: 'guest-104' })
+  expect(volumeOwnerOf({ ...disk, vmid: 106 }, at)).toMatchObject({ kind: 'elsewhere', node: 'birch' })
+  expect(volumeOwnerOf({ ...disk, vmid: 106 }, { ...at, shared: true }).kind).toBe('guest')
+  expect(volumeOwnerOf({ ...disk, vmid: 106, content: 'backup' }, at).kind).toBe('guest')
+  expect(volumeOwnerOf(disk, at)).toEqual({ kind: 'orphan', id: '105' })
   // Before the guests are read, no owner counts as missing.
-  expect(ownerOf(disk, { ...at, guests: null }).kind).toBe('unknown')
-  expect(ownerOf({ volid: 'local:iso/a.iso', content: 'iso' }, at).kind).toBe('none')
+  expect(volumeOwnerOf(disk, { ...at, guests: null }).kind).toBe('unknown')
+  expect(volumeOwnerOf({ volid: 'local:iso/a.iso', content: 'iso' }, at).kind).toBe('none')
 })
 
 test('volumes are found, brought into order and added up', () => {
@@ -70,13 +70,13 @@ test('volumes are found, brought into order and added up', () => {
   ]
   expect(filterVolumes(volumes, { q: 'UPGRADE' })).toHaveLength(1)
   expect(filterVolumes(volumes, { content: 'backup', guest: '104' })).toHaveLength(2)
-  expect(arrangeVolumes(volumes, null).map(({ volid }) => shortName(volid))).toEqual([
+  expect(sortVolumes(volumes, null).map(({ volid }) => shortVolumeName(volid))).toEqual([
     'backup/b',
     'backup/a',
     '105/vm-105-disk-0.qcow2',
     'iso/x.iso',
   ])
-  expect(totalsOf(volumes)).toEqual([
+  expect(usageByGuest(volumes)).toEqual([
     { id: '105', disks: 10, backups: 0, count: 1 },
     { id: '104', disks: 0, backups: 7, count: 2 },
   ])

@@ -1,10 +1,17 @@
 import { useMemo } from 'react'
-import { useOwnFindings, useStorages } from '../../cluster/index.ts'
+import { useFindingsBySubject, useStorages } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { fromSort, toSort, useAddress } from '../../routes/index.ts'
+import { fromSort, toSort, useUrlSearch } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
-import { arrangeLines, filterLines, groupings, isSortable, type StorageLine, toLines } from './lines.ts'
-import { contentWord, kindWord } from './words.ts'
+import {
+  sortAndGroupStorages,
+  filterStorageLines,
+  groupings,
+  isSortable,
+  type StorageLine,
+  toStorageLines,
+} from './lines.ts'
+import { contentTypeLabel, storageTypeLabel } from './words.ts'
 
 const byName = { column: 'storage', descending: false }
 
@@ -12,17 +19,17 @@ const byName = { column: 'storage', descending: false }
 export function useStorageView() {
   const t = useT()
   const source = useStorages()
-  const { search, settled, change } = useAddress()
-  const findings = useOwnFindings()
-  const all = useMemo(() => toLines(source.rows, findings), [source.rows, findings])
+  const { search, settled, change } = useUrlSearch()
+  const findings = useFindingsBySubject()
+  const all = useMemo(() => toStorageLines(source.rows, findings), [source.rows, findings])
   const shown = useMemo(() => {
     const textOf = (line: StorageLine) =>
-      [kindWord(line.kind, t), ...line.content.map((one) => contentWord(one, t))].join('\n')
-    return filterLines(all, settled, textOf)
+      [storageTypeLabel(line.kind, t), ...line.content.map((one) => contentTypeLabel(one, t))].join('\n')
+    return filterStorageLines(all, settled, textOf)
   }, [all, settled, t])
   const sort = useMemo(() => toSort(search.sort, isSortable) ?? byName, [search.sort])
   const grouping = groupings.find((one) => one === search.group) ?? 'none'
-  const rows = useMemo(() => arrangeLines(shown, sort, grouping), [shown, sort, grouping])
+  const rows = useMemo(() => sortAndGroupStorages(shown, sort, grouping), [shown, sort, grouping])
   return {
     source,
     findings,

@@ -1,13 +1,21 @@
 import type { StorageVolume } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
-import { formatAge, formatMoment, formatSize, sizeFigure } from '../../format/index.ts'
-import { type T, useSpeech, useT } from '../../messages/index.ts'
+import { formatAge, formatDateTime, formatSize, sizeQuantity } from '../../format/index.ts'
+import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, FigureText, inSentence, Mark, Quote, State, Tag } from '../../ui/index.ts'
-import { ownerOf, type ContentScope, shortName } from './content.ts'
-import { FileActs } from './FileActs.tsx'
-import { contentWord } from './words.ts'
+import {
+  type Column,
+  QuantityText,
+  sanitizeInlineName,
+  StatusIcon,
+  UntrustedText,
+  StatusLabel,
+  Tag,
+} from '../../ui/index.ts'
+import { volumeOwnerOf, type ContentScope, shortVolumeName } from './content.ts'
+import { FileActions } from './FileActs.tsx'
+import { contentTypeLabel } from './words.ts'
 
 const sorted = () => null
 
@@ -20,12 +28,12 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
       cell: (volume) => (
         <>
           <span className="font-normal">
-            <Quote text={shortName(volume.volid)} max={160} mono />
+            <UntrustedText text={shortVolumeName(volume.volid)} max={160} mono />
           </span>
           <Marks volume={volume} />
           {volume.notes !== undefined && volume.notes.trim() !== '' && (
             <small className="block text-xs leading-[1.35] font-normal text-ink-2">
-              <Quote text={volume.notes.trim()} max={160} />
+              <UntrustedText text={volume.notes.trim()} max={160} />
             </small>
           )}
         </>
@@ -36,7 +44,7 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
       head: t('storage:contentKind'),
       onPhone: 'never',
       width: '11rem',
-      cell: ({ content }) => <span className="text-ink-2">{contentWord(content, t)}</span>,
+      cell: ({ content }) => <span className="text-ink-2">{contentTypeLabel(content, t)}</span>,
     },
     {
       id: 'owner',
@@ -53,7 +61,7 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
       align: 'end',
       cell: ({ size, used }) => (
         <span title={used === undefined ? undefined : t('storage:sizeUsed', { used: formatSize(used) })}>
-          <FigureText quantity={size === undefined ? null : sizeFigure(size)} />
+          <QuantityText quantity={size === undefined ? null : sizeQuantity(size)} />
         </span>
       ),
     },
@@ -64,7 +72,7 @@ export function volumeColumns(t: T, cluster: string, place: ContentScope): Colum
     onPhone: 'below',
     align: 'end',
     width: '13rem',
-    cell: (volume) => <FileActs volume={volume} node={place.node} />,
+    cell: (volume) => <FileActions volume={volume} node={place.node} />,
   }
   return [...columns.map((column) => ({ ...column, sortBy: sorted })), acts]
 }
@@ -85,9 +93,9 @@ function Marks({ volume }: { volume: StorageVolume }) {
         </span>
       ))}
       {verified === 'failed' && (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {t('storage:verifyFailed')}
-        </State>
+        </StatusLabel>
       )}
     </>
   )
@@ -96,26 +104,26 @@ function Marks({ volume }: { volume: StorageVolume }) {
 /** A volume's owner. A missing guest is worded cautiously, because it may only be hidden from this user. */
 function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: ContentScope; cluster: string }) {
   const t = useT()
-  const owner = ownerOf(volume, place)
+  const owner = volumeOwnerOf(volume, place)
   if (owner.kind === 'none') return <span className="text-ink-3">–</span>
   if (owner.kind === 'unknown') return <span className="text-ink-2">{owner.id}</span>
   if (owner.kind === 'orphan')
     return (
       <span className="inline-flex items-center gap-1.75 align-middle whitespace-normal text-notice">
-        <Mark name="notice" />
+        <StatusIcon name="notice" />
         <span>{t(volume.content === 'backup' ? 'storage:orphanBackup' : 'storage:orphan', { id: owner.id })}</span>
       </span>
     )
   return (
     <>
       <Link {...paths.guest(cluster, owner.id)} className="max-sm:inline-block max-sm:py-2.5" preload={false}>
-        <Quote text={owner.name ?? owner.id} max={48} />
+        <UntrustedText text={owner.name ?? owner.id} max={48} />
         {owner.name !== null && <span className="text-ink-3 text-xs"> {owner.id}</span>}
       </Link>
       {owner.kind === 'elsewhere' && (
         <small className="text-xs leading-[1.35] flex items-center gap-1.75 align-middle whitespace-normal text-notice">
-          <Mark name="notice" />
-          <span>{t('storage:elsewhere', { node: inSentence(owner.node) })}</span>
+          <StatusIcon name="notice" />
+          <span>{t('storage:elsewhere', { node: sanitizeInlineName(owner.node) })}</span>
         </small>
       )}
     </>
@@ -123,11 +131,11 @@ function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: C
 }
 
 function Made({ at }: { at: number | undefined }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   if (at === undefined) return <span className="text-ink-3">?</span>
   return (
-    <time className="text-ink-2" dateTime={new Date(at * 1000).toISOString()} title={formatMoment(at, locale)}>
+    <time className="text-ink-2" dateTime={new Date(at * 1000).toISOString()} title={formatDateTime(at, locale)}>
       {t('storage:ago', { age: formatAge(now - at, locale) })}
     </time>
   )

@@ -1,5 +1,5 @@
 import type { T } from '../../messages/index.ts'
-import { inSentence } from '../../ui/index.ts'
+import { sanitizeInlineName } from '../../ui/index.ts'
 
 export const storageKinds = [
   'dir',
@@ -22,22 +22,22 @@ export const storageKinds = [
 export const contentKinds = ['images', 'rootdir', 'backup', 'iso', 'vztmpl', 'snippets', 'import'] as const
 
 /** PVE takes no other files from a browser. */
-export const uploadable = ['iso', 'vztmpl', 'import'] as const
+export const uploadableContentKinds = ['iso', 'vztmpl', 'import'] as const
 
 /** The label of a storage type. An unknown type is shown as PVE's raw value. */
-export function kindWord(kind: string | null, t: T): string {
+export function storageTypeLabel(kind: string | null, t: T): string {
   if (kind === null) return t('overview:kindUnknown')
   const known = storageKinds.find((one) => one === kind)
-  return known ? t(`storage:kind-${known}`) : inSentence(kind, 24)
+  return known ? t(`storage:kind-${known}`) : sanitizeInlineName(kind, 24)
 }
 
-export function contentWord(content: string, t: T): string {
+export function contentTypeLabel(content: string, t: T): string {
   const known = contentKinds.find((one) => one === content)
-  return known ? t(`storage:content-${known}`) : inSentence(content, 24)
+  return known ? t(`storage:content-${known}`) : sanitizeInlineName(content, 24)
 }
 
 /** Sorts content types into a fixed order, because PVE's own is arbitrary. */
-export function inContentOrder(content: readonly string[]): string[] {
+export function sortContentTypes(content: readonly string[]): string[] {
   const rank = (one: string) => {
     const at = contentKinds.findIndex((known) => known === one)
     return at < 0 ? contentKinds.length : at

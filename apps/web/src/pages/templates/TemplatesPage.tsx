@@ -4,8 +4,8 @@ import { toApiError, useSession } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { useOffered } from '../../runs/index.ts'
-import { ButtonLink, DataTable, Empty, PageHead, RunTexts, State } from '../../ui/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink, DataTable, EmptyState, PageHead, WithRunStrings, StatusLabel } from '../../ui/index.ts'
 import { templateColumns } from './template-columns.tsx'
 import { useTemplates } from './use-templates.ts'
 
@@ -14,7 +14,7 @@ export function TemplatesPage() {
   const t = useT()
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
-  const canMake = useOffered().has('template-create') && signedIn
+  const canMake = useOfferedRunbooks().has('template-create') && signedIn
   const query = useTemplates()
   const { rows = [], unreadGuests = 0 } = query.data ?? {}
   const source = {
@@ -42,18 +42,18 @@ export function TemplatesPage() {
       />
       <ClusterFrame source={source}>
         {rows.length === 0 ? (
-          <Empty title={t('templates:none')}>{t('templates:noneWhy')}</Empty>
+          <EmptyState title={t('templates:none')}>{t('templates:noneWhy')}</EmptyState>
         ) : (
-          <RunTexts>
+          <WithRunStrings>
             <TemplateTable rows={rows} unreadGuests={unreadGuests} canAct={signedIn} />
             {unreadGuests > 0 && (
               <p className="pt-2.5 text-sm">
-                <State mark="unknown" tone="unknown" wrap>
+                <StatusLabel mark="unknown" tone="unknown" wrap>
                   {t('templates:unreadGuests', { count: unreadGuests })}
-                </State>
+                </StatusLabel>
               </p>
             )}
-          </RunTexts>
+          </WithRunStrings>
         )}
       </ClusterFrame>
     </>

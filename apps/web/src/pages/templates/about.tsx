@@ -1,27 +1,27 @@
 import type { TemplateClone, TemplateOrigin, TemplateRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, useNow } from '../../api/index.ts'
+import { apiQuery, useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { daysBetween, formatAge, formatDay } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { CopyButton, Disclosure, Quote, State, Unknown } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { CopyButton, Disclosure, UntrustedText, StatusLabel, UnknownValue } from '../../ui/index.ts'
 
 type Props = { row: TemplateRow }
 
 /** The template's origin, marked where it is a guess. */
-export function Origin({ row: { origin, unread } }: Props) {
+export function TemplateOriginText({ row: { origin, unread } }: Props) {
   const t = useT()
-  if (unread !== null) return <Unknown why={t(`templates:unread-${unread}`)} />
-  if (!origin) return <Unknown why={t('templates:noOrigin')} />
+  if (unread !== null) return <UnknownValue why={t(`templates:unread-${unread}`)} />
+  if (!origin) return <UnknownValue why={t('templates:noOrigin')} />
   const { name, build, by } = origin
   return (
     <>
-      <Quote text={name} max={80} />
+      <UntrustedText text={name} max={80} />
       <span className="block text-xs text-ink-3">
-        {build === null ? t(`templates:${notInNotes[by]}`) : <Quote text={build} max={60} />}
+        {build === null ? t(`templates:${notInNotes[by]}`) : <UntrustedText text={build} max={60} />}
       </span>
       {(origin.source !== null || origin.sum !== null) && <Proof origin={origin} />}
     </>
@@ -34,7 +34,7 @@ function Proof({ origin: { source, sum } }: { origin: TemplateOrigin }) {
     <Disclosure summary={<span className="text-xs text-ink-2">{t(sum ? 'templates:sum' : 'templates:source')}</span>}>
       {source !== null && (
         <span className="font-mono text-xs wrap-anywhere">
-          <Quote text={source} max={400} />
+          <UntrustedText text={source} max={400} />
         </span>
       )}
       {sum && (
@@ -52,26 +52,26 @@ const notInNotes = { words: 'guessed', guest: 'fromGuest', address: 'noBuild', n
 /**
  * Shows whether a newer image exists. The vendor is only queried for shown rows, and the server caches its response.
  */
-export function News({ row: { origin } }: Props) {
+export function NewerImageNote({ row: { origin } }: Props) {
   const t = useT()
   if (origin?.by === 'guest') return <span className="text-ink-3">{t('templates:news-guest')}</span>
-  if (!origin?.image) return <Unknown why={t('templates:news-unknown')} />
+  if (!origin?.image) return <UnknownValue why={t('templates:news-unknown')} />
   return <Asked origin={origin} image={origin.image} />
 }
 
 function Asked({ origin: { build, sum }, image }: { origin: TemplateOrigin; image: string }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const cluster = useClusterId()
   const query = { ...(build !== null && { build }), ...(sum && { sum: sum.value }) }
   const news = useQuery({
-    ...q('readImageNews', { params: { cluster, image }, query }),
+    ...apiQuery('readImageNews', { params: { cluster, image }, query }),
     staleTime: 5 * 60_000,
   })
-  if (news.isPending) return <State mark="busy">{t('templates:asking')}</State>
-  if (!news.data) return <Unknown why={t('templates:news-unknown')} />
+  if (news.isPending) return <StatusLabel mark="busy">{t('templates:asking')}</StatusLabel>
+  if (!news.data) return <UnknownValue why={t('templates:news-unknown')} />
   const { state, build: newest, askedAt, trouble } = news.data
-  if (trouble) return <Unknown why={sayRun(t, trouble)} />
+  if (trouble) return <UnknownValue why={translateRunMessage(t, trouble)} />
   const asked = (
     <span className="block text-xs text-ink-3">
       {t('templates:askedAgo', { age: formatAge(Math.max(1, now - askedAt), locale) })}
@@ -80,26 +80,28 @@ function Asked({ origin: { build, sum }, image }: { origin: TemplateOrigin; imag
   if (state === 'newest')
     return (
       <>
-        <State mark="ok">{t('templates:news-newest')}</State>
+        <StatusLabel mark="ok">{t('templates:news-newest')}</StatusLabel>
         {asked}
       </>
     )
   if (state === 'unknown')
     return (
-      <Unknown why={newest === null ? t('templates:news-unknown') : t('templates:news-compare', { build: newest })} />
+      <UnknownValue
+        why={newest === null ? t('templates:news-unknown') : t('templates:news-compare', { build: newest })}
+      />
     )
   return (
     <>
-      <State mark="notice" tone="notice" wrap>
+      <StatusLabel mark="notice" tone="notice" wrap>
         {newest === null ? t('templates:news-outdated') : t('templates:news-build', { build: newest })}
-      </State>
+      </StatusLabel>
       {asked}
     </>
   )
 }
 
-export function Age({ row: { createdAt } }: Props) {
-  const { t, locale } = useSpeech()
+export function TemplateAge({ row: { createdAt } }: Props) {
+  const { t, locale } = useLocale()
   const now = useNow()
   if (createdAt === null) return <span className="text-ink-3">?</span>
   // Notes contain the day but not the time, so calendar days are counted.
@@ -118,9 +120,9 @@ export function Age({ row: { createdAt } }: Props) {
 const shownAtMost = 3
 
 /** A template's clones. Linked clones prevent its removal. */
-export function Clones({ row: { clones }, unreadGuests }: Props & { unreadGuests: number }) {
+export function TemplateClones({ row: { clones }, unreadGuests }: Props & { unreadGuests: number }) {
   const t = useT()
-  if (clones.length === 0 && unreadGuests > 0) return <Unknown why={t('templates:clonesUnread')} />
+  if (clones.length === 0 && unreadGuests > 0) return <UnknownValue why={t('templates:clonesUnread')} />
   if (clones.length === 0) return <span className="text-ink-3">{t('templates:noClones')}</span>
   const ways = (['linked', 'full', 'unknown'] as const).flatMap((how) => {
     const count = clones.filter((clone) => clone.how === how).length
@@ -146,7 +148,7 @@ function CloneLink({ clone: { vmid, name } }: { clone: TemplateClone }) {
   const cluster = useClusterId()
   return (
     <Link {...paths.guest(cluster, String(vmid))} className="link">
-      <Quote text={name ?? String(vmid)} max={40} />
+      <UntrustedText text={name ?? String(vmid)} max={40} />
     </Link>
   )
 }

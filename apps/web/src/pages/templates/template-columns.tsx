@@ -2,9 +2,9 @@ import type { TemplateRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, Quote } from '../../ui/index.ts'
-import { Age, Clones, News, Origin } from './about.tsx'
-import { TemplateActs } from './TemplateActs.tsx'
+import { type Column, UntrustedText } from '../../ui/index.ts'
+import { TemplateAge, TemplateClones, NewerImageNote, TemplateOriginText } from './about.tsx'
+import { TemplateActions } from './TemplateActs.tsx'
 
 type Given = { t: T; cluster: string; canAct: boolean; unreadGuests: number }
 
@@ -18,30 +18,30 @@ export const templateColumns = ({ t, cluster, canAct, unreadGuests }: Given): re
       <>
         {/* On a phone the card holds other links and buttons, so it is none itself. */}
         <Link {...paths.guest(cluster, id)} data-apart>
-          <Quote text={name ?? id} max={63} />
+          <UntrustedText text={name ?? id} max={63} />
         </Link>
         <span className="block text-xs font-normal text-ink-3">
-          {id} · <Quote text={node} max={63} />
+          {id} · <UntrustedText text={node} max={63} />
         </span>
       </>
     ),
   },
-  { id: 'origin', head: t('templates:image'), onPhone: 'below', cell: (row) => <Origin row={row} /> },
-  { id: 'news', head: t('templates:news'), onPhone: 'below', cell: (row) => <News row={row} /> },
+  { id: 'origin', head: t('templates:image'), onPhone: 'below', cell: (row) => <TemplateOriginText row={row} /> },
+  { id: 'news', head: t('templates:news'), onPhone: 'below', cell: (row) => <NewerImageNote row={row} /> },
   {
     id: 'age',
     head: t('templates:age'),
     onPhone: 'beside',
     from: 'lg',
     sortBy: ({ createdAt }) => createdAt,
-    cell: (row) => <Age row={row} />,
+    cell: (row) => <TemplateAge row={row} />,
   },
   {
     id: 'clones',
     head: t('templates:clones'),
     onPhone: 'below',
     sortBy: ({ clones }) => clones.length,
-    cell: (row) => <Clones row={row} unreadGuests={unreadGuests} />,
+    cell: (row) => <TemplateClones row={row} unreadGuests={unreadGuests} />,
   },
   ...(canAct
     ? [
@@ -51,7 +51,7 @@ export const templateColumns = ({ t, cluster, canAct, unreadGuests }: Given): re
           headCell: <span className="sr-only">{t('guests:acts')}</span>,
           onPhone: 'below' as const,
           align: 'end' as const,
-          cell: (row: TemplateRow) => <TemplateActs row={row} />,
+          cell: (row: TemplateRow) => <TemplateActions row={row} />,
         },
       ]
     : []),

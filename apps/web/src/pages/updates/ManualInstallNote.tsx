@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, useAdministers } from '../../api/index.ts'
-import { sayNames, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
+import { formatNameList, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 
@@ -9,14 +9,17 @@ import { paths } from '../../routes/index.ts'
 export function ManualInstallNote({ nodes }: { nodes: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const { data } = useQuery({ ...q('readChannel', { params: { cluster } }), enabled: useAdministers(cluster) })
+  const { data } = useQuery({
+    ...apiQuery('readChannel', { params: { cluster } }),
+    enabled: useIsClusterAdmin(cluster),
+  })
   const hasAccess = (node: string) =>
     data?.nodes.some((one) => one.node === node && (one.state === 'proven' || one.state === 'outdated'))
   const manual = data ? nodes.filter((node) => !hasAccess(node)) : []
   if (manual.length === 0) return null
   return (
     <p className="text-sm text-ink-2">
-      {t('updates:manual', { nodes: sayNames(t, manual) })}{' '}
+      {t('updates:manual', { nodes: formatNameList(t, manual) })}{' '}
       <Link {...paths.nodeShell(cluster)} className="link">
         {t('updates:manualLink')}
       </Link>

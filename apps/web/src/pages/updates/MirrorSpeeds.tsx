@@ -3,10 +3,10 @@ import { packageMirrors } from '@steward/images'
 import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
-import { formatCount, rateFigure } from '../../format/index.ts'
+import { formatCount, rateQuantity } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
-import { Button, FigureText, inSentence, Loading, RunTexts, State } from '../../ui/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
+import { Button, QuantityText, sanitizeInlineName, Loading, WithRunStrings, StatusLabel } from '../../ui/index.ts'
 
 type Measured = { id: string; name: string; speed: MirrorSpeed }
 
@@ -33,16 +33,16 @@ export function MirrorSpeeds({ node }: { node: string }) {
         {t('node:mirrorMeasure')}
       </Button>
       {measured.length > 0 && (
-        <RunTexts fallback={<Loading rows={1} />}>
+        <WithRunStrings fallback={<Loading rows={1} />}>
           <ul className="grid gap-1" aria-label={t('node:mirrorSpeeds')}>
             {measured.map((one) => (
               <Row key={one.id} measured={one} />
             ))}
           </ul>
           <p className="text-xs text-ink-3">
-            {bySteward ? t('node:mirrorBySteward') : t('node:mirrorByNode', { node: inSentence(node, 63) })}
+            {bySteward ? t('node:mirrorBySteward') : t('node:mirrorByNode', { node: sanitizeInlineName(node, 63) })}
           </p>
-        </RunTexts>
+        </WithRunStrings>
       )}
       <FormError error={submit.error} />
     </div>
@@ -54,9 +54,9 @@ function Row({ measured: { name, speed } }: { measured: Measured }) {
   if (speed.trouble)
     return (
       <li>
-        <State mark="unknown" tone="unknown" wrap>
-          {name}: {sayRun(t, speed.trouble)}
-        </State>
+        <StatusLabel mark="unknown" tone="unknown" wrap>
+          {name}: {translateRunMessage(t, speed.trouble)}
+        </StatusLabel>
       </li>
     )
   return (
@@ -65,7 +65,7 @@ function Row({ measured: { name, speed } }: { measured: Measured }) {
       {speed.bytesPerSec !== null && (
         <>
           {' · '}
-          <FigureText quantity={rateFigure(speed.bytesPerSec)} />
+          <QuantityText quantity={rateQuantity(speed.bytesPerSec)} />
         </>
       )}
     </li>

@@ -1,10 +1,10 @@
 import type { NodeRow } from '@steward/contracts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { cx, DataTable, State } from '../../ui/index.ts'
-import { minutesOf } from './estimate.ts'
+import { cx, DataTable, StatusLabel } from '../../ui/index.ts'
+import { totalMinutesOf } from './estimate.ts'
 import { ManualInstallNote } from './ManualInstallNote.tsx'
-import { nodeColumns, phaseLooks } from './node-columns.tsx'
+import { nodeColumns, phaseClasses } from './node-columns.tsx'
 import { type GuestChoice, useNodeLines } from './use-node-lines.ts'
 import type { Updates } from './use-updates.ts'
 
@@ -17,7 +17,7 @@ export function NodeTable({ nodes, found, choice }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const lines = useNodeLines(nodes, found, choice)
-  const total = lines.reduce((sum, { estimate }) => sum + (estimate ? minutesOf(estimate) : 0), 0)
+  const total = lines.reduce((sum, { estimate }) => sum + (estimate ? totalMinutesOf(estimate) : 0), 0)
   const versions = new Set(lines.flatMap(({ after }) => after ?? []))
   return (
     <div className="grid grid-cols-1 gap-3">
@@ -28,21 +28,21 @@ export function NodeTable({ nodes, found, choice }: Props) {
         columns={nodeColumns(t, cluster, total)}
       />
       {found.missed.map(({ node, repository }) => (
-        <State key={node} mark="warn" tone="warn" wrap>
+        <StatusLabel key={node} mark="warn" tone="warn" wrap>
           {t('updates:notFetched', { node, repository })}
-        </State>
+        </StatusLabel>
       ))}
       {versions.size > 1 && (
-        <State mark="warn" tone="warn" wrap>
+        <StatusLabel mark="warn" tone="warn" wrap>
           {t('updates:differ')}
-        </State>
+        </StatusLabel>
       )}
       {total > 0 && (
         <p className="flex flex-wrap items-center gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3">
           <span className="me-auto">{t('updates:estimated')}</span>
           {phases.map((kind) => (
             <span key={kind} className="flex items-center gap-2 max-lg:hidden">
-              <i className={cx('h-2.5 w-4.5 rounded-[1px]', phaseLooks[kind])} />
+              <i className={cx('h-2.5 w-4.5 rounded-[1px]', phaseClasses[kind])} />
               {t(`updates:phase-${kind}`)}
             </span>
           ))}

@@ -2,8 +2,8 @@ import type { NodeRow } from '@steward/contracts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { toSearch, useOffered } from '../../runs/index.ts'
-import { ButtonLink, inSentence } from '../../ui/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink, sanitizeInlineName } from '../../ui/index.ts'
 import { PackageList } from './PackageList.tsx'
 import { RepositoriesSection } from './RepositoriesSection.tsx'
 import { useUpdates } from './use-updates.ts'
@@ -13,8 +13,8 @@ export function NodeUpdates({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const found = useUpdates([node])
-  const mayUpdate = useOffered().has('node-update') && found.updates.length > 0
-  const plan = paths.planRun(cluster, toSearch({ runbook: 'node-update', input: { node: node.name } }))
+  const mayUpdate = useOfferedRunbooks().has('node-update') && found.updates.length > 0
+  const plan = paths.planRun(cluster, toPlanSearch({ runbook: 'node-update', input: { node: node.name } }))
   return (
     <>
       <PackageList
@@ -22,7 +22,7 @@ export function NodeUpdates({ node }: { node: NodeRow }) {
         action={
           mayUpdate && (
             <ButtonLink size="small" {...plan}>
-              {t('updates:one', { node: inSentence(node.name) })}
+              {t('updates:one', { node: sanitizeInlineName(node.name) })}
             </ButtonLink>
           )
         }

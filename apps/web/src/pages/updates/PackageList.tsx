@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { useT } from '../../messages/index.ts'
 import { Loading, Section } from '../../ui/index.ts'
-import { byWeight } from './arrange.ts'
+import { sortUpdatesByImportance } from './arrange.ts'
 import { UpdateItem } from './UpdateItem.tsx'
-import { sayNoUpdates, type Updates } from './use-updates.ts'
+import { describeEmptyUpdateList, type Updates } from './use-updates.ts'
 
 export function PackageList({ found, action }: { found: Updates; action?: ReactNode }) {
   const t = useT()
@@ -13,10 +13,10 @@ export function PackageList({ found, action }: { found: Updates; action?: ReactN
       {isLoading ? (
         <Loading rows={4} />
       ) : updates.length === 0 ? (
-        <p className="text-sm text-ink-2">{sayNoUpdates(found, t)}</p>
+        <p className="text-sm text-ink-2">{describeEmptyUpdateList(found, t)}</p>
       ) : (
         <ul>
-          {byWeight(updates, ({ name }) => news.found.get(name) ?? undefined).map((update) => (
+          {sortUpdatesByImportance(updates, ({ name }) => news.found.get(name) ?? undefined).map((update) => (
             <UpdateItem
               key={update.name}
               update={update}

@@ -1,16 +1,25 @@
 import type { NodeRow } from '@steward/contracts'
 import type { Repositories, Subscription } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
-import { PveAnswer, useClusterId } from '../../cluster/index.ts'
+import { pveQuery } from '../../api/index.ts'
+import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { useOffered } from '../../runs/index.ts'
-import { ButtonLink, Disclosure, inSentence, type MarkName, Quote, Section, State, type Tone } from '../../ui/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
+import {
+  ButtonLink,
+  Disclosure,
+  sanitizeInlineName,
+  type StatusIconName,
+  UntrustedText,
+  Section,
+  StatusLabel,
+  type Tone,
+} from '../../ui/index.ts'
 import { MirrorLines } from './MirrorLines.tsx'
-import { judgeRepositories, type RepositoryIssue } from './repositories.ts'
+import { checkRepositories, type RepositoryIssue } from './repositories.ts'
 
-const drawn: Readonly<Record<RepositoryIssue, { mark: MarkName; tone: Tone }>> = {
+const drawn: Readonly<Record<RepositoryIssue, { mark: StatusIconName; tone: Tone }>> = {
   'enterprise-unpaid': { mark: 'warn', tone: 'warn' },
   none: { mark: 'warn', tone: 'warn' },
   test: { mark: 'notice', tone: 'notice' },
@@ -21,17 +30,18 @@ const drawn: Readonly<Record<RepositoryIssue, { mark: MarkName; tone: Tone }>> =
 export function RepositoriesSection({ node: { name, version }, named = false }: { node: NodeRow; named?: boolean }) {
   const t = useT()
   const cluster = useClusterId()
-  const node = inSentence(name)
-  const repositories = useQuery({ ...pve(cluster, 'nodeRepositories', { node: name }), staleTime: 60_000 })
-  const subscription = useQuery({ ...pve(cluster, 'nodeSubscription', { node: name }), staleTime: 60_000 }).data?.data
+  const node = sanitizeInlineName(name)
+  const repositories = useQuery({ ...pveQuery(cluster, 'nodeRepositories', { node: name }), staleTime: 60_000 })
+  const subscription = useQuery({ ...pveQuery(cluster, 'nodeSubscription', { node: name }), staleTime: 60_000 }).data
+    ?.data
   return (
     <Section
       label={named ? node : t('node:repositories')}
       small={subscription && `${t('node:subscription')}: ${subscriptionLabel(subscription, t)}`}
     >
-      <PveAnswer query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
+      <NodeQueryBoundary query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
         {(told) => <Repositories told={told} subscription={subscription?.status} node={node} />}
-      </PveAnswer>
+      </NodeQueryBoundary>
       {version !== null && (
         <div className="pt-3 text-sm">
           <Disclosure summary={t('node:mirrors')}>
@@ -49,10 +59,10 @@ function subscriptionLabel(told: Subscription, t: T): string {
   if (status === 'notfound' || status === 'new') return t('node:subscriptionNone')
   if (status === 'active')
     return t('node:subscriptionActive', {
-      product: inSentence(told.productname ?? told.level ?? '?', 60),
-      due: inSentence(told.nextduedate ?? '?', 12),
+      product: sanitizeInlineName(told.productname ?? told.level ?? '?', 60),
+      due: sanitizeInlineName(told.nextduedate ?? '?', 12),
     })
-  return t('node:subscriptionState', { status: inSentence(told.status, 24) })
+  return t('node:subscriptionState', { status: sanitizeInlineName(told.status, 24) })
 }
 
 type RepositoriesProps = { told: Repositories; subscription: string | undefined; node: string }
@@ -60,19 +70,19 @@ type RepositoriesProps = { told: Repositories; subscription: string | undefined;
 function Repositories({ told, subscription, node }: RepositoriesProps) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
-  const { issues, enabled } = judgeRepositories(told, subscription?.toLowerCase())
+  const offered = useOfferedRunbooks()
+  const { issues, enabled } = checkRepositories(told, subscription?.toLowerCase())
   const warnings = told.infos.filter(({ kind }) => kind === 'warning')
   return (
     <ul className="grid content-start gap-2 text-sm">
       {enabled.length > 0 && (
-        <li>{t('node:repoFine', { names: enabled.map((name) => inSentence(name)).join(', ') })}</li>
+        <li>{t('node:repoFine', { names: enabled.map((name) => sanitizeInlineName(name)).join(', ') })}</li>
       )}
       {issues.map((issue) => (
         <li key={issue}>
-          <State {...drawn[issue]}>
+          <StatusLabel {...drawn[issue]}>
             <span className="whitespace-normal">{t(`node:repo-${issue}`)}</span>
-          </State>
+          </StatusLabel>
         </li>
       ))}
       {(issues.includes('enterprise-unpaid') || issues.includes('none')) && offered.has('node-free-repositories') && (
@@ -84,18 +94,18 @@ function Repositories({ told, subscription, node }: RepositoriesProps) {
       )}
       {told.errors.map(({ path, error }) => (
         <li key={`${path} ${error}`}>
-          <State mark="critical" tone="critical">
-            <Quote text={path} max={120} mono /> {t('node:repoError')}
-          </State>{' '}
-          <Quote text={error} max={300} mono />
+          <StatusLabel mark="critical" tone="critical">
+            <UntrustedText text={path} max={120} mono /> {t('node:repoError')}
+          </StatusLabel>{' '}
+          <UntrustedText text={error} max={300} mono />
         </li>
       ))}
       {warnings.map(({ path, index, message }) => (
         <li key={`${path} ${index} ${message}`}>
-          <State mark="notice">
-            <Quote text={path} max={120} mono />
-          </State>{' '}
-          <Quote text={message} max={300} />
+          <StatusLabel mark="notice">
+            <UntrustedText text={path} max={120} mono />
+          </StatusLabel>{' '}
+          <UntrustedText text={message} max={300} />
         </li>
       ))}
     </ul>

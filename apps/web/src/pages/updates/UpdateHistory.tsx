@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
-import { q, toApiError } from '../../api/index.ts'
+import { apiQuery, toApiError } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { loadVersionTexts, useT } from '../../messages/index.ts'
-import { Entries, LateTexts, Loading } from '../../ui/index.ts'
+import { loadVersionStrings, useT } from '../../messages/index.ts'
+import { Entries, WithLazyStrings, Loading } from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'
 
 /** The packages that have changed on the nodes, through Steward or not. */
 export function UpdateHistory() {
   const t = useT()
-  const found = useQuery(q('listVersions', { params: { cluster: useClusterId() }, query: { group: 'nodes' } }))
+  const found = useQuery(apiQuery('listVersions', { params: { cluster: useClusterId() }, query: { group: 'nodes' } }))
   if (found.error) return <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
   const versions = found.data?.versions.filter(({ kind }) => kind === 'packages')
   return (
@@ -18,13 +18,13 @@ export function UpdateHistory() {
       ) : versions.length === 0 ? (
         <p className="text-sm text-ink-2">{t('updates:noHistory')}</p>
       ) : (
-        <LateTexts load={loadVersionTexts} fallback={<Loading rows={4} />}>
+        <WithLazyStrings load={loadVersionStrings} fallback={<Loading rows={4} />}>
           <Entries>
             {versions.map((version) => (
               <VersionEntry key={version.id} version={version} named atMost={4} />
             ))}
           </Entries>
-        </LateTexts>
+        </WithLazyStrings>
       )}
     </div>
   )

@@ -1,9 +1,9 @@
-import type { News } from '@steward/pve-format'
+import type { ChangelogExcerpt } from '@steward/pve-format'
 import { useT } from '../../messages/index.ts'
-import { Badge, Disclosure, inSentence, Quote, Tag } from '../../ui/index.ts'
-import type { Update } from './arrange.ts'
+import { Badge, Disclosure, sanitizeInlineName, UntrustedText, Tag } from '../../ui/index.ts'
+import type { MergedUpdate } from './arrange.ts'
 
-type Props = { update: Update; news: News | null | undefined; everywhere: boolean }
+type Props = { update: MergedUpdate; news: ChangelogExcerpt | null | undefined; everywhere: boolean }
 
 /** One package update: the vulnerabilities it fixes, its other changes, and the old and new version. */
 export function UpdateItem({ update: { name, title, from, to, nodes, kernel }, news, everywhere }: Props) {
@@ -14,17 +14,19 @@ export function UpdateItem({ update: { name, title, from, to, nodes, kernel }, n
       <div className="min-w-0">
         <p className="flex flex-wrap items-center gap-2">
           <span className="font-medium wrap-anywhere">
-            <Quote text={name} max={80} />
+            <UntrustedText text={name} max={80} />
           </span>
           {fixes.length > 0 && <Badge kind="warn">{t('updates:security')}</Badge>}
           {kernel && <Badge kind="notice">{t('updates:reboot')}</Badge>}
           {!everywhere && nodes.map((node) => <Tag key={node} text={node} />)}
         </p>
         <p className="text-sm text-ink-2">
-          <Quote text={title} max={120} />
+          <UntrustedText text={title} max={120} />
         </p>
         {fixes.length > 0 && (
-          <p className="text-sm">{t('updates:fixes', { ids: inSentence(fixes.slice(0, 6).join(', '), 140) })}</p>
+          <p className="text-sm">
+            {t('updates:fixes', { ids: sanitizeInlineName(fixes.slice(0, 6).join(', '), 140) })}
+          </p>
         )}
         {news === null && <p className="text-sm text-ink-3">{t('updates:noChangelog')}</p>}
         {news && news.lines.length > 0 && (
@@ -33,7 +35,7 @@ export function UpdateItem({ update: { name, title, from, to, nodes, kernel }, n
               {news.lines.map((line, at) => (
                 // oxlint-disable-next-line react/no-array-index-key -- lines may be the same; they keep their places
                 <li key={at}>
-                  <Quote text={line} max={300} />
+                  <UntrustedText text={line} max={300} />
                 </li>
               ))}
             </ul>
@@ -41,11 +43,11 @@ export function UpdateItem({ update: { name, title, from, to, nodes, kernel }, n
         )}
       </div>
       <p className="font-mono text-xs text-ink-2 sm:pt-1 sm:text-end">
-        {from === undefined ? t('updates:new') : <Quote text={from} max={40} />}
+        {from === undefined ? t('updates:new') : <UntrustedText text={from} max={40} />}
         {' → '}
         {to.map((version) => (
           <span key={version}>
-            <Quote text={version} max={40} />{' '}
+            <UntrustedText text={version} max={40} />{' '}
           </span>
         ))}
       </p>

@@ -1,16 +1,16 @@
 import { useState } from 'react'
-import { usePerform } from '../../actions/index.ts'
+import { usePerformAction } from '../../actions/index.ts'
 import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
-import { toSearch, useOffered } from '../../runs/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 import { Button, ButtonLink, Crumbs, PageHead, PageTabs, Section, Segmented, sortRows } from '../../ui/index.ts'
 import { NodeTable } from './NodeTable.tsx'
 import { PackageList } from './PackageList.tsx'
 import { RepositoriesSection } from './RepositoriesSection.tsx'
 import { UpdateHistory } from './UpdateHistory.tsx'
 import type { GuestChoice } from './use-node-lines.ts'
-import { sayNoUpdates, type Updates, useUpdates } from './use-updates.ts'
+import { describeEmptyUpdateList, type Updates, useUpdates } from './use-updates.ts'
 
 const choices = ['migrate', 'shutdown'] as const
 
@@ -63,15 +63,15 @@ export function UpdatesPage() {
 function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean; choice: GuestChoice }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
-  const { perform, busy } = usePerform()
+  const offered = useOfferedRunbooks()
+  const { perform, busy } = usePerformAction()
   const { updates, news } = found
   const secure = updates.filter(({ name }) => news.found.get(name)?.fixes.length).length
   const count = new Set(updates.flatMap(({ nodes }) => nodes)).size
   const title = isLoading
     ? t('updates:checking')
     : count === 0
-      ? sayNoUpdates(found, t)
+      ? describeEmptyUpdateList(found, t)
       : t('updates:nodesHave', { count })
   const packages = `${t('updates:count', { count: updates.length })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
   // A node fetches its package lists by itself only once a day.
@@ -95,7 +95,7 @@ function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean
             {offered.has('cluster-update') && (
               <ButtonLink
                 variant={count > 0 ? 'primary' : 'plain'}
-                {...paths.planRun(cluster, toSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
+                {...paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
               >
                 {t('updates:all')}
               </ButtonLink>

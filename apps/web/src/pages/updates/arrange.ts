@@ -1,7 +1,7 @@
-import type { News, PackageUpdate } from '@steward/pve-format'
+import type { ChangelogExcerpt, PackageUpdate } from '@steward/pve-format'
 
 /** One package update, merged across the nodes that need it. */
-export type Update = {
+export type MergedUpdate = {
   name: string
   title: string
   /** The versions that will be installed; more than one where nodes have different lists. */
@@ -12,7 +12,7 @@ export type Update = {
   kernel: boolean
 }
 
-export function mergeUpdates(lists: ReadonlyMap<string, readonly PackageUpdate[]>): Update[] {
+export function mergeUpdates(lists: ReadonlyMap<string, readonly PackageUpdate[]>): MergedUpdate[] {
   const all = [...lists].flatMap(([node, updates]) => updates.map((update) => ({ node, update })))
   return [...Map.groupBy(all, ({ update }) => update.Package)].map(([name, found]) => ({
     name,
@@ -25,8 +25,11 @@ export function mergeUpdates(lists: ReadonlyMap<string, readonly PackageUpdate[]
 }
 
 /** Security fixes come first, then kernels, then PVE's own packages. */
-export function byWeight(updates: readonly Update[], newsOf: (update: Update) => News | undefined): Update[] {
-  const weight = (update: Update) =>
+export function sortUpdatesByImportance(
+  updates: readonly MergedUpdate[],
+  newsOf: (update: MergedUpdate) => ChangelogExcerpt | undefined,
+): MergedUpdate[] {
+  const weight = (update: MergedUpdate) =>
     (newsOf(update)?.fixes.length ?? 0) > 0
       ? 0
       : update.kernel

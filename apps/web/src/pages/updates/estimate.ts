@@ -3,9 +3,9 @@ import type { GuestRow } from '@steward/contracts'
 /** Rules of thumb, in minutes. Steward cannot know the speed of mirrors, disks and firmware. */
 const minutes = { migration: 0.5, containerRestart: 1, install: 1, perPackage: 0.05, reboot: 5 }
 
-export type Phase = { kind: 'migrate' | 'install' | 'reboot'; minutes: number }
-export type Outage = { guests: readonly GuestRow[]; minutes: number }
-export type Estimate = { phases: readonly Phase[]; outages: readonly Outage[] }
+export type UpdatePhase = { kind: 'migrate' | 'install' | 'reboot'; minutes: number }
+export type GuestOutage = { guests: readonly GuestRow[]; minutes: number }
+export type UpdateEstimate = { phases: readonly UpdatePhase[]; outages: readonly GuestOutage[] }
 
 type Given = {
   running: readonly GuestRow[]
@@ -16,16 +16,16 @@ type Given = {
 }
 
 /** How long the update of one node takes, and which guests are off for how long. */
-export function estimateUpdate({ running, moves, packages, reboots }: Given): Estimate {
+export function estimateUpdate({ running, moves, packages, reboots }: Given): UpdateEstimate {
   const moving = running.filter(moves)
-  const migrate: Phase = { kind: 'migrate', minutes: moving.length * minutes.migration }
-  const phases: Phase[] = [
+  const migrate: UpdatePhase = { kind: 'migrate', minutes: moving.length * minutes.migration }
+  const phases: UpdatePhase[] = [
     migrate,
     { kind: 'install', minutes: packages === 0 ? 0 : minutes.install + packages * minutes.perPackage },
     { kind: 'reboot', minutes: reboots ? minutes.reboot : 0 },
     migrate,
   ]
-  const outages: Outage[] = [
+  const outages: GuestOutage[] = [
     { guests: reboots ? running.filter((guest) => !moves(guest)) : [], minutes: minutes.reboot },
     // A container restarts for each of its two migrations.
     { guests: moving.filter(({ kind }) => kind === 'lxc'), minutes: 2 * minutes.containerRestart },
@@ -36,4 +36,5 @@ export function estimateUpdate({ running, moves, packages, reboots }: Given): Es
   }
 }
 
-export const minutesOf = ({ phases }: Estimate): number => phases.reduce((sum, phase) => sum + phase.minutes, 0)
+export const totalMinutesOf = ({ phases }: UpdateEstimate): number =>
+  phases.reduce((sum, phase) => sum + phase.minutes, 0)

@@ -2,11 +2,11 @@ import { Link } from '@tanstack/react-router'
 import { NodeStateText } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, cx, inSentence, Quote, Tag, Unknown } from '../../ui/index.ts'
-import { minutesOf, type Outage } from './estimate.ts'
+import { type Column, cx, sanitizeInlineName, UntrustedText, Tag, UnknownValue } from '../../ui/index.ts'
+import { totalMinutesOf, type GuestOutage } from './estimate.ts'
 import type { NodeLine } from './use-node-lines.ts'
 
-export const phaseLooks = {
+export const phaseClasses = {
   migrate: 'bg-line-2',
   install: 'bg-ink-2',
   reboot: 'inset-ring-[1.5px] inset-ring-ink-2',
@@ -14,11 +14,11 @@ export const phaseLooks = {
 const tagsAtMost = 2
 const namesAtMost = 3
 
-function sayOutage({ guests, minutes }: Outage, t: T): string {
+function sayOutage({ guests, minutes }: GuestOutage, t: T): string {
   const names =
     guests.length > namesAtMost
       ? t('updates:guests', { count: guests.length })
-      : guests.map(({ name, id }) => inSentence(name ?? id, 30)).join(t('comma'))
+      : guests.map(({ name, id }) => sanitizeInlineName(name ?? id, 30)).join(t('comma'))
   return t('updates:outage', { names, minutes })
 }
 
@@ -27,10 +27,10 @@ function Lane({ line: { estimate, startsAt }, total }: { line: NodeLine; total: 
   const share = (minutes: number) => `${(minutes / total) * 100}%`
   return (
     <span aria-hidden="true" className="flex h-2.5 gap-px" style={{ paddingInlineStart: share(startsAt) }}>
-      <span className="flex gap-px" style={{ width: `${(minutesOf(estimate) / (total - startsAt)) * 100}%` }}>
+      <span className="flex gap-px" style={{ width: `${(totalMinutesOf(estimate) / (total - startsAt)) * 100}%` }}>
         {estimate.phases.map(({ kind, minutes }, index) => (
           // oxlint-disable-next-line react/no-array-index-key -- guests migrate twice, and phases keep their order
-          <i key={index} className={cx('rounded-[1px]', phaseLooks[kind])} style={{ flexGrow: minutes }} />
+          <i key={index} className={cx('rounded-[1px]', phaseClasses[kind])} style={{ flexGrow: minutes }} />
         ))}
       </span>
     </span>
@@ -45,7 +45,7 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     width: '8rem',
     cell: ({ node: { name } }) => (
       <Link {...paths.node(cluster, name, 'updates')}>
-        <Quote text={name} max={63} />
+        <UntrustedText text={name} max={63} />
       </Link>
     ),
   },
@@ -56,11 +56,11 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     onPhone: 'below',
     cell: ({ node: { version }, after }) => (
       <>
-        <Quote text={version ?? '?'} max={40} />
+        <UntrustedText text={version ?? '?'} max={40} />
         {after !== null && after !== version && (
           <>
             {' → '}
-            <Quote text={after} max={40} />
+            <UntrustedText text={after} max={40} />
           </>
         )}
       </>
@@ -73,10 +73,10 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     width: '8rem',
     cell: ({ node, count, isUnread, isOld, isUnrefreshed }) => {
       if (count === 0 && (isOld || isUnrefreshed))
-        return <Unknown why={t(isOld ? 'updates:old' : 'updates:unrefreshed')} />
+        return <UnknownValue why={t(isOld ? 'updates:old' : 'updates:unrefreshed')} />
       if (count !== null) return count === 0 ? t('updates:upToDate') : t('updates:count', { count })
       if (node.state !== 'online') return <NodeStateText node={node} />
-      return isUnread ? <Unknown why={t('updates:unread')} /> : '…'
+      return isUnread ? <UnknownValue why={t('updates:unread')} /> : '…'
     },
   },
   {
@@ -102,7 +102,7 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     onPhone: 'below',
     cell: ({ hasWork, estimate, hasNoPlan }) => {
       if (!hasWork) return <span className="text-ink-3 max-sm:hidden">–</span>
-      if (!estimate) return hasNoPlan ? <Unknown why={t('updates:noEstimate')} /> : '…'
+      if (!estimate) return hasNoPlan ? <UnknownValue why={t('updates:noEstimate')} /> : '…'
       return estimate.outages.map((outage) => sayOutage(outage, t)).join(' · ') || t('updates:noDowntime')
     },
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRepositories } from './repositories.ts'
+import { checkRepositories } from './repositories.ts'
 
 test('repositories are judged with the subscription, and not without it', () => {
   const told = (enterprise: number | undefined, free: number | undefined) => ({
@@ -10,9 +10,9 @@ test('repositories are judged with the subscription, and not without it', () => 
       { handle: 'no-subscription', name: 'No-Subscription', ...(free === undefined ? {} : { status: free }) },
     ],
   })
-  expect(judgeRepositories(told(1, undefined), 'notfound')).toEqual({ issues: ['enterprise-unpaid'], enabled: [] })
-  expect(judgeRepositories(told(1, undefined), undefined).issues).toEqual([])
-  expect(judgeRepositories(told(0, 0), 'notfound').issues).toEqual(['none'])
-  expect(judgeRepositories(told(0, 1), 'notfound')).toEqual({ issues: [], enabled: ['No-Subscription'] })
-  expect(judgeRepositories({ errors: [], infos: [], 'standard-repos': [] }, 'active').issues).toEqual(['unread'])
+  expect(checkRepositories(told(1, undefined), 'notfound')).toEqual({ issues: ['enterprise-unpaid'], enabled: [] })
+  expect(checkRepositories(told(1, undefined), undefined).issues).toEqual([])
+  expect(checkRepositories(told(0, 0), 'notfound').issues).toEqual(['none'])
+  expect(checkRepositories(told(0, 1), 'notfound')).toEqual({ issues: [], enabled: ['No-Subscription'] })
+  expect(checkRepositories({ errors: [], infos: [], 'standard-repos': [] }, 'active').issues).toEqual(['unread'])
 })

@@ -8,7 +8,7 @@ export type RepositoryVerdict = { issues: RepositoryIssue[]; enabled: string[] }
  * Problems with the sources of updates. `subscription` is PVE's word ("active", "notfound" …), undefined while it is
  * unknown: then the enterprise repository is not judged.
  */
-export function judgeRepositories(
+export function checkRepositories(
   told: Omit<Repositories, 'files'>,
   subscription: string | undefined,
 ): RepositoryVerdict {

@@ -1,8 +1,8 @@
 import type { NodeRow, RunPlan } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
-import { q, retriesIfPaused } from '../../api/index.ts'
-import { useClusterId, useGuests, useOwnFindings } from '../../cluster/index.ts'
-import { type Estimate, estimateUpdate, minutesOf } from './estimate.ts'
+import { apiQuery, retriesIfPaused } from '../../api/index.ts'
+import { useClusterId, useGuests, useFindingsBySubject } from '../../cluster/index.ts'
+import { type UpdateEstimate, estimateUpdate, totalMinutesOf } from './estimate.ts'
 import type { Updates } from './use-updates.ts'
 
 export type GuestChoice = 'migrate' | 'shutdown'
@@ -21,7 +21,7 @@ export type NodeLine = {
   isUnrefreshed: boolean
   hasWork: boolean
   /** null while its plan is being made, or if it cannot be made. */
-  estimate: Estimate | null
+  estimate: UpdateEstimate | null
   hasNoPlan: boolean
   /** Minutes from the start of the whole update. */
   startsAt: number
@@ -36,7 +36,7 @@ function targetsOf({ input }: RunPlan): object {
 export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: GuestChoice): NodeLine[] {
   const cluster = useClusterId()
   const guests = useGuests().rows
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   // As in the run, the node of Steward's own guest is last.
   const own = guests.find(({ runsSteward }) => runsSteward)?.node
   const ordered = nodes.toSorted(
@@ -48,7 +48,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
     findings.node(node).some(({ rule }) => rule === 'node-kernel-not-running')
   const working = ordered.filter((node) => updatesOf(node).length > 0 || reboots(node))
   const options = working.map(({ name: node }) => ({
-    ...q('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
+    ...apiQuery('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
     staleTime: 60_000,
     retry: retriesIfPaused,
   }))
@@ -56,7 +56,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
   const plans = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })
   useQueries({ queries: options.slice(0, plans.filter(({ isPending }) => !isPending).length + 1) })
   const hasOthers = nodes.filter(({ state }) => state === 'online').length > 1
-  const estimateOf = (node: NodeRow): Estimate | null => {
+  const estimateOf = (node: NodeRow): UpdateEstimate | null => {
     const plan = plans[working.indexOf(node)]?.data
     if (!plan) return null
     const targets = targetsOf(plan)
@@ -90,7 +90,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
       hasWork: working.includes(node),
       estimate: estimates[index] ?? null,
       hasNoPlan: plans[working.indexOf(node)]?.isError === true,
-      startsAt: estimates.slice(0, index).reduce((sum, one) => sum + (one ? minutesOf(one) : 0), 0),
+      startsAt: estimates.slice(0, index).reduce((sum, one) => sum + (one ? totalMinutesOf(one) : 0), 0),
     }
   })
 }

@@ -1,10 +1,10 @@
 import type { NodeRow } from '@steward/contracts'
-import { type News, newsIn, readFetches } from '@steward/pve-format'
+import { type ChangelogExcerpt, changelogSince, parseAptUpdateLog } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
-import { pve } from '../../api/index.ts'
+import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
-import { mergeUpdates, type Update } from './arrange.ts'
+import { mergeUpdates, type MergedUpdate } from './arrange.ts'
 
 /** A node fetches each changelog from its vendor, and has three workers for everybody. */
 const readAtOnce = 2
@@ -14,7 +14,7 @@ export function useUpdates(nodes: readonly NodeRow[]) {
   const online = nodes.filter(({ state, ghost }) => state === 'online' && !ghost)
   const lists = useQueries({
     queries: online.map(({ name: node }) => ({
-      ...pve(cluster, 'nodeUpdates', { node }),
+      ...pveQuery(cluster, 'nodeUpdates', { node }),
       staleTime: 60_000,
     })),
   })
@@ -39,7 +39,7 @@ export function useUpdates(nodes: readonly NodeRow[]) {
 export type Updates = ReturnType<typeof useUpdates>
 
 /** An empty list only means "up to date" if every node was read after a good refresh. */
-export function sayNoUpdates({ failed, missed, unrefreshed, isComplete }: Updates, t: T): string {
+export function describeEmptyUpdateList({ failed, missed, unrefreshed, isComplete }: Updates, t: T): string {
   if (failed.length > 0 || !isComplete) return t('updates:unread')
   if (missed.length > 0) return t('updates:old')
   return t(unrefreshed.length > 0 ? 'updates:unrefreshed' : 'updates:none')
@@ -54,7 +54,7 @@ function useMissed(nodes: readonly NodeRow[]) {
   const names = nodes.map(({ name }) => name).toSorted()
   const tasks = useQueries({
     queries: names.map((node) => ({
-      ...pve(cluster, 'guestTasks', { node }, { typefilter: 'aptupdate', limit: 1 }),
+      ...pveQuery(cluster, 'guestTasks', { node }, { typefilter: 'aptupdate', limit: 1 }),
       staleTime: 60_000,
     })),
   })
@@ -63,11 +63,14 @@ function useMissed(nodes: readonly NodeRow[]) {
     return upid === undefined ? [] : [{ node, upid }]
   })
   const logs = useQueries({
-    queries: last.map((task) => ({ ...pve(cluster, 'taskLog', task, { start: 0, limit: 500 }), staleTime: Infinity })),
+    queries: last.map((task) => ({
+      ...pveQuery(cluster, 'taskLog', task, { start: 0, limit: 500 }),
+      staleTime: Infinity,
+    })),
   })
   return {
     missed: last.flatMap(({ node }, at) => {
-      const { missed } = readFetches((logs[at]?.data?.data ?? []).map(({ t }) => t))
+      const { missed } = parseAptUpdateLog((logs[at]?.data?.data ?? []).map(({ t }) => t))
       return missed === null ? [] : [{ node, repository: missed }]
     }),
     /** No refresh is known, so an empty list says nothing. */
@@ -77,23 +80,23 @@ function useMissed(nodes: readonly NodeRow[]) {
 }
 
 /** The changelogs, read one after another while the page is open. */
-function useNews(updates: readonly Update[]) {
+function useNews(updates: readonly MergedUpdate[]) {
   const cluster = useClusterId()
   const requested = updates.flatMap(({ name, to: [version], nodes: [node], from }) =>
     node === undefined || version === undefined ? [] : [{ name, version, node, from }],
   )
   const options = requested.map(({ name, version, node }) => ({
-    ...pve(cluster, 'packageChangelog', { node }, { name, version }),
+    ...pveQuery(cluster, 'packageChangelog', { node }, { name, version }),
     staleTime: Infinity,
     retry: false,
   }))
   const known = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })
   const settled = known.filter(({ data, error }) => data !== undefined || error !== null).length
   useQueries({ queries: options.slice(0, settled + readAtOnce) })
-  const found = new Map<string, News | null>(
-    requested.flatMap(({ name, from }, at): [string, News | null][] => {
+  const found = new Map<string, ChangelogExcerpt | null>(
+    requested.flatMap(({ name, from }, at): [string, ChangelogExcerpt | null][] => {
       const { data, error } = known[at] ?? {}
-      return data ? [[name, newsIn(data.data, from)]] : error ? [[name, null]] : []
+      return data ? [[name, changelogSince(data.data, from)]] : error ? [[name, null]] : []
     }),
   )
   return { found, isReading: settled < requested.length }

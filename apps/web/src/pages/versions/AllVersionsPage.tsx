@@ -1,18 +1,18 @@
 import { versionGroupNames, type VersionGroup } from '@steward/contracts'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { api, q, toApiError, useAdministers } from '../../api/index.ts'
+import { api, apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { loadVersionTexts, useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { Button, Empty, Entries, LateTexts, Loading, Section, SelectField } from '../../ui/index.ts'
+import { loadVersionStrings, useT } from '../../messages/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { Button, EmptyState, Entries, WithLazyStrings, Loading, Section, SelectField } from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'
 import { ActivityHead } from '../activity/index.ts'
 
 /** The changed settings of the whole cluster, the newest first. */
 export const AllVersionsPage = () => (
-  <LateTexts load={loadVersionTexts} fallback={<Loading rows={6} />}>
+  <WithLazyStrings load={loadVersionStrings} fallback={<Loading rows={6} />}>
     <Loaded />
-  </LateTexts>
+  </WithLazyStrings>
 )
 
 function useVersions(group: VersionGroup | undefined) {
@@ -33,13 +33,13 @@ function useVersions(group: VersionGroup | undefined) {
 function Loaded() {
   const t = useT()
   const cluster = useClusterId()
-  const administers = useAdministers(cluster)
-  const { search, change } = useAddress()
+  const administers = useIsClusterAdmin(cluster)
+  const { search, change } = useUrlSearch()
   const group = versionGroupNames.find((name) => name === search.part)
   const found = useVersions(group)
   // Reading everything again takes seconds while a node does not respond.
   const stored = useQuery({
-    ...q('listVersions', { params: { cluster }, query: group ? { group } : {} }),
+    ...apiQuery('listVersions', { params: { cluster }, query: group ? { group } : {} }),
     staleTime: 0,
   })
   const versions = found.data?.pages.flatMap((page) => page.versions) ?? stored.data?.versions
@@ -72,7 +72,9 @@ function Loaded() {
       {versions === undefined ? (
         !found.error && <Loading rows={6} />
       ) : versions.length === 0 ? (
-        <Empty title={t(administers ? 'versions:none' : 'versions:noneSeen')}>{t('versions:notReadWhy')}</Empty>
+        <EmptyState title={t(administers ? 'versions:none' : 'versions:noneSeen')}>
+          {t('versions:notReadWhy')}
+        </EmptyState>
       ) : (
         <Section label={t('versions:changes')} small={t('versions:small')}>
           <div className="grid justify-items-stretch gap-3">

@@ -1,27 +1,33 @@
 import { type SettingsVersions, settingsBefore, type VersionKind } from '@steward/contracts'
 import { useMemo } from 'react'
 import { useNow } from '../../api/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { type Column, DataTable, Quote, Section, SelectField, SwitchField } from '../../ui/index.ts'
-import { besideEachOther, sayWhat, SettingValue, shownChanges, type ShownChange } from '../../versions/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { type T, useLocale } from '../../messages/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { type Column, DataTable, UntrustedText, Section, SelectField, SwitchField } from '../../ui/index.ts'
+import {
+  settingsSideBySide,
+  describeChangedSettings,
+  SettingValue,
+  shownChanges,
+  type ShownChange,
+} from '../../versions/index.ts'
 
 type Row = ShownChange & { isSame: boolean }
 
 /** Any two versions side by side. A version is named by the change that ended it. */
-export function Compare({ found, kind }: { found: SettingsVersions; kind: VersionKind }) {
-  const { t, locale } = useSpeech()
+export function VersionComparison({ found, kind }: { found: SettingsVersions; kind: VersionKind }) {
+  const { t, locale } = useLocale()
   const now = useNow()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const { versions } = found
   const names = [
     { id: 'now', name: t('versions:now') },
     ...versions.map((version) => ({
       id: String(version.id),
       name: t('versions:beforeChange', {
-        time: formatMoment(version.by?.at ?? version.after, locale, now),
-        keys: sayWhat(version, kind, t),
+        time: formatDateTime(version.by?.at ?? version.after, locale, now),
+        keys: describeChangedSettings(version, kind, t),
       }),
     })),
   ]
@@ -32,7 +38,7 @@ export function Compare({ found, kind }: { found: SettingsVersions; kind: Versio
   const showsAll = search.all === '1'
   const rows = useMemo((): Row[] => {
     const settingsOf = (id: string) => (id === 'now' ? found.settings : settingsBefore(found, Number(id)))
-    const all = besideEachOther(settingsOf(olderId), settingsOf(newerId))
+    const all = settingsSideBySide(settingsOf(olderId), settingsOf(newerId))
     const differing = shownChanges(all.filter(({ from, to }) => from !== to)).map((row) => ({ ...row, isSame: false }))
     const same = all
       .filter(({ from, to }) => from === to)
@@ -86,7 +92,12 @@ export function Compare({ found, kind }: { found: SettingsVersions; kind: Versio
 }
 
 const toColumns = (t: T): Column<Row>[] => [
-  { id: 'what', head: t('versions:setting'), width: '16rem', cell: ({ what }) => <Quote text={what} max={80} mono /> },
+  {
+    id: 'what',
+    head: t('versions:setting'),
+    width: '16rem',
+    cell: ({ what }) => <UntrustedText text={what} max={80} mono />,
+  },
   { id: 'older', head: t('versions:older'), onPhone: 'never', cell: ({ from }) => <SettingValue value={from} /> },
   {
     id: 'newer',

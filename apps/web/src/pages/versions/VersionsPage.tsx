@@ -1,15 +1,24 @@
 import { versionKinds, type SettingsVersions, type VersionKind } from '@steward/contracts'
 import { useParams } from '@tanstack/react-router'
-import { q, toApiError, useNow } from '../../api/index.ts'
+import { apiQuery, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { Missing } from '../../shell/index.ts'
-import { Empty, inSentence, LateTexts, Loading, PageHead, Section, Segmented, State } from '../../ui/index.ts'
-import { useFresh, useObjects } from '../../versions/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+import { NotFoundPage } from '../../shell/index.ts'
+import {
+  EmptyState,
+  sanitizeInlineName,
+  WithLazyStrings,
+  Loading,
+  PageHead,
+  Section,
+  Segmented,
+  StatusLabel,
+} from '../../ui/index.ts'
+import { useFreshVersionsQuery, useVersionedObjectLabels } from '../../versions/index.ts'
 import { ChangeEntries } from './ChangeEntries.tsx'
-import { Compare } from './Compare.tsx'
+import { VersionComparison } from './Compare.tsx'
 import { hasPage, VersionsCrumbs } from './VersionsCrumbs.tsx'
 
 const subjects = ['node', ...versionKinds] as const
@@ -20,25 +29,28 @@ const nodeParts = ['network', 'packages'] as const
 export function VersionsPage() {
   const given = useParams({ strict: false }).of
   const of = subjects.find((subject) => subject === given)
-  const { id } = useAddress().search
-  if (of === undefined || id === undefined) return <Missing />
+  const { id } = useUrlSearch().search
+  if (of === undefined || id === undefined) return <NotFoundPage />
   return (
-    <LateTexts load={loadVersionTexts} fallback={<Loading rows={6} />}>
+    <WithLazyStrings load={loadVersionStrings} fallback={<Loading rows={6} />}>
       <Loaded key={`${of} ${id}`} of={of} id={id} />
-    </LateTexts>
+    </WithLazyStrings>
   )
 }
 
 function Loaded({ of, id }: { of: Subject; id: string }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const part = nodeParts.find((one) => one === search.part) ?? 'network'
   const kind = of === 'node' ? part : of
-  const found = useFresh((fresh) => q('readVersions', { params: { cluster, kind }, query: { id, ...fresh } }), 10_000)
-  const named = useObjects().nameOf({ kind, subject: id })
-  const name = of === 'node' || of === 'storage' ? inSentence(id, 63) : named
+  const found = useFreshVersionsQuery(
+    (fresh) => apiQuery('readVersions', { params: { cluster, kind }, query: { id, ...fresh } }),
+    10_000,
+  )
+  const named = useVersionedObjectLabels().nameOf({ kind, subject: id })
+  const name = of === 'node' || of === 'storage' ? sanitizeInlineName(id, 63) : named
   return (
     <>
       <VersionsCrumbs of={of} id={id} name={name} />
@@ -47,9 +59,9 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
         lead={
           found.data &&
           (found.isReading ? (
-            <State mark="busy">{t('versions:reading')}</State>
+            <StatusLabel mark="busy">{t('versions:reading')}</StatusLabel>
           ) : (
-            t('versions:since', { time: formatMoment(found.data.since, locale, now) })
+            t('versions:since', { time: formatDateTime(found.data.since, locale, now) })
           ))
         }
         aside={
@@ -68,7 +80,7 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
       ) : found.data === undefined || (found.data === null && found.isReading) ? (
         <Loading rows={6} />
       ) : found.data === null ? (
-        <Empty title={t('versions:notRead')}>{t('versions:notReadWhy')}</Empty>
+        <EmptyState title={t('versions:notRead')}>{t('versions:notReadWhy')}</EmptyState>
       ) : (
         <Shown found={found.data} kind={kind} id={id} />
       )}
@@ -87,7 +99,7 @@ function Shown({ found, kind, id }: { found: SettingsVersions; kind: VersionKind
           <ChangeEntries found={found} kind={kind} id={id} />
         )}
       </Section>
-      {found.versions.length > 0 && <Compare found={found} kind={kind} />}
+      {found.versions.length > 0 && <VersionComparison found={found} kind={kind} />}
     </>
   )
 }

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { sayRule, useClusterId } from '../../cluster/index.ts'
-import { loadRuleTexts, useT } from '../../messages/index.ts'
+import { translateRuleString, useClusterId } from '../../cluster/index.ts'
+import { loadRuleStrings, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { LateTexts } from '../../ui/index.ts'
-import { sayRun } from '../say-run.ts'
+import { WithLazyStrings } from '../../ui/index.ts'
+import { translateRunMessage } from '../say-run.ts'
 
 type Props = { check: Pick<RunCheck, 'says' | 'problem'> }
 
@@ -13,15 +13,15 @@ export function CheckText({ check }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { says, problem } = check
-  if (!problem) return sayRun(t, says)
+  if (!problem) return translateRunMessage(t, says)
   return (
     <>
       {says.params?.['rule'] === undefined ? (
-        sayRun(t, says)
+        translateRunMessage(t, says)
       ) : (
-        <LateTexts load={loadRuleTexts} fallback="…">
+        <WithLazyStrings load={loadRuleStrings} fallback="…">
           <WithRule says={says} problem={problem} />
-        </LateTexts>
+        </WithLazyStrings>
       )}{' '}
       {problem.id !== null && (
         <Link {...paths.finding(cluster, problem.id)} className="link whitespace-nowrap">
@@ -36,6 +36,6 @@ export function CheckText({ check }: Props) {
 function WithRule({ says, problem }: Required<Props['check']>) {
   const t = useT()
   return says.key === 'safety.unchecked'
-    ? t('run:problemUnchecked', { title: sayRule(t, problem.rule, 'title') })
-    : sayRule(t, problem.rule, 'says', problem.params)
+    ? t('run:problemUnchecked', { title: translateRuleString(t, problem.rule, 'title') })
+    : translateRuleString(t, problem.rule, 'says', problem.params)
 }

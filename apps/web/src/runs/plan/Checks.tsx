@@ -4,8 +4,8 @@ import { useState } from 'react'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ButtonLink, CodeLine, cx, Icon, Mark, Quote } from '../../ui/index.ts'
-import { manySearch, toSearch, type RunRequest } from '../run-request.ts'
+import { ButtonLink, CodeLine, cx, Icon, StatusIcon, UntrustedText } from '../../ui/index.ts'
+import { bulkPlanSearch, toPlanSearch, type RunRequest } from '../run-request.ts'
 import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
 
@@ -47,9 +47,9 @@ function Check({ line }: { line: CheckLine }) {
       )}
     >
       {level !== 'ok' ? (
-        <Mark name={marks[level]} />
+        <StatusIcon name={marks[level]} />
       ) : line.unchecked ? (
-        <Mark name="unknown" />
+        <StatusIcon name="unknown" />
       ) : (
         <Icon name="check" size={14} />
       )}
@@ -85,8 +85,8 @@ function Instead({ runRequest, of }: { runRequest: RunRequest; of: readonly stri
         {...paths.planRun(
           cluster,
           of.length > 0 && (act === 'rescue' || act === 'stop')
-            ? manySearch(act, of.map(Number))
-            : toSearch(runRequest),
+            ? bulkPlanSearch(act, of.map(Number))
+            : toPlanSearch(runRequest),
         )}
       >
         {t(`actions:${act}`)}
@@ -110,7 +110,7 @@ function SaidOf({ ids }: { ids: readonly string[] }) {
     <span className="flex flex-wrap gap-x-3 gap-y-0.5 text-sm">
       {shown.map((id) => (
         <Link key={id} {...paths.guest(cluster, id)} className="link">
-          <Quote text={names.get(id) ?? id} max={63} />
+          <UntrustedText text={names.get(id) ?? id} max={63} />
         </Link>
       ))}
       {shown.length < ids.length && (

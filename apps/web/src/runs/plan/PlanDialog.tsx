@@ -4,8 +4,8 @@ import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
-import { toSearch, type RunRequest } from '../run-request.ts'
-import { sayRun } from '../say-run.ts'
+import { toPlanSearch, type RunRequest } from '../run-request.ts'
+import { translateRunMessage } from '../say-run.ts'
 import { needsFullPlan } from './needs-full-plan.ts'
 import { PlanChoice, PlanField } from './PlanOptions.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
@@ -22,11 +22,11 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
   const [runRequest, setRunRequest] = useState(first)
   const view = usePlan(runRequest, onStarted)
   const { plan, error } = view
-  const fullPlan = paths.planRun(cluster, toSearch(runRequest))
+  const fullPlan = paths.planRun(cluster, toPlanSearch(runRequest))
   if (plan && needsFullPlan(plan)) return <Navigate {...fullPlan} />
   const cancel = <Button onClick={onClose}>{t('cancel')}</Button>
   return (
-    <Dialog open onClose={onClose} title={plan ? sayRun(t, plan.title) : title}>
+    <Dialog open onClose={onClose} title={plan ? translateRunMessage(t, plan.title) : title}>
       <PlanField runRequest={runRequest} formId={formId} onChange={setRunRequest} />
       {plan ? (
         <>

@@ -3,23 +3,23 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Card, CodeLine, Notice, Quote, State } from '../../ui/index.ts'
-import { runName, sayRun, sentences } from '../say-run.ts'
+import { Card, CodeLine, Notice, UntrustedText, StatusLabel } from '../../ui/index.ts'
+import { runLabel, translateRunMessage, joinSentences } from '../say-run.ts'
 
 /** Describes the downtime and data loss of a run. */
-export function Impact({ impact }: { impact: RunPlan['impact'] }) {
+export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (
     <div className="grid content-start gap-1">
-      <State
+      <StatusLabel
         mark={impact.data === 'none' ? (costs ? 'notice' : 'ok') : 'warn'}
         tone={impact.data === 'none' ? 'plain' : 'warn'}
         wrap
       >
-        {sentences([t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)])}
-      </State>
-      {impact.says && <p className="ps-4.75 text-sm text-ink-2">{sayRun(t, impact.says)}</p>}
+        {joinSentences([t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)])}
+      </StatusLabel>
+      {impact.says && <p className="ps-4.75 text-sm text-ink-2">{translateRunMessage(t, impact.says)}</p>}
     </div>
   )
 }
@@ -33,13 +33,13 @@ export function PlanNotes({ plan }: { plan: RunPlan }) {
     <>
       {busyWith !== null && (
         <Notice tone="warn">
-          {t('run:busyWith', { id: runName(busyWith) })}{' '}
+          {t('run:busyWith', { id: runLabel(busyWith) })}{' '}
           <Link {...paths.run(cluster, busyWith)} className="link">
-            {t('run:busyOpen', { id: runName(busyWith) })}
+            {t('run:busyOpen', { id: runLabel(busyWith) })}
           </Link>
         </Notice>
       )}
-      {plan.rollback && <Notice>{sayRun(t, plan.rollback)}</Notice>}
+      {plan.rollback && <Notice>{translateRunMessage(t, plan.rollback)}</Notice>}
       {needsRoot && <Notice>{t('run:needsRoot')}</Notice>}
       {missing.length > 0 && (
         <Card>
@@ -47,7 +47,7 @@ export function PlanNotes({ plan }: { plan: RunPlan }) {
           {missing.map(({ privilege, path, command, on }) => (
             <div key={`${on} ${path} ${privilege}`} className="w-full">
               <p className="text-sm text-ink-2">
-                <Quote
+                <UntrustedText
                   text={t('run:missingOf', { privilege, path: on === undefined ? path : `${on}: ${path}` })}
                   max={200}
                 />

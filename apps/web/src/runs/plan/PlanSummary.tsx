@@ -1,33 +1,35 @@
 import type { RunPlan } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { CodeLines, inSentence } from '../../ui/index.ts'
-import { sayText } from '../say-run.ts'
+import { CodeLines, sanitizeInlineName } from '../../ui/index.ts'
+import { formatPlannedText } from '../say-run.ts'
 import { StepCall } from '../StepCall.tsx'
 import { Checks } from './Checks.tsx'
-import { ableIn } from './group-checks.ts'
-import { Impact, PlanNotes } from './PlanNotes.tsx'
+import { includedGuestsOf } from './group-checks.ts'
+import { PlanImpact, PlanNotes } from './PlanNotes.tsx'
 
 /** A plan in a dialog or an open row: loss, checks and commands. Its steps are on the plan's page. */
 export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; showsValues?: boolean }) {
   const t = useT()
   const { impact, steps } = plan
-  const commands = steps.flatMap(({ act }) => (act.kind === 'pve' && act.shell !== null ? [sayText(t, act.shell)] : []))
+  const commands = steps.flatMap(({ act }) =>
+    act.kind === 'pve' && act.shell !== null ? [formatPlannedText(t, act.shell)] : [],
+  )
   const values = steps.flatMap(({ change }) => change)
   const withoutCommand = steps.filter(({ act }) => act.kind !== 'look' && (act.kind !== 'pve' || act.shell === null))
   return (
     <div className="grid grid-cols-1 content-start gap-3 text-sm">
-      {(impact.data !== 'none' || impact.downtime !== 'none' || impact.says) && <Impact impact={impact} />}
+      {(impact.data !== 'none' || impact.downtime !== 'none' || impact.says) && <PlanImpact impact={impact} />}
       {showsValues && values.length > 0 && (
         <ul className="grid gap-0.5 wrap-anywhere">
           {values.map(({ what, from, to }) => (
             <li key={what}>
-              <span className="text-ink-3">{inSentence(what, 40)}</span> {inSentence(from ?? '–', 80)} →{' '}
-              <b className="font-medium">{inSentence(to ?? '–', 80)}</b>
+              <span className="text-ink-3">{sanitizeInlineName(what, 40)}</span> {sanitizeInlineName(from ?? '–', 80)} →{' '}
+              <b className="font-medium">{sanitizeInlineName(to ?? '–', 80)}</b>
             </li>
           ))}
         </ul>
       )}
-      {plan.checks.length > 0 && <Checks checks={plan.checks} {...ableIn(plan)} small />}
+      {plan.checks.length > 0 && <Checks checks={plan.checks} {...includedGuestsOf(plan)} small />}
       <PlanNotes plan={plan} />
       <div className="-mt-2 empty:hidden">
         {commands.length > 0 && <CodeLines commands={commands} />}

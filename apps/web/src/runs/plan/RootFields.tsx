@@ -1,12 +1,21 @@
 import { useT } from '../../messages/index.ts'
 import { TextField } from '../../ui/index.ts'
 
-export type RootGiven = { password: string; otp: string }
-export const noRoot: RootGiven = { password: '', otp: '' }
-export const toRoot = ({ password, otp }: RootGiven) => ({ password, ...(otp === '' ? {} : { otp }) })
+export type RootCredentialInput = { password: string; otp: string }
+export const emptyRootCredentials: RootCredentialInput = { password: '', otp: '' }
+export const toRootCredentials = ({ password, otp }: RootCredentialInput) => ({
+  password,
+  ...(otp === '' ? {} : { otp }),
+})
 
 /** The sign-in of root@pam for one run. */
-export function RootFields({ given, onChange }: { given: RootGiven; onChange: (given: RootGiven) => void }) {
+export function RootFields({
+  given,
+  onChange,
+}: {
+  given: RootCredentialInput
+  onChange: (given: RootCredentialInput) => void
+}) {
   const t = useT()
   return (
     <div className="grid max-w-88 gap-4">

@@ -1,12 +1,18 @@
 import { scheduleLimits } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
-import { fromDateField, ownZone, toDateField } from '../../format/index.ts'
+import { fromDateField, browserTimeZone, toDateField } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { TextField } from '../../ui/index.ts'
-import type { Times } from './check-times.ts'
+import type { ScheduleTimes } from './check-times.ts'
 
 /** The start time of a run, in the user's time zone. */
-export function LaterFields({ times, onChange }: { times: Times; onChange: (times: Times) => void }) {
+export function ScheduleFields({
+  times,
+  onChange,
+}: {
+  times: ScheduleTimes
+  onChange: (times: ScheduleTimes) => void
+}) {
   const t = useT()
   const now = useNow()
   return (
@@ -15,7 +21,7 @@ export function LaterFields({ times, onChange }: { times: Times; onChange: (time
       <div className="grid grid-cols-2 gap-3 max-sm:grid-cols-1">
         <TextField
           label={t('run:laterFrom')}
-          hint={t('run:laterFromWhy', { zone: ownZone() })}
+          hint={t('run:laterFromWhy', { zone: browserTimeZone() })}
           type="datetime-local"
           min={toDateField(now)}
           max={toDateField(now + scheduleLimits.farthestSec)}

@@ -1,19 +1,19 @@
 import type { RunPlan } from '@steward/contracts'
 import { Link, useLocation } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useState } from 'react'
-import { serverNow, useSession, signInHere } from '../../api/index.ts'
+import { serverNow, useSession, openSignInDialog } from '../../api/index.ts'
 import { FormError, useCluster } from '../../cluster/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { type T, useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
-import { sayRun } from '../say-run.ts'
-import { checkTimes, type Times } from './check-times.ts'
+import { translateRunMessage } from '../say-run.ts'
+import { validateScheduleTimes, type ScheduleTimes } from './check-times.ts'
 import { nextNight } from './next-night.ts'
-import { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
+import { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from './RootFields.tsx'
 import type { PlanView } from './use-plan.ts'
 
-const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.LaterFields })))
+const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.ScheduleFields })))
 
 /** `mayWait`: whether the run can be scheduled for later. */
 type Props = {
@@ -33,11 +33,11 @@ type Props = {
 
 /** The confirmation to type, and one button that is named after the action. */
 export function StartBar({ plan, view, mayWait = false, label, formId, startAt, stacked = false, children }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const [typed, setTyped] = useState('')
-  const [root, setRoot] = useState<RootGiven>(noRoot)
-  const [later, setLater] = useState<Times | null>(null)
-  const { planned, problem } = later ? checkTimes(later, serverNow()) : {}
+  const [root, setRoot] = useState<RootCredentialInput>(emptyRootCredentials)
+  const [later, setLater] = useState<ScheduleTimes | null>(null)
+  const { planned, problem } = later ? validateScheduleTimes(later, serverNow()) : {}
   const from = useLocation({ select: ({ href }) => href })
   const frozen = useCluster().clusterStatus?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
@@ -54,16 +54,16 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
         if (off !== null || view.busy) return
         view.start({
           ...(plan.confirm === null ? {} : { confirm: typed.trim() }),
-          ...(plan.needsRoot ? { root: toRoot(root) } : {}),
+          ...(plan.needsRoot ? { root: toRootCredentials(root) } : {}),
           ...(startAt && { planned: startAt }),
           ...(planned ? { planned } : {}),
         })
-        setRoot(noRoot)
+        setRoot(emptyRootCredentials)
       }}
     >
       {plan.confirm !== null && !plan.blocked && (
         <div className="max-w-88">
-          {plan.declares !== null && <p className="pb-2 font-medium">{sayRun(t, plan.declares)}</p>}
+          {plan.declares !== null && <p className="pb-2 font-medium">{translateRunMessage(t, plan.declares)}</p>}
           {isOverridden && <p className="pb-2 font-medium">{t('run:overrideNote')}</p>}
           <TextField
             label={t('run:confirm', { text: quoted(plan.confirm) })}
@@ -87,7 +87,9 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
       )}
       <div className={stacked ? 'grid gap-2 *:[span]:grid' : 'flex flex-wrap items-center gap-2'}>
         <Button type="submit" variant="primary" wrap busy={view.busy} off={off}>
-          {planned ? t('run:laterGo', { time: formatMoment(planned.from, locale) }) : (label ?? sayRun(t, plan.title))}
+          {planned
+            ? t('run:laterGo', { time: formatDateTime(planned.from, locale) })
+            : (label ?? translateRunMessage(t, plan.title))}
         </Button>
         {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
         {mayWait && !plan.blocked && !isOverridden && (
@@ -101,7 +103,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
         )}
         {children}
         {!signedIn && (
-          <Link {...paths.signIn({ from })} onClick={signInHere} className="link text-sm">
+          <Link {...paths.signIn({ from })} onClick={openSignInDialog} className="link text-sm">
             {t('run:signIn')}
           </Link>
         )}
@@ -120,7 +122,7 @@ const needsPresence = ({ steps, declares }: RunPlan): boolean =>
 /** Quotes a multi-word phrase, which would otherwise blend into the surrounding sentence. */
 const quoted = (text: string) => (text.includes(' ') ? `“${text}”` : text)
 
-type Now = { typed: string; root: RootGiven; frozen: boolean; signedIn: boolean }
+type Now = { typed: string; root: RootCredentialInput; frozen: boolean; signedIn: boolean }
 
 /** A short reason why the run cannot start. The details are above. */
 function whyNot(plan: RunPlan, { typed, root, frozen, signedIn }: Now, t: T): string | null {

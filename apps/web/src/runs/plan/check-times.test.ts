@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest'
-import { checkTimes } from './check-times.ts'
+import { validateScheduleTimes } from './check-times.ts'
 
 const hour = 3600
-const check = (from: number, until: number) => checkTimes({ from: from * hour, until: until * hour }, 16 * hour)
+const check = (from: number, until: number) =>
+  validateScheduleTimes({ from: from * hour, until: until * hour }, 16 * hour)
 
 test('a schedule that cannot be used is refused with its own reason', () => {
   expect(check(2, 5).problem).toBe('laterPassed')
   expect(check(26, 5).problem).toBe('laterWrong')
   expect(check(16 + 169, 16 + 170).problem).toBe('laterTooFar')
   expect(check(26, 51).problem).toBe('laterTooLong')
-  expect(checkTimes({ from: null, until: hour }, 0).problem).toBe('laterEmpty')
+  expect(validateScheduleTimes({ from: null, until: hour }, 0).problem).toBe('laterEmpty')
 })
 
 test('a schedule at the limits is accepted', () => {

@@ -26,5 +26,5 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
 }
 
 /** The guests that a plan changes, if it goes on without those that it cannot change. */
-export const ableIn = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
+export const includedGuestsOf = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
   runbook === 'many' || runbook.startsWith('save-point') ? { able: new Set(steps.map(({ id }) => id)) } : {}

@@ -1,9 +1,9 @@
-import type { PlannedAct } from '@steward/contracts'
+import type { PlannedAction } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { planKind } from './plan-kind.ts'
 
-const shell = (by: 'hand' | 'ssh'): PlannedAct => ({ kind: 'shell', node: 'alder', command: 'true', by })
-const call: PlannedAct = {
+const shell = (by: 'hand' | 'ssh'): PlannedAction => ({ kind: 'shell', node: 'alder', command: 'true', by })
+const call: PlannedAction = {
   kind: 'pve',
   method: 'POST',
   path: [],
@@ -12,7 +12,7 @@ const call: PlannedAct = {
   asRoot: false,
   at: null,
 }
-const kindOf = (...acts: PlannedAct[]) => planKind(acts.map((act) => ({ act })))
+const kindOf = (...acts: PlannedAction[]) => planKind(acts.map((act) => ({ act })))
 
 test('the heading of a plan says where commands are to be run by hand', () => {
   expect(kindOf(call, { kind: 'look' })).toBe('run:planSmall')

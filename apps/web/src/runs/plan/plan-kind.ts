@@ -1,7 +1,7 @@
-import type { PlannedAct } from '@steward/contracts'
+import type { PlannedAction } from '@steward/contracts'
 
 /** The kind of a plan, for its heading. Manual steps decide it first. */
-export function planKind(steps: readonly { act: PlannedAct }[]) {
+export function planKind(steps: readonly { act: PlannedAction }[]) {
   const acts = steps.map(({ act }) => act)
   const byHand = acts.some((act) => act.kind === 'person' || (act.kind === 'shell' && act.by === 'hand'))
   const hasCalls = acts.some(({ kind }) => kind === 'pve')

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import {
   api,
   invalidate,
-  q,
+  apiQuery,
   retriesIfPaused,
   serverNow,
   toApiError,
@@ -13,7 +13,7 @@ import {
   useSubmit,
 } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
-import { newKey, type RunRequest } from '../run-request.ts'
+import { newIdempotencyKey, type RunRequest } from '../run-request.ts'
 
 /** The interval at which the plan is requested again while another run changes the same object. */
 const askAgainMs = 3000
@@ -37,7 +37,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const [override, setOverride] = useState<string[] | null>(null)
   const asked = override ? { ...runRequest, override } : runRequest
   const query = useQuery({
-    ...q('planRun', { params: { cluster }, body: asked }),
+    ...apiQuery('planRun', { params: { cluster }, body: asked }),
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
     staleTime: justReadMs,
     gcTime: 0,
@@ -60,7 +60,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     if (!plan || isOutdated) return
     const isFirst = key.current === null
     setPressed(({ first }) => ({ first: isFirst ? serverNow() : first, last: Date.now() }))
-    key.current ??= newKey()
+    key.current ??= newIdempotencyKey()
     try {
       const { id } = await api.startRun({
         params: { cluster },

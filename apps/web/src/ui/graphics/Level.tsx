@@ -8,7 +8,7 @@ const bubbles = {
 }
 
 /** A spirit level under the headline: the bubble is centred when all is well, and drifts with the worst finding. */
-export function Level({ worst, label }: { worst: keyof typeof bubbles; label?: string }) {
+export function SpiritLevel({ worst, label }: { worst: keyof typeof bubbles; label?: string }) {
   return (
     <div
       data-level

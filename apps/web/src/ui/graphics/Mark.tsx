@@ -31,9 +31,9 @@ const shapes = {
   frozen: <path d="M6 .8v10.4M1.5 3.4l9 5.2M10.5 3.4l-9 5.2" stroke="var(--color-frozen)" strokeWidth="1.5" />,
 } as const
 
-export type MarkName = keyof typeof shapes
+export type StatusIconName = keyof typeof shapes
 
-export function Mark({ name, size = 12 }: { name: MarkName; size?: number }) {
+export function StatusIcon({ name, size = 12 }: { name: StatusIconName; size?: number }) {
   return (
     <svg
       width={size}
@@ -50,7 +50,7 @@ export function Mark({ name, size = 12 }: { name: MarkName; size?: number }) {
 export type Tone = 'critical' | 'warn' | 'notice' | 'ok' | 'unknown' | 'frozen' | 'plain'
 
 /** Text colour classes by state. Use them only beside the state's icon, or on a number that conveys the same. */
-export const toneText: Record<Tone, string> = {
+export const toneTextClasses: Record<Tone, string> = {
   critical: 'text-critical',
   warn: 'text-warn',
   notice: 'text-notice',
@@ -60,20 +60,20 @@ export const toneText: Record<Tone, string> = {
   plain: '',
 }
 
-type StateProps = { mark: MarkName; tone?: Tone; wrap?: boolean; children: ReactNode }
+type StateProps = { mark: StatusIconName; tone?: Tone; wrap?: boolean; children: ReactNode }
 
 /** A state's icon with its label. `tone` colours the label only for states that need attention. */
-export function State({ mark, tone = 'plain', wrap = false, children }: StateProps) {
+export function StatusLabel({ mark, tone = 'plain', wrap = false, children }: StateProps) {
   return (
     <span
       className={cx(
         // The mark is aligned with the first line of several.
         'inline-flex items-start gap-1.75 align-middle *:[svg]:mt-[calc((1lh-0.75rem)/2)]',
         wrap ? 'whitespace-normal' : 'whitespace-nowrap max-sm:whitespace-normal',
-        toneText[tone],
+        toneTextClasses[tone],
       )}
     >
-      <Mark name={mark} />
+      <StatusIcon name={mark} />
       <span>{children}</span>
     </span>
   )

@@ -1,6 +1,6 @@
-import { join, percentFigure } from '../../format/index.ts'
+import { formatQuantity, percentQuantity } from '../../format/index.ts'
 import { cx } from '../cx.ts'
-import { toneText } from './Mark.tsx'
+import { toneTextClasses } from './Mark.tsx'
 
 type Props = {
   /** The fill level 0..1. Null is drawn as unknown, never as zero. */
@@ -18,8 +18,8 @@ const track = 'relative inline-block h-1 w-full rounded-[1px] align-middle force
 const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 100))}%`
 
 /** A percentage, with "≥" if the real one may be higher. */
-export function meterFigure(fraction: number, isMinimum: boolean): ReturnType<typeof percentFigure> {
-  const quantity = percentFigure(fraction)
+export function meterQuantity(fraction: number, isMinimum: boolean): ReturnType<typeof percentQuantity> {
+  const quantity = percentQuantity(fraction)
   return isMinimum && !quantity.value.startsWith('<') ? { ...quantity, value: `≥${quantity.value}` } : quantity
 }
 
@@ -29,7 +29,7 @@ export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props)
     <span
       className={cx(track, 'bg-line')}
       role="img"
-      aria-label={`${label}: ${join(meterFigure(fraction, isMinimum))}`}
+      aria-label={`${label}: ${formatQuantity(meterQuantity(fraction, isMinimum))}`}
     >
       <span
         className={cx('absolute inset-y-0 left-0 rounded-[1px]', tone ? fills[tone] : 'bg-ink-2')}
@@ -43,7 +43,7 @@ export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props)
 }
 
 /** A value with its unit in smaller type; "?" if it is unknown. */
-export function FigureText({
+export function QuantityText({
   quantity,
   tone,
 }: {
@@ -53,24 +53,26 @@ export function FigureText({
   if (!quantity) return <span className="text-ink-3">?</span>
   return (
     <>
-      {tone ? <span className={cx('font-semibold', toneText[tone])}>{quantity.value}</span> : quantity.value}
+      {tone ? <span className={cx('font-semibold', toneTextClasses[tone])}>{quantity.value}</span> : quantity.value}
       <span className="ms-[0.18em] text-[0.86em] text-ink-3">{quantity.unit}</span>
     </>
   )
 }
 
 /** A meter with its percentage beside it. */
-export function MeterPair(props: Props) {
+export function MeterWithPercent(props: Props) {
   return (
     <span className="flex items-center gap-3">
       <Meter {...props} />
       <span
         className={cx(
           'min-w-11 text-end whitespace-nowrap tabular-nums',
-          props.tone && `font-semibold ${toneText[props.tone]}`,
+          props.tone && `font-semibold ${toneTextClasses[props.tone]}`,
         )}
       >
-        <FigureText quantity={props.fraction === null ? null : meterFigure(props.fraction, props.isMinimum ?? false)} />
+        <QuantityText
+          quantity={props.fraction === null ? null : meterQuantity(props.fraction, props.isMinimum ?? false)}
+        />
       </span>
     </span>
   )

@@ -14,7 +14,7 @@ export function Crumbs({ label, children }: { label: string; children: ReactNode
 }
 
 /** Chinese headlines break between clauses, never inside one; a name breaks at its hyphens only where it is longer than a line. */
-export function Clauses({ text }: { text: string }) {
+export function HeadlineClauses({ text }: { text: string }) {
   return text.split(/(?<=[，。；：])/).map((clause, index) => (
     // oxlint-disable-next-line react/no-array-index-key -- the clauses of one sentence have no identity but their place
     <span key={index} className="inline-block">

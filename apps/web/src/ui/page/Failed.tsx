@@ -1,25 +1,25 @@
 import type { ReactNode } from 'react'
 import { useT } from '../../messages/index.ts'
 import { Button } from '../Button.tsx'
-import { State } from '../graphics/Mark.tsx'
-import { Quote } from '../Quote.tsx'
+import { StatusLabel } from '../graphics/Mark.tsx'
+import { UntrustedText } from '../Quote.tsx'
 
 type Props = { title?: string; children?: ReactNode; call?: string; said?: string | null; onAgain?: () => void }
 
 /** Shows a PVE error with the next step, the call and PVE's own message. */
-export function Failed({ title, children, call, said, onAgain }: Props) {
+export function PveErrorNotice({ title, children, call, said, onAgain }: Props) {
   const t = useT()
   return (
     <div className="grid justify-items-start gap-2 border-s-3 border-critical-fill ps-4" role="alert">
       <p className="font-medium">
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {title ?? t('failedTitle')}
-        </State>
+        </StatusLabel>
       </p>
       {children !== undefined && <div className="text-sm text-ink-2">{children}</div>}
       {said && (
         <p className="text-sm">
-          <Quote text={said} max={600} mono />
+          <UntrustedText text={said} max={600} mono />
         </p>
       )}
       {call !== undefined && <code className="text-xs text-ink-3">{call}</code>}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { inSentence } from '../clean-text.ts'
+import { sanitizeInlineName } from '../clean-text.ts'
 import { cx } from '../cx.ts'
-import { Quote } from '../Quote.tsx'
+import { UntrustedText } from '../Quote.tsx'
 import { useWindowTitle } from './PageHead.tsx'
 
 export type HeadValue = {
@@ -22,7 +22,7 @@ type Props = {
 
 /** The header of a guest, node or storage. It stays in place while the tabs below it change. */
 export function ObjectHead({ name, state, actions, values }: Props) {
-  useWindowTitle(inSentence(name, 63))
+  useWindowTitle(sanitizeInlineName(name, 63))
   return (
     <div className="pb-3">
       <div className="grid items-end gap-x-6 gap-y-3 md:grid-cols-[minmax(0,1fr)_auto]">
@@ -31,7 +31,7 @@ export function ObjectHead({ name, state, actions, values }: Props) {
             className="text-3xl leading-tight font-medium tracking-tight wrap-anywhere focus:shadow-none"
             tabIndex={-1}
           >
-            <Quote text={name} max={63} />
+            <UntrustedText text={name} max={63} />
           </h1>
           <div className="text-sm text-ink-2">{state}</div>
         </div>

@@ -1,9 +1,9 @@
 import { Fragment, type ReactNode, useState } from 'react'
 import { buttonClass } from '../Button.tsx'
 import { cx } from '../cx.ts'
-import { inputBox, inputInside } from '../Field.tsx'
+import { inputBoxClass, innerInputClass } from '../Field.tsx'
 import { Icon } from '../graphics/Icon.tsx'
-import { type Tone, toneText } from '../graphics/Mark.tsx'
+import { type Tone, toneTextClasses } from '../graphics/Mark.tsx'
 
 /** Search field and filters above a list. Their values belong in the page's address. */
 export function FilterBar({ children }: { children: ReactNode }) {
@@ -16,13 +16,13 @@ export function FilterBar({ children }: { children: ReactNode }) {
 }
 
 /** The classes of the search field's frame, for variants that contain more than the input. */
-export const searchFrame = cx(inputBox, 'min-w-0 flex-[1_1_16rem] text-sm max-sm:basis-full')
-export const searchInput = cx(inputInside, 'min-w-32 flex-1 [&::-webkit-search-cancel-button]:appearance-none')
+export const searchFrameClass = cx(inputBoxClass, 'min-w-0 flex-[1_1_16rem] text-sm max-sm:basis-full')
+export const searchInputClass = cx(innerInputClass, 'min-w-32 flex-1 [&::-webkit-search-cancel-button]:appearance-none')
 
 type Sum = { key: string; count: number; label: string; tone?: Tone; onPick: () => void }
 
 /** The totals above a list: how many rows are shown, and how many in each state. Each filters by its state. */
-export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
+export function StateCountFilters({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
   return (
     <p className="text-sm touch:leading-10">
       {shown}
@@ -37,7 +37,7 @@ export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
               type="button"
               className={cx(
                 'link-quiet tap cursor-pointer',
-                toneText[tone],
+                toneTextClasses[tone],
                 (tone === 'critical' || tone === 'warn') && 'font-medium',
               )}
               onClick={onPick}
@@ -53,13 +53,13 @@ export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
 type SearchProps = { searchText: string; onSearch: (searchText: string) => void; placeholder: string; label: string }
 
 export function SearchBox({ searchText: given, onSearch, placeholder, label }: SearchProps) {
-  const [searchText, setSearchText] = useTyped(given)
+  const [searchText, setSearchText] = useSearchInput(given)
   return (
-    <div className={searchFrame}>
+    <div className={searchFrameClass}>
       <Icon name="search" size={14} />
       <input
         type="search"
-        className={searchInput}
+        className={searchInputClass}
         value={searchText}
         placeholder={placeholder}
         aria-label={label}
@@ -77,7 +77,7 @@ export function SearchBox({ searchText: given, onSearch, placeholder, label }: S
 /**
  * Local state for a search field. The URL follows each keystroke, and overrides the field when it changes by itself.
  */
-export function useTyped(given: string) {
+export function useSearchInput(given: string) {
   const [searchText, setSearchText] = useState(given)
   const [followed, setFollowed] = useState(given)
   if (given !== followed) {
@@ -97,7 +97,7 @@ type PickProps = {
   onPick: (value: string | undefined) => void
 }
 
-export function PickBox({ label, value, options, any, onPick }: PickProps) {
+export function FilterSelect({ label, value, options, any, onPick }: PickProps) {
   // An old address may contain a value that is no longer an option. It is shown, as it explains an empty list.
   const stray = value !== undefined && value !== '' && !options.some((option) => option.value === value)
   return (

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { guest, node, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { guest, node, paramsOf, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { readingAccountSeesNothing } from './reading-account-sees-nothing.ts'
 
 const facts = (guests: number, storages: number, nodes = 1) => ({
-  nodes: read(Array.from({ length: nodes }, (_, index) => node(`node${index}`))),
-  guests: read(Array.from({ length: guests }, (_, index) => guest(100 + index))),
-  storages: read(Array.from({ length: storages }, (_, index) => storage('node0', `s${index}`))),
+  nodes: testReading(Array.from({ length: nodes }, (_, index) => node(`node${index}`))),
+  guests: testReading(Array.from({ length: guests }, (_, index) => guest(100 + index))),
+  storages: testReading(Array.from({ length: storages }, (_, index) => storage('node0', `s${index}`))),
 })
 
 test('accepts a new cluster without guests, which still has storages', () => {

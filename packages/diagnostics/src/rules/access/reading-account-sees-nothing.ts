@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** Without permissions, PVE returns empty lists instead of an error; but every node has at least one storage. */
 export const readingAccountSeesNothing = defineRule({
@@ -16,7 +16,11 @@ export const readingAccountSeesNothing = defineRule({
       {
         subject: { kind: 'steward', id: 'reading-account' },
         params: { nodes: nodes.value.length },
-        evidence: [seen(nodes, 'nodes', nodes.value.length), seen(guests, 'guests', 0), seen(storages, 'storages', 0)],
+        evidence: [
+          evidenceFrom(nodes, 'nodes', nodes.value.length),
+          evidenceFrom(guests, 'guests', 0),
+          evidenceFrom(storages, 'storages', 0),
+        ],
         explains: [{ kind: 'steward', id: 'tasks' }],
       },
     ]

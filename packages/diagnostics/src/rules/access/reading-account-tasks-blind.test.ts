@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { readingAccountTasksBlind } from './reading-account-tasks-blind.ts'
 
 const facts = (...unknown: Parameters<typeof node>[1][]) => ({
-  nodes: read(unknown.map((values, index) => node(`node${index}`, values))),
-  tasks: read([]),
+  nodes: testReading(unknown.map((values, index) => node(`node${index}`, values))),
+  tasks: testReading([]),
 })
 
 test('accepts nodes with usage data, even without tasks', () => {

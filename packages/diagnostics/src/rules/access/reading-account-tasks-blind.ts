@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * A node's usage data and its tasks require the same permission, Sys.Audit: if the data is hidden, so are the tasks of
@@ -16,15 +16,15 @@ export const readingAccountTasksBlind = defineRule({
   confirmSec: 60,
   fix: 'grant-reading',
   check: ({ nodes, tasks }) => {
-    const blind = onlineOf(nodes).filter((node) => node.unknown === 'no-right')
+    const blind = onlineNodesOf(nodes).filter((node) => node.unknown === 'no-right')
     if (blind.length === 0) return []
     return [
       {
         subject: { kind: 'steward', id: 'tasks' },
-        params: { nodes: listed(blind.map((node) => node.name)), count: blind.length },
+        params: { nodes: joinSorted(blind.map((node) => node.name)), count: blind.length },
         evidence: [
-          ...blind.map((node) => seen(nodes, `figures of ${node.name}`, null)),
-          seen(tasks, 'tasks listed', tasks.value.length),
+          ...blind.map((node) => evidenceFrom(nodes, `figures of ${node.name}`, null)),
+          evidenceFrom(tasks, 'tasks listed', tasks.value.length),
         ],
       },
     ]

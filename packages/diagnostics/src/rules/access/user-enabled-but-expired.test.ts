@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { now, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { userEnabledButExpired } from './user-enabled-but-expired.ts'
 
 const facts = (enable: number | undefined, expire: number | undefined) => ({
-  users: read([{ userid: 'anna@pve', enable, expire }]),
+  users: testReading([{ userid: 'anna@pve', enable, expire }]),
 })
 
 test('accepts users without an expiry date, with a future one, and disabled users', () => {

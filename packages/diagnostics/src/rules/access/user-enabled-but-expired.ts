@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 export const userEnabledButExpired = defineRule({
   id: 'user-enabled-but-expired',
@@ -17,7 +17,7 @@ export const userEnabledButExpired = defineRule({
         {
           subject: { kind: 'user' as const, id: user.userid },
           params: { user: user.userid, days: Math.floor((now - expire) / 86_400) },
-          evidence: [seen(users, `${user.userid} enable`, user.enable), seen(users, 'expire', expire)],
+          evidence: [evidenceFrom(users, `${user.userid} enable`, user.enable), evidenceFrom(users, 'expire', expire)],
         },
       ]
     }),

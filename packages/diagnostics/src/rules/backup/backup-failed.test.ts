@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { backupFailed } from './backup-failed.ts'
 
 const dump = (age: number, state: 'ok' | 'failed' | 'running', more = {}) =>
@@ -12,7 +12,7 @@ const dump = (age: number, state: 'ok' | 'failed' | 'running', more = {}) =>
     exit: state === 'failed' ? 'job errors' : 'OK',
     ...more,
   })
-const of = (...tasks: ReturnType<typeof task>[]) => subjectsOf(backupFailed, { tasks: read(tasks) })
+const of = (...tasks: ReturnType<typeof task>[]) => subjectsOf(backupFailed, { tasks: testReading(tasks) })
 
 test('accepts a backup that succeeded, is running, or succeeded later', () => {
   expect(of(dump(60, 'ok'))).toEqual([])
@@ -22,7 +22,7 @@ test('accepts a backup that succeeded, is running, or succeeded later', () => {
 
 test('reports a failure of the newest backup', () => {
   expect(of(dump(60, 'failed'), dump(600, 'ok'))).toEqual(['node/alder/job/vzdump'])
-  expect(paramsOf(backupFailed, { tasks: read([dump(60, 'failed')]) })).toMatchObject({ error: 'job errors' })
+  expect(paramsOf(backupFailed, { tasks: testReading([dump(60, 'failed')]) })).toMatchObject({ error: 'job errors' })
 })
 
 test('checks each node separately, and ignores cancelled and old backups', () => {
@@ -32,5 +32,7 @@ test('checks each node separately, and ignores cancelled and old backups', () =>
 })
 
 test('handles a task without a final message', () => {
-  expect(paramsOf(backupFailed, { tasks: read([dump(60, 'failed', { exit: null })]) })).toMatchObject({ error: '–' })
+  expect(paramsOf(backupFailed, { tasks: testReading([dump(60, 'failed', { exit: null })]) })).toMatchObject({
+    error: '–',
+  })
 })

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
-import { wasStopped } from '../../helpers/task-kinds.ts'
+import { wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
 /** The newest backup task of a node (or of one guest on it) decides: a later success ends the problem. */
 export const backupFailed = defineRule({
@@ -22,7 +22,8 @@ export const backupFailed = defineRule({
       if (before === undefined || before.startedAt < task.startedAt) newest.set(key, task)
     }
     return [...newest].flatMap(([key, task]) => {
-      if (task.state !== 'failed' || wasStopped(task.exit) || now - task.startedAt > settings.within * 86_400) return []
+      if (task.state !== 'failed' || wasTaskInterrupted(task.exit) || now - task.startedAt > settings.within * 86_400)
+        return []
       const error = task.exit ?? '–'
       return [
         {
@@ -30,7 +31,7 @@ export const backupFailed = defineRule({
           began: task.endedAt ?? task.startedAt,
           // A job for several guests names none of them, so its error message is more informative.
           params: { node: task.node, about: task.subject || error, error, ...(task.subject && { context: 'guest' }) },
-          evidence: [seen(tasks, task.id, task.exit)],
+          evidence: [evidenceFrom(tasks, task.id, task.exit)],
         },
       ]
     })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
 
 /** A disabled job is easily mistaken for a working one in the list of backup jobs. */
@@ -15,6 +15,6 @@ export const backupJobDisabled = defineRule({
       .map((job) => ({
         subject: jobSubject(job),
         params: { job: job.id },
-        evidence: [seen(backupJobs, `enabled of ${job.id}`, job.enabled)],
+        evidence: [evidenceFrom(backupJobs, `enabled of ${job.id}`, job.enabled)],
       })),
 })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * Without any backup job, a failure loses all data. Backups made by scripts or inside guests are not visible to this
@@ -19,7 +19,7 @@ export const backupJobMissing = defineRule({
       {
         subject: { kind: 'cluster' as const, id: 'backup' },
         params: { guests: count },
-        evidence: [seen(backupJobs, 'backup jobs', 0)],
+        evidence: [evidenceFrom(backupJobs, 'backup jobs', 0)],
       },
     ]
   },

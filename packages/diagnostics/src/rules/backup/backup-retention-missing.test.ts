@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/inputs.ts'
+import { testReading, subjectsOf } from '../../testing/inputs.ts'
 import { backupRetentionMissing } from './backup-retention-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
 
 const facts = (one: object, more: object = {}) => ({
-  backupJobs: read([job(one)]),
-  storageConfig: read([{ storage: 'nas', type: 'nfs', ...more }]),
+  backupJobs: testReading([job(one)]),
+  storageConfig: testReading([{ storage: 'nas', type: 'nfs', ...more }]),
 })
 test('accepts a limit in the job or the storage, as text or as an object', () => {
   expect(subjectsOf(backupRetentionMissing, facts({ 'prune-backups': 'keep-daily=7' }))).toEqual([])

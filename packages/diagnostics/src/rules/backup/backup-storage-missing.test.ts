@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { backupStorageMissing } from './backup-storage-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
 
 const facts = (one: ReturnType<typeof job>, more = {}) => ({
-  backupJobs: read([one]),
-  storageConfig: read([{ storage: 'nas', type: 'nfs', ...more }]),
+  backupJobs: testReading([one]),
+  storageConfig: testReading([{ storage: 'nas', type: 'nfs', ...more }]),
 })
 test('accepts an existing storage, and ignores disabled jobs', () => {
   expect(subjectsOf(backupStorageMissing, facts(job()))).toEqual([])
@@ -21,7 +21,7 @@ test('handles a job with a dump directory instead of a storage', () => {
 })
 test('accepts a disabled storage that the script of the job enables, until a backup fails', () => {
   const asleep = facts(job({ script: '/usr/local/bin/wake-pbs' }), { disable: 1 })
-  const after = (state: 'ok' | 'failed') => ({ ...asleep, tasks: read([task({ type: 'vzdump', state })]) })
+  const after = (state: 'ok' | 'failed') => ({ ...asleep, tasks: testReading([task({ type: 'vzdump', state })]) })
   expect(subjectsOf(backupStorageMissing, after('ok'))).toEqual([])
   expect(subjectsOf(backupStorageMissing, after('failed'))).toEqual(['job/backup-1'])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { jobSubject, wakesItsStorage } from '../../helpers/backup-jobs.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { jobSubject, jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
 
 /** A backup job whose storage does not exist fails every time. */
 export const backupStorageMissing = defineRule({
@@ -18,12 +18,12 @@ export const backupStorageMissing = defineRule({
           job.enabled !== 0 &&
           job.storage !== undefined &&
           !storageConfig.value.some(
-            (storage) => storage.storage === job.storage && (storage.disable !== 1 || wakesItsStorage(job, tasks)),
+            (storage) => storage.storage === job.storage && (storage.disable !== 1 || jobWakesBackupServer(job, tasks)),
           ),
       )
       .map((job) => ({
         subject: jobSubject(job),
         params: { job: job.id, storage: job.storage ?? '' },
-        evidence: [seen(backupJobs, `storage of ${job.id}`, job.storage)],
+        evidence: [evidenceFrom(backupJobs, `storage of ${job.id}`, job.storage)],
       })),
 })

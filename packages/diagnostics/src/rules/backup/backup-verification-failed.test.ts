@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, guest, paramsOf, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { backupVerificationFailed } from './backup-verification-failed.ts'
 
 const broken = (vmid: number | null, volid = `pbs:backup/vm/${vmid}/2026-11-02T01:30:00Z`) => ({
@@ -8,9 +8,9 @@ const broken = (vmid: number | null, volid = `pbs:backup/vm/${vmid}/2026-11-02T0
   takenAt: 1_790_000_000,
 })
 const facts = (...backups: ReturnType<typeof broken>[]) => ({
-  guests: read([guest(101, { name: 'web' })]),
-  storages: read(['alder', 'birch'].map((node) => storage(node, 'pbs', { kind: 'pbs', shared: true }))),
-  brokenBackups: byKey({ pbs: backups }),
+  guests: testReading([guest(101, { name: 'web' })]),
+  storages: testReading(['alder', 'birch'].map((node) => storage(node, 'pbs', { kind: 'pbs', shared: true }))),
+  brokenBackups: keyedTestReadings({ pbs: backups }),
 })
 
 test('accepts a storage without damaged backups', () => {

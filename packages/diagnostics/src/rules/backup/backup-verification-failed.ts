@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing } from '../../engine/rule-input.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { oncePerStorage, storageParams, storageSubject } from '../../helpers/storages.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { uniqueStorages, storageParams, storageSubject } from '../../helpers/storages.ts'
 
 /**
  * Proxmox Backup Server has verified a backup and found missing or changed data. Reported once for each storage: its
@@ -18,8 +18,8 @@ export const backupVerificationFailed = defineRule({
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'replace-broken-backup',
   check: ({ storages, brokenBackups, guests }) => {
-    const names = new Map(isMissing(guests) ? [] : guests.value.map(({ vmid, name }) => [vmid, name]))
-    return oncePerStorage(storages.value).flatMap((row) => {
+    const names = new Map(isMissingInput(guests) ? [] : guests.value.map(({ vmid, name }) => [vmid, name]))
+    return uniqueStorages(storages.value).flatMap((row) => {
       const part = brokenBackups.read.get(row.storage)
       if (row.kind !== 'pbs' || !part || part.value.length === 0) return []
       const owners = new Set(part.value.map(({ vmid }) => vmid))
@@ -29,9 +29,11 @@ export const backupVerificationFailed = defineRule({
           params: {
             ...storageParams(row),
             count: part.value.length,
-            guests: listed([...owners].map((vmid) => (vmid === null ? '?' : (names.get(vmid) ?? String(vmid))))),
+            guests: joinSorted([...owners].map((vmid) => (vmid === null ? '?' : (names.get(vmid) ?? String(vmid))))),
           },
-          evidence: part.value.slice(0, 20).map(({ volid }) => seen(part, `verification of ${volid}`, 'failed')),
+          evidence: part.value
+            .slice(0, 20)
+            .map(({ volid }) => evidenceFrom(part, `verification of ${volid}`, 'failed')),
         },
       ]
     })

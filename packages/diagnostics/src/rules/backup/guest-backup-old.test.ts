@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { BackupJob } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, guest, now, read } from '../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, guest, now, testReading } from '../../testing/inputs.ts'
 import { guestBackupOld } from './guest-backup-old.ts'
 
 const ago = (days: number) => [{ vmid: 101, takenAt: now - days * 86_400 - 60 }]
 const found = (backups: Record<string, ReturnType<typeof ago>>, job: Partial<BackupJob> = {}) =>
   findingsOf(guestBackupOld, {
-    guests: read([guest(101, { node: 'alder' })]),
-    backupJobs: read([{ id: 'nightly', schedule: '02:00', storage: 'pbs', all: 1, ...job }]),
-    newestBackups: byKey(backups),
+    guests: testReading([guest(101, { node: 'alder' })]),
+    backupJobs: testReading([{ id: 'nightly', schedule: '02:00', storage: 'pbs', all: 1, ...job }]),
+    newestBackups: keyedTestReadings(backups),
   })
 
 test('reports a guest in a job whose newest backup is old', () => {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { covers } from '../../helpers/backup-jobs.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { jobCoversGuest } from '../../helpers/backup-jobs.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 const daySec = 86_400
@@ -31,7 +31,7 @@ export const guestBackupOld = defineRule({
     return guests.value.flatMap((guest) => {
       const [newest] = (byGuest.get(guest.vmid) ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
       if (!newest || guest.template) return []
-      const jobs = backupJobs.value.filter((job) => covers(job, guest))
+      const jobs = backupJobs.value.filter((job) => jobCoversGuest(job, guest))
       // A storage that could not be read, such as a sleeping backup server, may have a newer backup.
       const readAt = jobs.map(
         ({ storage = 'local' }) =>
@@ -45,7 +45,7 @@ export const guestBackupOld = defineRule({
         {
           subject: guestSubject(guest),
           params: { ...guestParams(guest), days, count: days, job: jobs[0]?.id ?? '' },
-          evidence: [seen(newest.part, 'ctime', new Date(newest.takenAt * 1000).toISOString())],
+          evidence: [evidenceFrom(newest.part, 'ctime', new Date(newest.takenAt * 1000).toISOString())],
         },
       ]
     })

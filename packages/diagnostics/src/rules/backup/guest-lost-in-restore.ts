@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * PVE removes a guest before restoring it from a backup, so a failed restore loses the guest. The backup that could not
@@ -21,6 +21,6 @@ export const guestLostInRestore = defineRule({
       .map(({ run, vmid, name, node, archive }) => ({
         subject: { kind: 'guest', id: `${vmid}/restore` },
         params: { run, vmid, name, node, archive, here: 1 },
-        evidence: [seen(removedGuests, 'backup', archive)],
+        evidence: [evidenceFrom(removedGuests, 'backup', archive)],
       })),
 })

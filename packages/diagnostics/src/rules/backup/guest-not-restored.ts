@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * A node can only join a cluster without guests, so a guest that was not restored afterwards exists only as a backup.
@@ -20,6 +20,6 @@ export const guestNotRestored = defineRule({
       .map(({ run, vmid, name, node, archive, isHere }) => ({
         subject: { kind: 'guest', id: `${vmid}/restore` },
         params: { run, vmid, name, node, archive, storage: archive.split(':')[0] ?? '', here: Number(isHere) },
-        evidence: [seen(removedGuests, 'backup', archive)],
+        evidence: [evidenceFrom(removedGuests, 'backup', archive)],
       })),
 })

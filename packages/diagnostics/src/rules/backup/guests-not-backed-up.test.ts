@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, guest, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { guestsNotBackedUp } from './guests-not-backed-up.ts'
 
 const facts = (left: number[], jobs = [{ id: 'b' }]) => ({
-  backupJobs: read(jobs),
-  notBackedUp: read(left.map((vmid) => ({ vmid, type: 'qemu' }))),
-  guests: read([guest(101), guest(102), guest(9000, { template: true })]),
+  backupJobs: testReading(jobs),
+  notBackedUp: testReading(left.map((vmid) => ({ vmid, type: 'qemu' }))),
+  guests: testReading([guest(101), guest(102), guest(9000, { template: true })]),
 })
 test('accepts a cluster whose guests are all in a job', () => {
   expect(subjectsOf(guestsNotBackedUp, facts([]))).toEqual([])

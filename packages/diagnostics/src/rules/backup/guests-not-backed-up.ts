@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * Reports all guests in one problem, because PVE itself lists those without a job. A cluster without any job has
@@ -26,12 +26,12 @@ export const guestsNotBackedUp = defineRule({
         severity: profile === 'home' ? ('notice' as const) : ('warning' as const),
         params: {
           count: left.length,
-          guests: listed(left.slice(0, 10).map(String)),
-          names: listed(left.slice(0, 10).map(nameOf)),
+          guests: joinSorted(left.slice(0, 10).map(String)),
+          names: joinSorted(left.slice(0, 10).map(nameOf)),
           // Findings stored by earlier releases have no guest names, and use the string without this context.
           context: 'named',
         },
-        evidence: left.slice(0, 20).map((vmid) => seen(notBackedUp, 'in no backup job', vmid)),
+        evidence: left.slice(0, 20).map((vmid) => evidenceFrom(notBackedUp, 'in no backup job', vmid)),
       },
     ]
   },

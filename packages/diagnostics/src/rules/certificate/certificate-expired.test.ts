@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 import { findingsOf, now, subjectsOf } from '../../testing/inputs.ts'
-import { certificates } from '../../testing/maintenance.ts'
+import { certificateInputs } from '../../testing/maintenance.ts'
 import { certificateExpired } from './certificate-expired.ts'
 
 const day = 86_400
 const file = (filename: string, notafter: number | undefined) => ({ filename, notafter })
 
 test('reports a certificate from the second of its end', () => {
-  expect(subjectsOf(certificateExpired, certificates([file('pve-ssl.pem', now + 1)]))).toEqual([])
-  expect(findingsOf(certificateExpired, certificates([file('pve-ssl.pem', now - 2 * day)]))).toMatchObject([
+  expect(subjectsOf(certificateExpired, certificateInputs([file('pve-ssl.pem', now + 1)]))).toEqual([])
+  expect(findingsOf(certificateExpired, certificateInputs([file('pve-ssl.pem', now - 2 * day)]))).toMatchObject([
     { severity: 'critical', subject: { id: 'alder/pve-ssl.pem' }, params: { node: 'alder', days: 2 } },
   ])
-  expect(subjectsOf(certificateExpired, certificates([file('pve-ssl.pem', now)]))).toHaveLength(1)
+  expect(subjectsOf(certificateExpired, certificateInputs([file('pve-ssl.pem', now)]))).toHaveLength(1)
 })
 
 test('has a lower severity for browser certificates, and checks the authority once for all nodes', () => {
   const files = [file('pveproxy-ssl.pem', now - day), file('pve-root-ca.pem', now - day)]
-  const found = findingsOf(certificateExpired, certificates(files, ['alder', 'birch']))
+  const found = findingsOf(certificateExpired, certificateInputs(files, ['alder', 'birch']))
   expect(found.map((finding) => [finding.subject.id, finding.severity])).toEqual([
     ['alder/pveproxy-ssl.pem', 'warning'],
     ['pve-root-ca.pem', 'critical'],
@@ -25,6 +25,6 @@ test('has a lower severity for browser certificates, and checks the authority on
 })
 
 test('handles missing dates and files', () => {
-  expect(subjectsOf(certificateExpired, certificates([file('pve-ssl.pem', undefined)]))).toEqual([])
-  expect(subjectsOf(certificateExpired, certificates([]))).toEqual([])
+  expect(subjectsOf(certificateExpired, certificateInputs([file('pve-ssl.pem', undefined)]))).toEqual([])
+  expect(subjectsOf(certificateExpired, certificateInputs([]))).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { certificatesOf } from '../../helpers/certificates.ts'
 
 /** Nodes use pve-ssl.pem among themselves, even if browsers get another certificate. */
@@ -20,7 +20,10 @@ export const certificateExpired = defineRule({
           subject,
           severity: filename === 'pveproxy-ssl.pem' ? ('warning' as const) : ('critical' as const),
           params: { node: node.name, file: filename, days: Math.floor((now - notafter) / 86_400) },
-          evidence: [seen(part, `${filename} notafter`, notafter), seen(part, 'issuer', certificate.issuer)],
+          evidence: [
+            evidenceFrom(part, `${filename} notafter`, notafter),
+            evidenceFrom(part, 'issuer', certificate.issuer),
+          ],
         },
       ]
     }),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { findingsOf, now, subjectsOf } from '../../testing/inputs.ts'
-import { certificates } from '../../testing/maintenance.ts'
+import { certificateInputs } from '../../testing/maintenance.ts'
 import { certificateExpiring } from './certificate-expiring.ts'
 
 const day = 86_400
-const of = (notafter: number | undefined) => certificates([{ filename: 'pveproxy-ssl.pem', notafter }])
+const of = (notafter: number | undefined) => certificateInputs([{ filename: 'pveproxy-ssl.pem', notafter }])
 const living = (filename: string, days: number, left: number) =>
-  certificates([{ filename, notbefore: now + (left - days) * day, notafter: now + left * day }])
+  certificateInputs([{ filename, notbefore: now + (left - days) * day, notafter: now + left * day }])
 
 test('reports a certificate from the threshold on', () => {
   expect(subjectsOf(certificateExpiring, of(now + 31 * day))).toEqual([])
@@ -23,7 +23,9 @@ test('leaves expired certificates to their own rule', () => {
 })
 
 test('accepts self-signed certificates', () => {
-  const own = certificates([{ filename: 'pve-ssl.pem', issuer: '/CN=x', subject: '/CN=x', notafter: now + 400 * day }])
+  const own = certificateInputs([
+    { filename: 'pve-ssl.pem', issuer: '/CN=x', subject: '/CN=x', notafter: now + 400 * day },
+  ])
   expect(subjectsOf(certificateExpiring, own)).toEqual([])
 })
 

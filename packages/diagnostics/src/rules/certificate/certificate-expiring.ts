@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { Certificate } from '../../engine/rule-input.ts'
 import { certificatesOf } from '../../helpers/certificates.ts'
 
@@ -36,7 +36,10 @@ export const certificateExpiring = defineRule({
           subject,
           severity: days <= settings.soon ? ('warning' as const) : ('notice' as const),
           params: { node: node.name, file: filename, days: Math.floor(days) },
-          evidence: [seen(part, `${filename} notafter`, notafter), seen(part, 'issuer', certificate.issuer)],
+          evidence: [
+            evidenceFrom(part, `${filename} notafter`, notafter),
+            evidenceFrom(part, 'issuer', certificate.issuer),
+          ],
         },
       ]
     }),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
 import { staticAddressesOf, type StaticAddress } from '../../helpers/static-addresses.ts'
 
 /** A clone inherits the static address of its source. */
@@ -22,10 +22,10 @@ export const cloudInitAddressDuplicate = defineRule({
       if (!other || other.item.guest.id === guest.id || reported.has(guest.id)) return []
       reported.add(guest.id)
       return [
-        foundIn(own.item, [own.key], {
+        guestMatch(own.item, [own.key], {
           params: { other: other.item.guest.id, address: own.address },
           severity: isRunning(own.item) && isRunning(other.item) ? 'warning' : 'notice',
-          evidence: [seen(other.item.part, `${other.item.guest.id} ${other.key}`, other.address)],
+          evidence: [evidenceFrom(other.item.part, `${other.item.guest.id} ${other.key}`, other.address)],
         }),
       ]
     })

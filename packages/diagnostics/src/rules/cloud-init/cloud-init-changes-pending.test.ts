@@ -1,12 +1,21 @@
 import { expect, test } from 'vitest'
 import type { PendingRow } from '../../engine/rule-input.ts'
-import { byKey, config, findingsOf, guest, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import {
+  keyedTestReadings,
+  config,
+  findingsOf,
+  guest,
+  now,
+  paramsOf,
+  testReading,
+  subjectsOf,
+} from '../../testing/inputs.ts'
 import { cloudInitChangesPending } from './cloud-init-changes-pending.ts'
 
 const facts = (rows: PendingRow[], values: Parameters<typeof guest>[1] = {}, drive = true) => ({
-  guests: read([guest(100, values)]),
-  guestConfigs: byKey({ 100: config(drive ? { ide2: 'local-lvm:vm-100-cloudinit,media=cdrom' } : {}) }),
-  cloudInit: byKey<readonly PendingRow[]>({ 100: rows }),
+  guests: testReading([guest(100, values)]),
+  guestConfigs: keyedTestReadings({ 100: config(drive ? { ide2: 'local-lvm:vm-100-cloudinit,media=cdrom' } : {}) }),
+  cloudInit: keyedTestReadings<readonly PendingRow[]>({ 100: rows }),
 })
 
 test('accepts a drive that matches the settings', () => {
@@ -43,5 +52,5 @@ test('ignores stopped guests, guests without the drive, and readings from before
 
 test('handles an empty and a missing reading', () => {
   expect(subjectsOf(cloudInitChangesPending, facts([]))).toEqual([])
-  expect(subjectsOf(cloudInitChangesPending, { ...facts([]), cloudInit: byKey({}) })).toEqual([])
+  expect(subjectsOf(cloudInitChangesPending, { ...facts([]), cloudInit: keyedTestReadings({}) })).toEqual([])
 })

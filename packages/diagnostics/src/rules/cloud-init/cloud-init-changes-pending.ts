@@ -1,9 +1,9 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PendingRow } from '../../engine/rule-input.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
-import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * PVE regenerates the cloud-init drive at each start, so only a running guest can have an outdated one (qemu-server:
@@ -26,9 +26,9 @@ export const cloudInitChangesPending = defineRule({
         const rows = part.value.filter((row) => Boolean(row.delete) || isOther(row))
         if (rows.length === 0) return []
         return [
-          foundIn(item, [], {
-            params: { keys: listed(rows.map((row) => row.key)) },
-            evidence: rows.map((row) => seen(part, row.key, said(row))),
+          guestMatch(item, [], {
+            params: { keys: joinSorted(rows.map((row) => row.key)) },
+            evidence: rows.map((row) => evidenceFrom(part, row.key, said(row))),
           }),
         ]
       }),

@@ -2,7 +2,7 @@ import { bootDevices } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { gib } from '../../helpers/numbers.ts'
 
 const enough = 4 * 1024 ** 3
@@ -26,6 +26,6 @@ export const cloudInitDiskTiny = defineRule({
       // Without a boot order, the system disk is only known if there is a single disk.
       const system = first ?? (disks.length === 1 ? disks[0] : undefined)
       if (!system || system.size === null || system.size === 0 || system.size >= enough) return []
-      return [foundIn(item, [system.key], { params: { disk: system.key, size: gib(system.size) } })]
+      return [guestMatch(item, [system.key], { params: { disk: system.key, size: gib(system.size) } })]
     }),
 })

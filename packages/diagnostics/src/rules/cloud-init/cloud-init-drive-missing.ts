@@ -1,10 +1,10 @@
 import { isCloudInitVolume, parseDisk } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { driveOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { scanVms, some } from '../../helpers/scan-configs.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { cloudInitDriveOf } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../helpers/scan-configs.ts'
 
 const setting = /^(ciuser|cipassword|sshkeys|cicustom|ipconfig\d+)$/
 
@@ -13,7 +13,7 @@ const settingsWithoutDrive = scanVms((config) => {
   const { values, pending } = config
   const keys = Object.keys(values).filter((key) => setting.test(key) && values[key] !== '')
   if (pending.some((row) => isCloudInitVolume(parseDisk(row.key, row.pending ?? '').volume))) return null
-  return driveOf(config) === null ? some(keys) : null
+  return cloudInitDriveOf(config) === null ? nullIfEmpty(keys) : null
 })
 
 /**
@@ -29,6 +29,9 @@ export const cloudInitDriveMissing = defineRule({
   check: (facts) =>
     // Only names are shown, because a value may be a password.
     settingsWithoutDrive(facts).map(({ item, held: keys }) =>
-      foundIn(item, [], { params: { keys: listed(keys) }, evidence: [seen(item.part, 'settings', listed(keys))] }),
+      guestMatch(item, [], {
+        params: { keys: joinSorted(keys) },
+        evidence: [evidenceFrom(item.part, 'settings', joinSorted(keys))],
+      }),
     ),
 })

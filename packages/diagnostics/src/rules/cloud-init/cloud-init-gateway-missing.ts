@@ -1,7 +1,7 @@
 import { parseCidr } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { networkedOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 
 /** One default route is enough: a second interface should not have a gateway. */
 export const cloudInitGatewayMissing = defineRule({
@@ -12,14 +12,14 @@ export const cloudInitGatewayMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) =>
-    networkedOf(facts).flatMap((item) => {
+    vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const fixed = item.ipConfigs.filter(({ ip }) => parseCidr(ip) !== null)
       const hasWayOut = item.ipConfigs.some(
         ({ ip, gw, ip6, gw6 }) => gw || gw6 || ip === 'dhcp' || ip6 === 'dhcp' || ip6 === 'auto',
       )
       if (fixed.length === 0 || hasWayOut) return []
       return [
-        foundIn(
+        guestMatch(
           item,
           fixed.map(({ key }) => key),
         ),

@@ -1,8 +1,8 @@
 import { isInNetwork, parseCidr, parseIpv4 } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { networkedOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * A gateway outside the guest's subnet usually means a wrong prefix length. Some hosting providers do assign a /32
@@ -16,7 +16,7 @@ export const cloudInitGatewayOutside = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) =>
-    networkedOf(facts).flatMap((item) => {
+    vmsWithGeneratedNetwork(facts).flatMap((item) => {
       const wrong = item.ipConfigs.flatMap(({ key, ip, gw }) => {
         const network = parseCidr(ip)
         const gateway = parseIpv4(gw)
@@ -26,6 +26,6 @@ export const cloudInitGatewayOutside = defineRule({
       if (wrong.length === 0) return []
       const keys = wrong.map(({ key }) => key)
       const severity = wrong.every(({ prefix }) => prefix === 32) ? 'notice' : 'warning'
-      return [foundIn(item, keys, { params: { keys: listed(keys) }, severity })]
+      return [guestMatch(item, keys, { params: { keys: joinSorted(keys) }, severity })]
     }),
 })

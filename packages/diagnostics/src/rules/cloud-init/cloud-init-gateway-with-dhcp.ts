@@ -1,12 +1,12 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { cloudInitVmsOf, customPartsOf, ipConfigsOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { scanVms, some } from '../../helpers/scan-configs.ts'
+import { cloudInitVmsOf, customSnippetsOf, ipConfigsOf } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../helpers/scan-configs.ts'
 
 const contradicting = scanVms((config) =>
-  customPartsOf(config)['network'] === undefined
-    ? some(
+  customSnippetsOf(config)['network'] === undefined
+    ? nullIfEmpty(
         ipConfigsOf(config)
           .filter(({ ip, gw, ip6, gw6 }) => (ip === 'dhcp' && gw) || ((ip6 === 'dhcp' || ip6 === 'auto') && gw6))
           .map(({ key }) => key),
@@ -27,7 +27,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
     return contradicting(facts).map(({ item, held: keys }) => {
       // Without a cloud-init drive, the problem only takes effect once one is added.
       const severity = driven.has(item.guest.id) ? 'warning' : 'notice'
-      return foundIn(item, keys, { params: { keys: listed(keys) }, severity })
+      return guestMatch(item, keys, { params: { keys: joinSorted(keys) }, severity })
     })
   },
 })

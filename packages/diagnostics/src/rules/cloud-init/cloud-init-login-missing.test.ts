@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { cloud } from '../../testing/cloud-init.ts'
-import { odd, template, vm } from '../../testing/guests.ts'
+import { cloudInitVmInputs } from '../../testing/cloud-init.ts'
+import { malformedValues, template, vmInputs } from '../../testing/guests.ts'
 import { subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitLoginMissing as rule } from './cloud-init-login-missing.ts'
 
@@ -11,20 +11,20 @@ test('accepts a password, a key, or custom data', () => {
     { cicustom: 'user=nas:snippets/u.yaml' },
     { cicustom: 'vendor=nas:snippets/v.yaml' },
   ])
-    expect(subjectsOf(rule, cloud(values))).toEqual([])
+    expect(subjectsOf(rule, cloudInitVmInputs(values))).toEqual([])
 })
 
 test('reports a guest without any of them', () => {
-  expect(subjectsOf(rule, cloud({ ciuser: 'home' }))).toEqual(['guest/100'])
-  expect(subjectsOf(rule, cloud({ cicustom: 'network=nas:snippets/n.yaml' }))).toHaveLength(1)
-  expect(subjectsOf(rule, cloud({ sshkeys: '', cipassword: '' }))).toHaveLength(1)
+  expect(subjectsOf(rule, cloudInitVmInputs({ ciuser: 'home' }))).toEqual(['guest/100'])
+  expect(subjectsOf(rule, cloudInitVmInputs({ cicustom: 'network=nas:snippets/n.yaml' }))).toHaveLength(1)
+  expect(subjectsOf(rule, cloudInitVmInputs({ sshkeys: '', cipassword: '' }))).toHaveLength(1)
 })
 
 test('ignores guests without a drive, and templates, whose clones get their own', () => {
-  expect(subjectsOf(rule, vm({ ciuser: 'home' }))).toEqual([])
-  expect(subjectsOf(rule, cloud({}, template))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ciuser: 'home' }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({}, template))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const cicustom of odd) expect(subjectsOf(rule, cloud({ cicustom }))).toHaveLength(1)
+  for (const cicustom of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ cicustom }))).toHaveLength(1)
 })

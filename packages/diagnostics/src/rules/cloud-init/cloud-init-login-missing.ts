@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 
 /** Cloud images have no password. Custom user data and vendor data may contain an account. */
 export const cloudInitLoginMissing = defineRule({
@@ -14,6 +14,6 @@ export const cloudInitLoginMissing = defineRule({
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter(({ config: { values } }) => !values['cipassword'] && !values['sshkeys'])
-      .filter(({ config }) => !customPartsOf(config)['user'] && !customPartsOf(config)['vendor'])
-      .map((item) => foundIn(item, ['ciuser', 'cicustom', item.drive.key])),
+      .filter(({ config }) => !customSnippetsOf(config)['user'] && !customSnippetsOf(config)['vendor'])
+      .map((item) => guestMatch(item, ['ciuser', 'cicustom', item.drive.key])),
 })

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
-import { cloud } from '../../testing/cloud-init.ts'
-import { ct, odd, template } from '../../testing/guests.ts'
+import { cloudInitVmInputs } from '../../testing/cloud-init.ts'
+import { containerInputs, malformedValues, template } from '../../testing/guests.ts'
 import { subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitNameserverComma as rule } from './cloud-init-nameserver-comma.ts'
 
 test('accepts one server, several with spaces, and none', () => {
   for (const nameserver of ['192.0.2.1', '192.0.2.1 192.0.2.2', '2001:db8::1 192.0.2.1'])
-    expect(subjectsOf(rule, cloud({ nameserver }))).toEqual([])
-  expect(subjectsOf(rule, cloud({}))).toEqual([])
+    expect(subjectsOf(rule, cloudInitVmInputs({ nameserver }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({}))).toEqual([])
 })
 
 test('reports several servers with commas', () => {
-  expect(subjectsOf(rule, cloud({ nameserver: '192.0.2.1,192.0.2.2' }))).toEqual(['guest/100'])
-  expect(subjectsOf(rule, cloud({ nameserver: '192.0.2.1 192.0.2.2,192.0.2.3' }))).toHaveLength(1)
+  expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: '192.0.2.1,192.0.2.2' }))).toEqual(['guest/100'])
+  expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: '192.0.2.1 192.0.2.2,192.0.2.3' }))).toHaveLength(1)
 })
 
 test('ignores templates, containers and odd input', () => {
-  expect(subjectsOf(rule, cloud({ nameserver: 'a,b' }, template))).toEqual([])
-  expect(subjectsOf(rule, ct({ nameserver: 'a,b' }))).toEqual([])
-  for (const nameserver of odd) expect(subjectsOf(rule, cloud({ nameserver }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({ nameserver: 'a,b' }, template))).toEqual([])
+  expect(subjectsOf(rule, containerInputs({ nameserver: 'a,b' }))).toEqual([])
+  for (const nameserver of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ nameserver }))).toEqual([])
 })

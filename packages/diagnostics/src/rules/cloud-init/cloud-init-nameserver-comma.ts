@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const joined = scanVms(({ values }) => (/[^\s,],+[^\s,]/.test(values['nameserver'] ?? '') ? true : null))
@@ -12,5 +12,5 @@ export const cloudInitNameserverComma = defineRule({
   effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
-  check: (facts) => joined(facts).map(({ item }) => foundIn(item, ['nameserver'])),
+  check: (facts) => joined(facts).map(({ item }) => guestMatch(item, ['nameserver'])),
 })

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { cloud, twoCards } from '../../testing/cloud-init.ts'
-import { odd, template, vm } from '../../testing/guests.ts'
+import { cloudInitVmInputs, twoCards } from '../../testing/cloud-init.ts'
+import { malformedValues, template, vmInputs } from '../../testing/guests.ts'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitNicUnconfigured as rule } from './cloud-init-nic-unconfigured.ts'
 
 test('accepts settings for all cards, or for none', () => {
-  expect(subjectsOf(rule, cloud({ ...twoCards, ipconfig0: 'ip=dhcp', ipconfig1: 'ip=dhcp' }))).toEqual([])
-  expect(subjectsOf(rule, cloud(twoCards))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({ ...twoCards, ipconfig0: 'ip=dhcp', ipconfig1: 'ip=dhcp' }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs(twoCards))).toEqual([])
 })
 
 test('reports one of two cards without settings', () => {
-  expect(paramsOf(rule, cloud({ ...twoCards, ipconfig0: 'ip=dhcp' }))).toMatchObject({
+  expect(paramsOf(rule, cloudInitVmInputs({ ...twoCards, ipconfig0: 'ip=dhcp' }))).toMatchObject({
     guest: '100',
     name: 'guest-100',
     nics: 'net1',
@@ -18,14 +18,14 @@ test('reports one of two cards without settings', () => {
 })
 
 test('ignores settings without a card, custom data, guests without a drive, and templates', () => {
-  expect(subjectsOf(rule, cloud({ ipconfig0: 'ip=dhcp', ipconfig7: 'ip=dhcp' }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0: 'ip=dhcp', ipconfig7: 'ip=dhcp' }))).toEqual([])
   const values = { ...twoCards, ipconfig0: 'ip=dhcp' }
-  expect(subjectsOf(rule, cloud({ ...values, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
-  expect(subjectsOf(rule, vm(values))).toEqual([])
-  expect(subjectsOf(rule, cloud(values, template))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({ ...values, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs(values))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs(values, template))).toEqual([])
 })
 
 test('counts an empty setting as one', () => {
-  for (const ipconfig0 of odd) expect(subjectsOf(rule, cloud({ ipconfig0 }))).toEqual([])
-  expect(subjectsOf(rule, cloud({ ipconfigx: 'ip=dhcp' }))).toEqual([])
+  for (const ipconfig0 of malformedValues) expect(subjectsOf(rule, cloudInitVmInputs({ ipconfig0 }))).toEqual([])
+  expect(subjectsOf(rule, cloudInitVmInputs({ ipconfigx: 'ip=dhcp' }))).toEqual([])
 })

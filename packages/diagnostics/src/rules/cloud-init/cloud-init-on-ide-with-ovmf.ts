@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 
 /** Guests with UEFI, especially on q35, may not see an IDE drive, and small cloud kernels have no driver for it. */
 export const cloudInitOnIdeWithOvmf = defineRule({
@@ -13,5 +13,5 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter(({ config, drive }) => drive.bus === 'ide' && config.values['bios'] === 'ovmf')
-      .map((item) => foundIn(item, [item.drive.key, 'bios', 'machine'], { params: { drive: item.drive.key } })),
+      .map((item) => guestMatch(item, [item.drive.key, 'bios', 'machine'], { params: { drive: item.drive.key } })),
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
-import { foundIn, isLinux } from '../../helpers/inspected-guests.ts'
+import { guestMatch, isLinux } from '../../helpers/inspected-guests.ts'
 
 /** Most cloud images use a serial port as their first console; some panic at the first boot without one. */
 export const cloudInitSerialMissing = defineRule({
@@ -12,5 +12,5 @@ export const cloudInitSerialMissing = defineRule({
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && !Object.keys(item.config.values).some((key) => /^serial\d$/.test(key)))
-      .map((item) => foundIn(item, ['serial0', item.drive.key])),
+      .map((item) => guestMatch(item, ['serial0', item.drive.key])),
 })

@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest'
-import { cloud } from '../../testing/cloud-init.ts'
-import { alone, odd, template, together } from '../../testing/guests.ts'
-import { paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { cloudInitVmInputs } from '../../testing/cloud-init.ts'
+import { singleNodeInputs, malformedValues, template, twoNodeInputs } from '../../testing/guests.ts'
+import { paramsOf, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitSnippetLocal as rule } from './cloud-init-snippet-local.ts'
 
-const storages = { storages: read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }
-const of = (cicustom: string, more = {}) => ({ ...cloud({ cicustom }, more), ...storages, ...together })
+const storages = { storages: testReading([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }
+const of = (cicustom: string, more = {}) => ({
+  ...cloudInitVmInputs({ cicustom }, more),
+  ...storages,
+  ...twoNodeInputs,
+})
 const local = 'user=local:snippets/u.yaml,vendor=nas:snippets/v.yaml'
 
 test('accepts guests without snippets, and snippets on shared storage', () => {
-  expect(subjectsOf(rule, { ...cloud({}), ...storages, ...together })).toEqual([])
+  expect(subjectsOf(rule, { ...cloudInitVmInputs({}), ...storages, ...twoNodeInputs })).toEqual([])
   expect(subjectsOf(rule, of('user=nas:snippets/u.yaml'))).toEqual([])
 })
 
@@ -18,10 +22,11 @@ test('reports a snippet on the storage of one node', () => {
 })
 
 test('ignores single nodes and templates', () => {
-  expect(subjectsOf(rule, { ...of(local), ...alone })).toEqual([])
+  expect(subjectsOf(rule, { ...of(local), ...singleNodeInputs })).toEqual([])
   expect(subjectsOf(rule, of(local, template))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const value of [...odd, 'user=:', 'user=gone:snippets/u.yaml']) expect(subjectsOf(rule, of(value))).toEqual([])
+  for (const value of [...malformedValues, 'user=:', 'user=gone:snippets/u.yaml'])
+    expect(subjectsOf(rule, of(value))).toEqual([])
 })

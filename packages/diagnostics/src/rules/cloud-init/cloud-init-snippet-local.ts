@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
-import { foundIn, hasSeveralNodes, isLocal } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
+import { guestMatch, hasSeveralNodes, isLocalStorage } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 const storageOf = (volume: string) => (volume.includes(':') ? (volume.split(':')[0] ?? null) : null)
 
@@ -16,16 +16,16 @@ export const cloudInitSnippetLocal = defineRule({
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []
     return cloudInitVmsOf(facts).flatMap((item) => {
-      const local = Object.values(customPartsOf(item.config)).flatMap((volume) => {
+      const local = Object.values(customSnippetsOf(item.config)).flatMap((volume) => {
         const storage = storageOf(volume)
-        return storage !== null && isLocal(facts.storages, item.guest, storage) ? [storage] : []
+        return storage !== null && isLocalStorage(facts.storages, item.guest, storage) ? [storage] : []
       })
       if (local.length === 0) return []
       const storages = [...new Set(local)]
       return [
-        foundIn(item, ['cicustom'], {
-          params: { node: item.guest.node, storages: listed(storages) },
-          evidence: storages.map((storage) => seen(facts.storages, `${storage} shared`, false)),
+        guestMatch(item, ['cicustom'], {
+          params: { node: item.guest.node, storages: joinSorted(storages) },
+          evidence: storages.map((storage) => evidenceFrom(facts.storages, `${storage} shared`, false)),
         }),
       ]
     })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
-import { foundIn, isLinux } from '../../helpers/inspected-guests.ts'
+import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
+import { guestMatch, isLinux } from '../../helpers/inspected-guests.ts'
 
 /**
  * By default, PVE lets cloud-init install all upgrades at the first boot; meanwhile no other packages can be installed.
@@ -15,6 +15,6 @@ export const cloudInitUpgradeDefault = defineRule({
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && item.config.values['ciupgrade'] === undefined)
-      .filter(({ config }) => customPartsOf(config)['user'] === undefined)
-      .map((item) => foundIn(item, ['ciupgrade', item.drive.key])),
+      .filter(({ config }) => customSnippetsOf(config)['user'] === undefined)
+      .map((item) => guestMatch(item, ['ciupgrade', item.drive.key])),
 })

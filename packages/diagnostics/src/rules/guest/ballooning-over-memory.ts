@@ -1,11 +1,11 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { countOf, memoryOf } from '../../helpers/guest-config.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { parseCountSetting, memoryMibOf } from '../../helpers/guest-config.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const overfull = scanVms((config) => {
-  const balloon = countOf(config.values['balloon'], 0)
-  const memory = memoryOf(config)
+  const balloon = parseCountSetting(config.values['balloon'], 0)
+  const memory = memoryMibOf(config)
   return balloon === null || memory === null || memory === 0 || balloon <= memory ? null : { balloon, memory }
 })
 
@@ -18,5 +18,5 @@ export const ballooningOverMemory = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'size-guest',
-  check: (facts) => overfull(facts).map(({ item, held }) => foundIn(item, ['balloon', 'memory'], { params: held })),
+  check: (facts) => overfull(facts).map(({ item, held }) => guestMatch(item, ['balloon', 'memory'], { params: held })),
 })

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { odd, template } from '../../testing/guests.ts'
-import { byKey, config, guest, read, subjectsOf } from '../../testing/inputs.ts'
+import { malformedValues, template } from '../../testing/guests.ts'
+import { keyedTestReadings, config, guest, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { cloneUnlikeTemplate as rule } from './clone-unlike-template.ts'
 
 const disk = { scsi0: 'local-lvm:base-900-disk-0/vm-100-disk-0,size=8G' }
 const beside = (own: Record<string, string>, source: Record<string, string>) => ({
-  guests: read([guest(100), guest(900, template)]),
-  guestConfigs: byKey({ 100: config(own), 900: config({ ...source, template: '1' }) }),
+  guests: testReading([guest(100), guest(900, template)]),
+  guestConfigs: keyedTestReadings({ 100: config(own), 900: config({ ...source, template: '1' }) }),
 })
 
 test('accepts the same hardware, even if it is written differently', () => {
@@ -24,5 +24,5 @@ test('reports another firmware, machine type or controller', () => {
 
 test('ignores clones with a disk of their own, and odd input', () => {
   expect(subjectsOf(rule, beside({ scsi0: 'local-lvm:vm-100-disk-0,size=8G' }, { bios: 'ovmf' }))).toEqual([])
-  for (const scsi0 of odd) expect(subjectsOf(rule, beside({ scsi0 }, { bios: 'ovmf' }))).toEqual([])
+  for (const scsi0 of malformedValues) expect(subjectsOf(rule, beside({ scsi0 }, { bios: 'ovmf' }))).toEqual([])
 })

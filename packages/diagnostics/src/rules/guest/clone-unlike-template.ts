@@ -1,13 +1,13 @@
-import { baseOf, bootDifference, parseDisks } from '@steward/pve-format'
+import { baseTemplateVmid, findBootDifference, parseDisks } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const templates = scanVms(
   (config) =>
     parseDisks(config.values)
-      .map(({ volume }) => baseOf(volume ?? ''))
+      .map(({ volume }) => baseTemplateVmid(volume ?? ''))
       .find((vmid) => vmid !== null) ?? null,
 )
 
@@ -22,13 +22,13 @@ export const cloneUnlikeTemplate = defineRule({
   check: (facts) =>
     templates(facts).flatMap(({ item, held: source }) => {
       const template = facts.guestConfigs.read.get(String(source))
-      const difference = template ? bootDifference(item.config.values, template.value.values) : null
+      const difference = template ? findBootDifference(item.config.values, template.value.values) : null
       if (!template || !difference) return []
       const { option, own, wanted } = difference
       return [
-        foundIn(item, [option], {
+        guestMatch(item, [option], {
           params: { option, own, wanted, source: String(source) },
-          evidence: [seen(template, option, template.value.values[option])],
+          evidence: [evidenceFrom(template, option, template.value.values[option])],
         }),
       ]
     }),

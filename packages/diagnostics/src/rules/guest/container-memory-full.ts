@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { percentOf } from '../../helpers/numbers.ts'
 
@@ -22,7 +22,10 @@ export const containerMemoryFull = defineRule({
         {
           subject: guestSubject(guest, 'memory'),
           params: { ...guestParams(guest), percent: Math.floor(percent) },
-          evidence: [seen(guestUsage, 'mem', guest.memory), seen(guestUsage, 'maxmem', guest.memoryMax)],
+          evidence: [
+            evidenceFrom(guestUsage, 'mem', guest.memory),
+            evidenceFrom(guestUsage, 'maxmem', guest.memoryMax),
+          ],
         },
       ]
     }),

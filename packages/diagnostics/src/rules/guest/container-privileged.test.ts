@@ -1,22 +1,23 @@
 import { expect, test } from 'vitest'
-import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { containerInputs, malformedValues, template, vmInputs } from '../../testing/guests.ts'
 import { subjectsOf } from '../../testing/inputs.ts'
 import { containerPrivileged as rule } from './container-privileged.ts'
 
 test('accepts unprivileged containers', () => {
-  expect(subjectsOf(rule, ct({ unprivileged: '1' }))).toEqual([])
+  expect(subjectsOf(rule, containerInputs({ unprivileged: '1' }))).toEqual([])
 })
 
 test('reports privileged containers, which is also the default', () => {
-  expect(subjectsOf(rule, ct({}))).toEqual(['guest/100'])
-  expect(subjectsOf(rule, ct({ unprivileged: '0' }))).toHaveLength(1)
+  expect(subjectsOf(rule, containerInputs({}))).toEqual(['guest/100'])
+  expect(subjectsOf(rule, containerInputs({ unprivileged: '0' }))).toHaveLength(1)
 })
 
 test('ignores VMs and templates', () => {
-  expect(subjectsOf(rule, vm({}))).toEqual([])
-  expect(subjectsOf(rule, ct({}, template))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}))).toEqual([])
+  expect(subjectsOf(rule, containerInputs({}, template))).toEqual([])
 })
 
 test('does not read odd input as "yes"', () => {
-  for (const unprivileged of odd) expect(subjectsOf(rule, ct({ unprivileged }))).toHaveLength(1)
+  for (const unprivileged of malformedValues)
+    expect(subjectsOf(rule, containerInputs({ unprivileged }))).toHaveLength(1)
 })

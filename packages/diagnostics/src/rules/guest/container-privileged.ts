@@ -1,9 +1,9 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { isOn } from '@steward/pve-format'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { isPveTrue } from '@steward/pve-format'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanContainers } from '../../helpers/scan-configs.ts'
 
-const unshifted = scanContainers(({ values }) => (isOn(values['unprivileged']) ? null : true))
+const unshifted = scanContainers(({ values }) => (isPveTrue(values['unprivileged']) ? null : true))
 
 /** A privileged container has no user ID mapping, so a root process that escapes from it is root on the node. */
 export const containerPrivileged = defineRule({
@@ -13,5 +13,5 @@ export const containerPrivileged = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'make-container-unprivileged',
   learnMore: 'https://pve.proxmox.com/wiki/Unprivileged_LXC_containers',
-  check: (facts) => unshifted(facts).map(({ item }) => foundIn(item, ['unprivileged'])),
+  check: (facts) => unshifted(facts).map(({ item }) => guestMatch(item, ['unprivileged'])),
 })

@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { cpuTypeOf, rawDevicesOf } from '../../helpers/guest-config.ts'
-import { foundIn, vmsOf } from '../../helpers/inspected-guests.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { cpuTypeOf, unmappedDevicesOf } from '../../helpers/guest-config.ts'
+import { guestMatch, vmsWithConfig } from '../../helpers/inspected-guests.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
 
 /**
  * The CPU type "host" gives a guest every feature of the node's CPU, so a live migration to a CPU with other features
@@ -17,11 +17,11 @@ export const cpuHostInMixedCluster = defineRule({
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
   check: (facts) => {
-    const known = onlineOf(facts.nodes).filter((node) => node.cpuModel !== null && !node.ghost)
+    const known = onlineNodesOf(facts.nodes).filter((node) => node.cpuModel !== null && !node.ghost)
     if (new Set(known.map((node) => node.cpuModel)).size < 2) return []
-    const models = known.map((node) => seen(facts.nodes, `${node.name} processor`, node.cpuModel))
-    return vmsOf(facts)
-      .filter(({ config }) => cpuTypeOf(config) === 'host' && rawDevicesOf(config).length === 0)
-      .map((item) => foundIn(item, ['cpu'], { evidence: models }))
+    const models = known.map((node) => evidenceFrom(facts.nodes, `${node.name} processor`, node.cpuModel))
+    return vmsWithConfig(facts)
+      .filter(({ config }) => cpuTypeOf(config) === 'host' && unmappedDevicesOf(config).length === 0)
+      .map((item) => guestMatch(item, ['cpu'], { evidence: models }))
   },
 })

@@ -1,12 +1,12 @@
-import { isEnabled } from '@steward/pve-format'
+import { isSettingEnabled } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { cpuTypeOf } from '../../helpers/guest-config.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const onDefault = scanVms((config) => {
   const { values } = config
-  if ((values['arch'] ?? 'x86_64') !== 'x86_64' || !isEnabled(values, 'kvm')) return null
+  if ((values['arch'] ?? 'x86_64') !== 'x86_64' || !isSettingEnabled(values, 'kvm')) return null
   // A CPU type in the raw QEMU arguments overrides the configured one.
   if ((values['args'] ?? '').includes('-cpu')) return null
   return (cpuTypeOf(config) ?? 'kvm64') === 'kvm64' ? true : null
@@ -22,5 +22,5 @@ export const cpuKvm64 = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
-  check: (facts) => onDefault(facts).map(({ item }) => foundIn(item, ['cpu'])),
+  check: (facts) => onDefault(facts).map(({ item }) => guestMatch(item, ['cpu'])),
 })

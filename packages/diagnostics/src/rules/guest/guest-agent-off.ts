@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { agentEnabled } from '../../helpers/guest-config.ts'
-import { foundIn, isLinux, isRunning, isWindows } from '../../helpers/inspected-guests.ts'
+import { guestMatch, isLinux, isRunning, isWindows } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const withoutAgent = scanVms((config) => {
@@ -22,5 +22,5 @@ export const guestAgentOff = defineRule({
   check: (facts) =>
     withoutAgent(facts)
       .filter(({ item }) => isRunning(item))
-      .map(({ item }) => foundIn(item, ['agent', 'ostype'])),
+      .map(({ item }) => guestMatch(item, ['agent', 'ostype'])),
 })

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import type { TaskRow } from '@steward/contracts'
-import type { Agent } from '../../engine/rule-input.ts'
-import { stopped, template, vm } from '../../testing/guests.ts'
-import { byKey, now, read, subjectsOf, task } from '../../testing/inputs.ts'
+import type { GuestAgentStatus } from '../../engine/rule-input.ts'
+import { stopped, template, vmInputs } from '../../testing/guests.ts'
+import { keyedTestReadings, now, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { guestAgentSilent as rule } from './guest-agent-silent.ts'
 
-const silent: Agent = { answers: false, message: 'QEMU guest agent is not running', since: now - 60 }
-const facts = (agent: Agent, more = {}, values: Record<string, string> = { agent: '1' }) => ({
-  ...vm(values, more),
-  agents: byKey({ 100: agent }),
-  tasks: read<TaskRow[]>([]),
+const silent: GuestAgentStatus = { answers: false, message: 'QEMU guest agent is not running', since: now - 60 }
+const facts = (agent: GuestAgentStatus, more = {}, values: Record<string, string> = { agent: '1' }) => ({
+  ...vmInputs(values, more),
+  agents: keyedTestReadings({ 100: agent }),
+  tasks: testReading<TaskRow[]>([]),
 })
 
 test('accepts an agent that answers', () => {
@@ -44,13 +44,16 @@ test('ignores a VM that is being installed', () => {
 
 test('ignores an agent that fell silent after a shutdown was requested', () => {
   const shutdown = { type: 'qmshutdown', subject: '100', state: 'running', endedAt: null, exit: null } as const
-  const asked = (ago: number) => ({ ...facts(silent), tasks: read([task({ ...shutdown, startedAt: now - ago })]) })
+  const asked = (ago: number) => ({
+    ...facts(silent),
+    tasks: testReading([task({ ...shutdown, startedAt: now - ago })]),
+  })
   expect(subjectsOf(rule, asked(90))).toEqual([])
   expect(subjectsOf(rule, asked(30))).toHaveLength(1)
 })
 
 test('handles a missing start or ping, and a ping while the guest was shutting down', () => {
   expect(subjectsOf(rule, facts(silent, { startedAt: null }))).toEqual([])
-  expect(subjectsOf(rule, { ...facts(silent), agents: byKey({ 999: silent }) })).toEqual([])
+  expect(subjectsOf(rule, { ...facts(silent), agents: keyedTestReadings({ 999: silent }) })).toEqual([])
   expect(subjectsOf(rule, facts({ ...silent, message: 'VM 100 is not running' }))).toEqual([])
 })

@@ -1,11 +1,11 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { parseProperty } from '@steward/pve-format'
-import { remember } from '../../engine/memoize.ts'
+import { memoizeByObject } from '../../engine/memoize.ts'
 import type { RuleInput, GuestConfig } from '../../engine/rule-input.ts'
 import { agentEnabled, disksOf } from '../../helpers/guest-config.ts'
-import { ignoredShutdown } from '../../helpers/ignored-shutdown.ts'
-import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { findIgnoredShutdown } from '../../helpers/ignored-shutdown.ts'
+import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const startUpSec = 180
@@ -18,7 +18,7 @@ function installingUntil(config: GuestConfig): number {
   const madeAt = Number(parseProperty(config.values['meta'] ?? '').options['ctime'] ?? 0)
   return hasDisc ? madeAt + installSec : 0
 }
-const silentOf = remember(
+const silentOf = memoizeByObject(
   (agents: RuleInput['agents']) => new Map([...agents.read].filter(([, agent]) => !agent.value.answers)),
 )
 
@@ -45,9 +45,9 @@ export const guestAgentSilent = defineRule({
       // The guest was not running at the time of the ping, which says nothing about its agent.
       if (/VM \d+ (is )?not running/.test(agent.value.message ?? '')) return []
       // A guest stops its agent early in a shutdown, even if the shutdown then hangs.
-      const shutdown = ignoredShutdown(item.guest, facts.tasks.value)
+      const shutdown = findIgnoredShutdown(item.guest, facts.tasks.value)
       if (shutdown && agent.value.since >= shutdown.startedAt) return []
-      return [foundIn(item, ['agent'], { evidence: [seen(agent, 'agent ping', agent.value.message)] })]
+      return [guestMatch(item, ['agent'], { evidence: [evidenceFrom(agent, 'agent ping', agent.value.message)] })]
     })
   },
 })

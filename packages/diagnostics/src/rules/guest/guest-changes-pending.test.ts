@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { GuestConfig } from '../../engine/rule-input.ts'
-import { stopped, vm } from '../../testing/guests.ts'
-import { byKey, config, findingsOf, paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { stopped, vmInputs } from '../../testing/guests.ts'
+import { keyedTestReadings, config, findingsOf, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { guestChangesPending as rule } from './guest-changes-pending.ts'
 
 const facts = (pending: GuestConfig['pending'], more = {}) => ({
-  ...vm({}, more),
-  guestConfigs: byKey({ 100: config({}, pending) }),
+  ...vmInputs({}, more),
+  guestConfigs: keyedTestReadings({ 100: config({}, pending) }),
 })
 
 test('accepts a guest without pending changes', () => {

@@ -1,16 +1,16 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { GuestConfig } from '../../engine/rule-input.ts'
-import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { scanConfigs, some } from '../../helpers/scan-configs.ts'
+import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { scanConfigs, nullIfEmpty } from '../../helpers/scan-configs.ts'
 
 type Row = GuestConfig['pending'][number]
 const said = ({ key, value, pending }: Row) =>
   key === 'cipassword' ? 'another password' : `${value ?? 'absent'} → ${pending ?? 'absent'}`
 
 const waiting = scanConfigs(({ pending }) =>
-  some(pending.filter((row) => Boolean(row.delete) || (row.pending !== undefined && row.pending !== row.value))),
+  nullIfEmpty(pending.filter((row) => Boolean(row.delete) || (row.pending !== undefined && row.pending !== row.value))),
 )
 
 /**
@@ -27,9 +27,9 @@ export const guestChangesPending = defineRule({
     waiting(facts)
       .filter(({ item }) => isRunning(item))
       .map(({ item, held: rows }) =>
-        foundIn(item, [], {
-          params: { keys: listed(rows.map((row) => row.key)) },
-          evidence: rows.map((row) => seen(item.part, row.key, said(row))),
+        guestMatch(item, [], {
+          params: { keys: joinSorted(rows.map((row) => row.key)) },
+          evidence: rows.map((row) => evidenceFrom(item.part, row.key, said(row))),
         }),
       ),
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { parseProperty } from '@steward/pve-format'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const portMissing = scanVms(({ values }) => {
@@ -18,5 +18,5 @@ export const guestVgaSerialWithoutSerial = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'add-serial-console',
   check: (facts) =>
-    portMissing(facts).map(({ item, held: port }) => foundIn(item, ['vga', port], { params: { port } })),
+    portMissing(facts).map(({ item, held: port }) => guestMatch(item, ['vga', port], { params: { port } })),
 })

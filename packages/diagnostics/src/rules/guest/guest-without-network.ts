@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanConfigs } from '../../helpers/scan-configs.ts'
 
 const isNetwork = (key: string) => /^(net|hostpci|usb|lxc\.net.*)\d*$/.test(key)
@@ -15,5 +15,5 @@ export const guestWithoutNetwork = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-guest-network',
-  check: (facts) => unconnected(facts).map(({ item }) => foundIn(item, ['net0'])),
+  check: (facts) => unconnected(facts).map(({ item }) => guestMatch(item, ['net0'])),
 })

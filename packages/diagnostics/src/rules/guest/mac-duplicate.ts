@@ -1,22 +1,26 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { type Network } from '@steward/pve-format'
-import { remember } from '../../engine/memoize.ts'
-import { netsOf } from '../../helpers/guest-config.ts'
-import { foundIn, isRunning, type Inspected } from '../../helpers/inspected-guests.ts'
-import { scanConfigs, some, type Scanned } from '../../helpers/scan-configs.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { type GuestNetworkCard } from '@steward/pve-format'
+import { memoizeByObject } from '../../engine/memoize.ts'
+import { networkCardsOf } from '../../helpers/guest-config.ts'
+import { guestMatch, isRunning, type GuestWithConfig } from '../../helpers/inspected-guests.ts'
+import { scanConfigs, nullIfEmpty, type ConfigScanMatch } from '../../helpers/scan-configs.ts'
 
 const isMac = (text: string | null): text is string => text !== null && /^([0-9A-F]{2}:){5}[0-9A-F]{2}$/.test(text)
 /** The same MAC address in two separate networks does no harm. */
-const placeOf = (net: Network) => `${net.mac} ${net.bridge ?? ''} ${net.options['tag'] ?? ''}`
-type Port = { net: Network; mac: string; place: string }
+const placeOf = (net: GuestNetworkCard) => `${net.mac} ${net.bridge ?? ''} ${net.options['tag'] ?? ''}`
+type Port = { net: GuestNetworkCard; mac: string; place: string }
 const ports = scanConfigs((config) =>
-  some(netsOf(config).flatMap((net): Port[] => (isMac(net.mac) ? [{ net, mac: net.mac, place: placeOf(net) }] : []))),
+  nullIfEmpty(
+    networkCardsOf(config).flatMap((net): Port[] =>
+      isMac(net.mac) ? [{ net, mac: net.mac, place: placeOf(net) }] : [],
+    ),
+  ),
 )
 
 /** Pairs each guest with the first other guest that shares one of its MAC addresses. */
-const twins = remember((all: readonly Scanned<readonly Port[]>[]) => {
-  const first = new Map<string, { item: Inspected; net: Network }>()
+const twins = memoizeByObject((all: readonly ConfigScanMatch<readonly Port[]>[]) => {
+  const first = new Map<string, { item: GuestWithConfig; net: GuestNetworkCard }>()
   return all.flatMap(({ item, held }) => {
     for (const { net, mac, place } of held) {
       const other = first.get(place)
@@ -37,10 +41,10 @@ export const macDuplicate = defineRule({
   fix: 'give-own-mac',
   check: (facts) =>
     twins(ports(facts)).map(({ item, net, mac, other }) =>
-      foundIn(item, [net.key], {
+      guestMatch(item, [net.key], {
         params: { other: other.item.guest.id, mac },
         severity: isRunning(item) && isRunning(other.item) ? 'warning' : 'notice',
-        evidence: [seen(other.item.part, `${other.item.guest.id} ${other.net.key}`, mac)],
+        evidence: [evidenceFrom(other.item.part, `${other.item.guest.id} ${other.net.key}`, mac)],
       }),
     ),
 })

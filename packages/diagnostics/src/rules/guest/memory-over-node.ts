@@ -1,12 +1,12 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { memoryOf } from '../../helpers/guest-config.ts'
-import { foundIn, nodeOf } from '../../helpers/inspected-guests.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { memoryMibOf } from '../../helpers/guest-config.ts'
+import { guestMatch, nodeOf } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const mib = 1024 ** 2
 const bytesOf = scanVms((config) => {
-  const memory = memoryOf(config)
+  const memory = memoryMibOf(config)
   return memory === null ? null : memory * mib
 })
 
@@ -25,11 +25,11 @@ export const memoryOverNode = defineRule({
       const node = memory > least ? nodeOf(facts.nodes, item.guest) : undefined
       if (!node || node.memoryMax === null || node.memoryMax <= 0 || memory <= node.memoryMax) return []
       return [
-        foundIn(item, ['memory', 'balloon'], {
+        guestMatch(item, ['memory', 'balloon'], {
           // Sizes are in MiB, like PVE's own field. Rounded to GiB, a 16 GiB VM would be called too large for a 16 GiB
           // node.
           params: { node: node.name, memory: memory / mib, total: Math.floor(node.memoryMax / mib) },
-          evidence: [seen(facts.nodes, `${node.name} maxmem`, node.memoryMax)],
+          evidence: [evidenceFrom(facts.nodes, `${node.name} maxmem`, node.memoryMax)],
         }),
       ]
     })

@@ -1,29 +1,32 @@
 import { expect, test } from 'vitest'
-import { ct, odd, template, vm } from '../../testing/guests.ts'
-import { byKey, paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { containerInputs, malformedValues, template, vmInputs } from '../../testing/guests.ts'
+import { keyedTestReadings, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { nameWithDot as rule } from './name-with-dot.ts'
 
 const drive = { ide2: 'local-lvm:vm-100-cloudinit,media=cdrom' }
 
 test('accepts a name without a dot, and any name without cloud-init', () => {
-  expect(subjectsOf(rule, vm({ name: 'web', ...drive }))).toEqual([])
-  expect(subjectsOf(rule, vm({ name: 'web.01' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ name: 'web', ...drive }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ name: 'web.01' }))).toEqual([])
 })
 
 test('reports a dot, with the drive on any kind of storage', () => {
   const params = { guest: '100', name: 'web.01.example', host: 'web' }
-  expect(paramsOf(rule, vm({ name: 'web.01.example', ...drive }))).toMatchObject(params)
+  expect(paramsOf(rule, vmInputs({ name: 'web.01.example', ...drive }))).toMatchObject(params)
   const file = { ide2: 'nas:100/vm-100-cloudinit.qcow2,media=cdrom' }
-  expect(subjectsOf(rule, vm({ name: 'web.01', ...file }))).toHaveLength(1)
+  expect(subjectsOf(rule, vmInputs({ name: 'web.01', ...file }))).toHaveLength(1)
 })
 
 test('ignores custom user data, templates and containers', () => {
-  expect(subjectsOf(rule, vm({ name: 'web.01', cicustom: 'user=nas:snippets/u.yaml', ...drive }))).toEqual([])
-  expect(subjectsOf(rule, vm({ name: 'web.01', ...drive }, template))).toEqual([])
-  expect(subjectsOf(rule, ct({ hostname: 'web.01' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ name: 'web.01', cicustom: 'user=nas:snippets/u.yaml', ...drive }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ name: 'web.01', ...drive }, template))).toEqual([])
+  expect(subjectsOf(rule, containerInputs({ hostname: 'web.01' }))).toEqual([])
 })
 
 test('handles a missing name, a leading dot and garbage', () => {
-  expect(subjectsOf(rule, { ...vm({}), guestConfigs: byKey({ 100: { values: drive, pending: [] } }) })).toEqual([])
-  for (const name of [...odd, '.web', '.']) expect(subjectsOf(rule, vm({ name, ...drive }))).toEqual([])
+  expect(
+    subjectsOf(rule, { ...vmInputs({}), guestConfigs: keyedTestReadings({ 100: { values: drive, pending: [] } }) }),
+  ).toEqual([])
+  for (const name of [...malformedValues, '.web', '.'])
+    expect(subjectsOf(rule, vmInputs({ name, ...drive }))).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { cloudInitVmsOf, customSnippetsOf } from '../../helpers/cloud-init.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 
 /** PVE passes the name up to the first dot to cloud-init as the host name. The full name is only used as the FQDN. */
 export const nameWithDot = defineRule({
@@ -11,10 +11,10 @@ export const nameWithDot = defineRule({
   fix: 'rename-guest',
   check: (facts) =>
     cloudInitVmsOf(facts)
-      .filter(({ config }) => customPartsOf(config)['user'] === undefined)
+      .filter(({ config }) => customSnippetsOf(config)['user'] === undefined)
       .flatMap((item) => {
         const name = item.config.values['name'] ?? ''
         const host = name.split('.')[0] ?? ''
-        return host === '' || host === name ? [] : [foundIn(item, ['name'], { params: { name, host } })]
+        return host === '' || host === name ? [] : [guestMatch(item, ['name'], { params: { name, host } })]
       }),
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ct, odd, stopped, template, vm } from '../../testing/guests.ts'
+import { containerInputs, malformedValues, stopped, template, vmInputs } from '../../testing/guests.ts'
 import { now, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { onbootOffLongRunning as rule } from './onboot-off-long-running.ts'
 
@@ -7,30 +7,30 @@ const day = 86_400
 const long = { startedAt: now - 8 * day }
 
 test('accepts a guest that starts at boot, or for which that was explicitly disabled', () => {
-  expect(subjectsOf(rule, vm({ onboot: '1' }, long))).toEqual([])
-  expect(subjectsOf(rule, vm({ onboot: '0' }, long))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ onboot: '1' }, long))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ onboot: '0' }, long))).toEqual([])
 })
 
 test('reports a guest that has been running for long without the setting', () => {
-  expect(paramsOf(rule, vm({}, long))).toMatchObject({ guest: '100', name: 'guest-100', days: 8 })
-  expect(subjectsOf(rule, ct({}, long))).toHaveLength(1)
+  expect(paramsOf(rule, vmInputs({}, long))).toMatchObject({ guest: '100', name: 'guest-100', days: 8 })
+  expect(subjectsOf(rule, containerInputs({}, long))).toHaveLength(1)
 })
 
 test('uses the threshold of the settings', () => {
-  expect(subjectsOf(rule, vm({}, { startedAt: now - 7 * day }))).toEqual([])
-  expect(subjectsOf(rule, vm({}, { startedAt: now - 7 * day - 1 }))).toHaveLength(1)
-  expect(subjectsOf(rule, vm({}, long), { thresholds: { running: 30 } })).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { startedAt: now - 7 * day }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { startedAt: now - 7 * day - 1 }))).toHaveLength(1)
+  expect(subjectsOf(rule, vmInputs({}, long), { thresholds: { running: 30 } })).toEqual([])
 })
 
 test('ignores HA guests, guests that are off, templates and outdated states', () => {
-  expect(subjectsOf(rule, vm({}, { ...long, ha: 'started' }))).toEqual([])
-  expect(subjectsOf(rule, vm({}, stopped))).toEqual([])
-  expect(subjectsOf(rule, vm({}, { ...long, ...template }))).toEqual([])
-  expect(subjectsOf(rule, vm({}, { ...long, unknown: 'node-offline' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { ...long, ha: 'started' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, stopped))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { ...long, ...template }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { ...long, unknown: 'node-offline' }))).toEqual([])
 })
 
 test('handles a start time that is unknown or in the future, and garbage in the key', () => {
-  expect(subjectsOf(rule, vm({}, { startedAt: now + day }))).toEqual([])
-  expect(subjectsOf(rule, vm({}, { startedAt: null }))).toEqual([])
-  for (const onboot of odd) expect(subjectsOf(rule, vm({ onboot }, long))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { startedAt: now + day }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}, { startedAt: null }))).toEqual([])
+  for (const onboot of malformedValues) expect(subjectsOf(rule, vmInputs({ onboot }, long))).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestMatch, isRunning } from '../../helpers/inspected-guests.ts'
 import { scanConfigs } from '../../helpers/scan-configs.ts'
 
 const unset = scanConfigs(({ values }) => (values['onboot'] === undefined ? true : null))
@@ -24,6 +24,11 @@ export const onbootOffLongRunning = defineRule({
       if (!isRunning(item) || startedAt === null || ha !== null) return []
       const days = Math.floor((now - startedAt) / 86_400)
       if (now - startedAt <= settings.running * 86_400) return []
-      return [foundIn(item, ['onboot'], { params: { days }, evidence: [seen(facts.guests, 'started', startedAt)] })]
+      return [
+        guestMatch(item, ['onboot'], {
+          params: { days },
+          evidence: [evidenceFrom(facts.guests, 'started', startedAt)],
+        }),
+      ]
     }),
 })

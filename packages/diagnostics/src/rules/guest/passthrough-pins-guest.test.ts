@@ -1,9 +1,16 @@
 import { expect, test } from 'vitest'
-import { alone, ct, odd, template, together, vm } from '../../testing/guests.ts'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import {
+  singleNodeInputs,
+  containerInputs,
+  malformedValues,
+  template,
+  twoNodeInputs,
+  vmInputs,
+} from '../../testing/guests.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { passthroughPinsGuest as rule } from './passthrough-pins-guest.ts'
 
-const of = (values: Record<string, string>, more = {}) => ({ ...vm(values, more), ...together })
+const of = (values: Record<string, string>, more = {}) => ({ ...vmInputs(values, more), ...twoNodeInputs })
 
 test('accepts mapped devices, and values that are not devices of the node', () => {
   const values = { hostpci0: 'mapping=gpu,pcie=1', usb0: 'mapping=stick', usb1: 'spice', usb2: 'spice,usb3=1' }
@@ -21,15 +28,15 @@ test('reports devices of the node', () => {
 })
 
 test('ignores single nodes, also next to a removed one, templates and containers', () => {
-  expect(subjectsOf(rule, { ...of({ usb0: 'host=1-2' }), ...alone })).toEqual([])
-  const ghost = read([node('alder'), node('gone', { ghost: true })])
+  expect(subjectsOf(rule, { ...of({ usb0: 'host=1-2' }), ...singleNodeInputs })).toEqual([])
+  const ghost = testReading([node('alder'), node('gone', { ghost: true })])
   expect(subjectsOf(rule, { ...of({ usb0: 'host=1-2' }), nodes: ghost })).toEqual([])
   expect(subjectsOf(rule, of({ usb0: 'host=1-2' }, template))).toEqual([])
-  expect(subjectsOf(rule, { ...ct({ usb0: 'host=1-2' }), ...together })).toEqual([])
+  expect(subjectsOf(rule, { ...containerInputs({ usb0: 'host=1-2' }), ...twoNodeInputs })).toEqual([])
 })
 
 test('handles odd input', () => {
   for (const value of ['', ',', '=', 'host='])
     expect(subjectsOf(rule, of({ usb0: value, hostpci0: value }))).toEqual([])
-  for (const value of odd) expect(subjectsOf(rule, of({ usb: value }))).toEqual([])
+  for (const value of malformedValues) expect(subjectsOf(rule, of({ usb: value }))).toEqual([])
 })

@@ -1,10 +1,10 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { rawDevicesOf } from '../../helpers/guest-config.ts'
-import { foundIn, hasSeveralNodes } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { scanVms, some } from '../../helpers/scan-configs.ts'
+import { unmappedDevicesOf } from '../../helpers/guest-config.ts'
+import { guestMatch, hasSeveralNodes } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../helpers/scan-configs.ts'
 
-const withDevices = scanVms((config) => some(rawDevicesOf(config)))
+const withDevices = scanVms((config) => nullIfEmpty(unmappedDevicesOf(config)))
 
 /**
  * PVE refuses to migrate a guest with a passed-through device: "can't migrate VM which uses local devices". A resource
@@ -20,7 +20,7 @@ export const passthroughPinsGuest = defineRule({
   check: (facts) =>
     hasSeveralNodes(facts.nodes)
       ? withDevices(facts).map(({ item, held: devices }) =>
-          foundIn(item, devices, { params: { node: item.guest.node, devices: listed(devices) } }),
+          guestMatch(item, devices, { params: { node: item.guest.node, devices: joinSorted(devices) } }),
         )
       : [],
 })

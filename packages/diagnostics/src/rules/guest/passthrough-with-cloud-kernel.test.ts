@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, guest, now, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { passthroughWithCloudKernel } from './passthrough-with-cloud-kernel.ts'
 
 const facts = (kernel: string | null | undefined, values: Record<string, string> = { hostpci0: '0000:01:00.0' }) => ({
-  guests: read([guest(100)]),
-  guestConfigs: byKey({ 100: config({ agent: '1', ...values }) }),
-  agents: byKey({ 100: { answers: true, message: null, since: now - 9000, kernel } }),
+  guests: testReading([guest(100)]),
+  guestConfigs: keyedTestReadings({ 100: config({ agent: '1', ...values }) }),
+  agents: keyedTestReadings({ 100: { answers: true, message: null, since: now - 9000, kernel } }),
 })
 
 test('accepts a full kernel, and guests without devices', () => {
@@ -28,6 +28,6 @@ test('reports the kernel of a cloud image with a device of the node, mapped or n
 
 test('handles unknown and empty kernels, and guests that are off', () => {
   for (const kernel of [null, undefined, '']) expect(subjectsOf(passthroughWithCloudKernel, facts(kernel))).toEqual([])
-  const off = { ...facts('5.15.0-1068-kvm'), guests: read([guest(100, { state: 'stopped' })]) }
+  const off = { ...facts('5.15.0-1068-kvm'), guests: testReading([guest(100, { state: 'stopped' })]) }
   expect(subjectsOf(passthroughWithCloudKernel, off)).toEqual([])
 })

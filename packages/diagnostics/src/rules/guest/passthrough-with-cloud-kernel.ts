@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { passedDevicesOf } from '../../helpers/guest-config.ts'
-import { foundIn, isRunning, vmsOf } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { passthroughDevicesOf } from '../../helpers/guest-config.ts'
+import { guestMatch, isRunning, vmsWithConfig } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * Matches cloud kernels, which are built without most drivers: Ubuntu's "6.8.0-1012-kvm", Debian's
@@ -22,17 +22,17 @@ export const passthroughWithCloudKernel = defineRule({
   lasting: true,
   fix: 'install-full-kernel',
   check: (facts) =>
-    vmsOf(facts)
+    vmsWithConfig(facts)
       .filter(isRunning)
       .flatMap((item) => {
         const agent = facts.agents.read.get(item.guest.id)
         const kernel = agent?.value.kernel ?? null
-        const devices = passedDevicesOf(item.config)
+        const devices = passthroughDevicesOf(item.config)
         if (!agent || kernel === null || devices.length === 0 || !withoutDrivers.test(kernel)) return []
         return [
-          foundIn(item, devices, {
-            params: { devices: listed(devices), kernel },
-            evidence: [seen(agent, 'kernel-release', kernel)],
+          guestMatch(item, devices, {
+            params: { devices: joinSorted(devices), kernel },
+            evidence: [evidenceFrom(agent, 'kernel-release', kernel)],
           }),
         ]
       }),

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest'
-import { odd, template, vm } from '../../testing/guests.ts'
+import { malformedValues, template, vmInputs } from '../../testing/guests.ts'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { socketsMany as rule } from './sockets-many.ts'
 
 test('accepts one socket, which is also the default', () => {
-  expect(subjectsOf(rule, vm({ sockets: '1' }))).toEqual([])
-  expect(subjectsOf(rule, vm({}))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ sockets: '1' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({}))).toEqual([])
 })
 
 test('reports several sockets without NUMA', () => {
-  expect(paramsOf(rule, vm({ sockets: '2' }))).toMatchObject({ guest: '100', name: 'guest-100', sockets: 2 })
-  expect(subjectsOf(rule, vm({ sockets: '4', numa: '0' }))).toHaveLength(1)
+  expect(paramsOf(rule, vmInputs({ sockets: '2' }))).toMatchObject({ guest: '100', name: 'guest-100', sockets: 2 })
+  expect(subjectsOf(rule, vmInputs({ sockets: '4', numa: '0' }))).toHaveLength(1)
 })
 
 test('ignores guests with NUMA, for which sockets matter, and templates', () => {
-  expect(subjectsOf(rule, vm({ sockets: '2', numa: '1' }))).toEqual([])
-  expect(subjectsOf(rule, vm({ sockets: '2' }, template))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ sockets: '2', numa: '1' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ sockets: '2' }, template))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const sockets of odd) expect(subjectsOf(rule, vm({ sockets }))).toEqual([])
+  for (const sockets of malformedValues) expect(subjectsOf(rule, vmInputs({ sockets }))).toEqual([])
 })

@@ -1,12 +1,12 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { isOn } from '@steward/pve-format'
-import { countOf } from '../../helpers/guest-config.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { isPveTrue } from '@steward/pve-format'
+import { parseCountSetting } from '../../helpers/guest-config.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const several = scanVms(({ values }) => {
-  const sockets = countOf(values['sockets'], 1)
-  return sockets === null || sockets < 2 || isOn(values['numa']) ? null : sockets
+  const sockets = parseCountSetting(values['sockets'], 1)
+  return sockets === null || sockets < 2 || isPveTrue(values['numa']) ? null : sockets
 })
 
 /** Sockets only matter for licences and, with NUMA enabled, for the location of memory. Otherwise cores do the same. */
@@ -18,6 +18,6 @@ export const socketsMany = defineRule({
   fix: 'size-guest',
   check: (facts) =>
     several(facts).map(({ item, held: sockets }) =>
-      foundIn(item, ['sockets', 'cores', 'numa'], { params: { sockets } }),
+      guestMatch(item, ['sockets', 'cores', 'numa'], { params: { sockets } }),
     ),
 })

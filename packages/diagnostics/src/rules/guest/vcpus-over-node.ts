@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { vcpusOf } from '../../helpers/guest-config.ts'
-import { foundIn, nodeOf } from '../../helpers/inspected-guests.ts'
+import { guestMatch, nodeOf } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const processors = scanVms(vcpusOf)
@@ -24,9 +24,9 @@ export const vcpusOverNode = defineRule({
       const node = vcpus > least ? nodeOf(facts.nodes, item.guest) : undefined
       if (!node || node.cpuMax === null || node.cpuMax <= 0 || vcpus <= node.cpuMax) return []
       return [
-        foundIn(item, ['cores', 'sockets'], {
+        guestMatch(item, ['cores', 'sockets'], {
           params: { node: node.name, vcpus, threads: node.cpuMax },
-          evidence: [seen(facts.nodes, `${node.name} maxcpu`, node.cpuMax)],
+          evidence: [evidenceFrom(facts.nodes, `${node.name} maxcpu`, node.cpuMax)],
         }),
       ]
     })

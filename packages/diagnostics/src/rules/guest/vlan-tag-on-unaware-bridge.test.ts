@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { odd, stopped, template, vm } from '../../testing/guests.ts'
-import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
-import { bridge, card, network } from '../../testing/network.ts'
+import { malformedValues, stopped, template, vmInputs } from '../../testing/guests.ts'
+import { paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
+import { bridgeRow, networkCardRow, networkInputs } from '../../testing/network.ts'
 import { vlanTagOnUnawareBridge as rule } from './vlan-tag-on-unaware-bridge.ts'
 
-const { nodeNetwork } = network([
-  card('eno1'),
-  bridge('vmbr0', 'eno1'),
-  bridge('vmbr1', 'none'),
-  bridge('vmbr2', '', { bridge_vlan_aware: 1 }),
+const { nodeNetwork } = networkInputs([
+  networkCardRow('eno1'),
+  bridgeRow('vmbr0', 'eno1'),
+  bridgeRow('vmbr1', 'none'),
+  bridgeRow('vmbr2', '', { bridge_vlan_aware: 1 }),
   { iface: 'vmbr3', type: 'OVSBridge' },
 ])
-const of = (net0: string, more = {}) => ({ ...vm({ net0 }, { ...stopped, ...more }), nodeNetwork })
+const of = (net0: string, more = {}) => ({ ...vmInputs({ net0 }, { ...stopped, ...more }), nodeNetwork })
 const on = (name: string, rest = ',tag=20') => `virtio=BC:24:11:00:00:01,bridge=${name}${rest}`
 
 test('accepts bridges with a port, VLAN-aware ones, Open vSwitch, and cards without a tag', () => {
@@ -35,11 +35,11 @@ test('ignores running guests, templates and missing bridges', () => {
 })
 
 test('handles odd input', () => {
-  for (const tag of odd) expect(subjectsOf(rule, of(on('vmbr1', `,tag=${tag}`)))).toEqual([])
+  for (const tag of malformedValues) expect(subjectsOf(rule, of(on('vmbr1', `,tag=${tag}`)))).toEqual([])
 })
 
 test('reports a tag on a VNet unless it is VLAN aware', () => {
-  const vnets = read([{ vnet: 'dmz' }, { vnet: 'trunk', vlanaware: 1 }])
+  const vnets = testReading([{ vnet: 'dmz' }, { vnet: 'trunk', vlanaware: 1 }])
   expect(paramsOf(rule, { ...of(on('dmz')), vnets })).toMatchObject({ bridges: 'dmz' })
   expect(subjectsOf(rule, { ...of(on('trunk')), vnets })).toEqual([])
 })

@@ -1,16 +1,16 @@
-import { portsOf } from '@steward/pve-format'
+import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing, type Network, type NetworkInterface } from '../../engine/rule-input.ts'
-import { interfacesFor } from '../../helpers/bridges.ts'
-import { netsOf } from '../../helpers/guest-config.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { scanConfigs, some } from '../../helpers/scan-configs.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type GuestNetworkCard, type NetworkInterface } from '../../engine/rule-input.ts'
+import { nodeInterfacesForGuest } from '../../helpers/bridges.ts'
+import { networkCardsOf } from '../../helpers/guest-config.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { scanConfigs, nullIfEmpty } from '../../helpers/scan-configs.ts'
 
 const tagged = scanConfigs((config) =>
-  some(
-    netsOf(config).flatMap((net) =>
+  nullIfEmpty(
+    networkCardsOf(config).flatMap((net) =>
       net.bridge !== null && /^\d+$/.test(net.options['tag'] ?? '') ? [{ net, bridge: net.bridge }] : [],
     ),
   ),
@@ -31,25 +31,25 @@ export const vlanTagOnUnawareBridge = defineRule({
   learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',
   check: (facts) =>
     tagged(facts).flatMap(({ item, held }) => {
-      const interfaces = interfacesFor(item, facts)
+      const interfaces = nodeInterfacesForGuest(item, facts)
       if (!interfaces) return []
-      const stuck = held.flatMap(({ net, bridge: name }): { net: Network; bridge: NetworkInterface }[] => {
-        const vnet = isMissing(facts.vnets) ? undefined : facts.vnets.value.find((one) => one.vnet === name)
+      const stuck = held.flatMap(({ net, bridge: name }): { net: GuestNetworkCard; bridge: NetworkInterface }[] => {
+        const vnet = isMissingInput(facts.vnets) ? undefined : facts.vnets.value.find((one) => one.vnet === name)
         if (vnet) return vnet.vlanaware ? [] : [{ net, bridge: { iface: name, type: 'vnet' } }]
         const bridge = interfaces.find(name)
         if (bridge?.type !== 'bridge' || bridge.bridge_vlan_aware) return []
-        return portsOf(bridge.bridge_ports).length === 0 ? [{ net, bridge }] : []
+        return parsePortList(bridge.bridge_ports).length === 0 ? [{ net, bridge }] : []
       })
       if (stuck.length === 0) return []
       return [
-        foundIn(
+        guestMatch(
           item,
           stuck.map(({ net }) => net.key),
           {
-            params: { node: item.guest.node, bridges: listed(new Set(stuck.map(({ bridge }) => bridge.iface))) },
+            params: { node: item.guest.node, bridges: joinSorted(new Set(stuck.map(({ bridge }) => bridge.iface))) },
             evidence: stuck.flatMap(({ bridge }) => [
-              seen(interfaces.part, `${bridge.iface} bridge_vlan_aware`, bridge.bridge_vlan_aware),
-              seen(interfaces.part, `${bridge.iface} bridge_ports`, bridge.bridge_ports),
+              evidenceFrom(interfaces.part, `${bridge.iface} bridge_vlan_aware`, bridge.bridge_vlan_aware),
+              evidenceFrom(interfaces.part, `${bridge.iface} bridge_ports`, bridge.bridge_ports),
             ]),
           },
         ),

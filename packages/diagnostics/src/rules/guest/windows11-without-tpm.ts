@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { foundIn } from '../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../helpers/inspected-guests.ts'
 import { scanVms } from '../../helpers/scan-configs.ts'
 
 const without = scanVms(({ values }) =>
@@ -14,5 +14,5 @@ export const windows11WithoutTpm = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_tpm',
-  check: (facts) => without(facts).map(({ item }) => foundIn(item, ['ostype', 'tpmstate0', 'bios'])),
+  check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['ostype', 'tpmstate0', 'bios'])),
 })

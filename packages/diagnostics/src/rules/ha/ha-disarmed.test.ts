@@ -1,21 +1,24 @@
 import { expect, test } from 'vitest'
-import { fencing, service } from '../../testing/ha.ts'
-import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { haFencingRow, haServiceRow } from '../../testing/ha.ts'
+import { paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { haDisarmed } from './ha-disarmed.ts'
 
 test('accepts the states armed and standby', () => {
-  for (const state of ['armed', 'standby']) expect(subjectsOf(haDisarmed, { ha: read([fencing(state)]) })).toEqual([])
+  for (const state of ['armed', 'standby'])
+    expect(subjectsOf(haDisarmed, { ha: testReading([haFencingRow(state)]) })).toEqual([])
 })
 
 test('reports a disarmed HA, also while it is being disarmed', () => {
   for (const state of ['disarmed', 'disarming'])
-    expect(paramsOf(haDisarmed, { ha: read([service(510, { state: 'freeze' }), fencing(state)]) })).toMatchObject({
+    expect(
+      paramsOf(haDisarmed, { ha: testReading([haServiceRow(510, { state: 'freeze' }), haFencingRow(state)]) }),
+    ).toMatchObject({
       guests: 1,
       state,
     })
 })
 
 test('handles PVE 8, which has no such row, and a row without the value', () => {
-  expect(subjectsOf(haDisarmed, { ha: read([service(510)]) })).toEqual([])
-  expect(subjectsOf(haDisarmed, { ha: read([{ id: 'fencing', type: 'fencing' }]) })).toEqual([])
+  expect(subjectsOf(haDisarmed, { ha: testReading([haServiceRow(510)]) })).toEqual([])
+  expect(subjectsOf(haDisarmed, { ha: testReading([{ id: 'fencing', type: 'fencing' }]) })).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { activeOf, isDisarmed } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { activeHaServicesOf, isHaDisarmed } from '../../helpers/ha.ts'
 
 /**
  * Reports HA that was left disarmed. The state "standby" is fine: it only means that there are no guests to protect
@@ -17,13 +17,13 @@ export const haDisarmed = defineRule({
   fix: 'arm-ha',
   check: ({ ha }) => {
     const row = ha.value.find((item) => item.type === 'fencing')
-    if (!isDisarmed(ha.value)) return []
-    const guests = activeOf(ha.value).length
+    if (!isHaDisarmed(ha.value)) return []
+    const guests = activeHaServicesOf(ha.value).length
     return [
       {
         subject: { kind: 'cluster', id: 'ha-armed' },
         params: { guests, state: row?.['armed-state'] ?? '' },
-        evidence: [seen(ha, 'armed-state', row?.['armed-state']), seen(ha, 'status', row?.status)],
+        evidence: [evidenceFrom(ha, 'armed-state', row?.['armed-state']), evidenceFrom(ha, 'status', row?.status)],
       },
     ]
   },

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { ReplicationJob } from '../../engine/rule-input.ts'
-import { service } from '../../testing/ha.ts'
-import { byKey, config, guest, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { haServiceRow } from '../../testing/ha.ts'
+import { keyedTestReadings, config, guest, paramsOf, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { haGuestOnLocalStorage } from './ha-guest-on-local-storage.ts'
 
 const facts = (values: Record<string, string>, jobs: ReplicationJob[] = [], nodes = ['alder', 'birch']) => ({
-  ha: read([service(510)]),
-  guests: read([guest(510)]),
-  guestConfigs: byKey({ 510: config(values) }),
-  storages: read(
+  ha: testReading([haServiceRow(510)]),
+  guests: testReading([guest(510)]),
+  guestConfigs: keyedTestReadings({ 510: config(values) }),
+  storages: testReading(
     nodes.flatMap((name) => [storage(name, 'local-lvm'), storage(name, 'nas', { shared: true, kind: 'nfs' })]),
   ),
-  nodeReplication: byKey<readonly ReplicationJob[]>({ alder: jobs }),
+  nodeReplication: keyedTestReadings<readonly ReplicationJob[]>({ alder: jobs }),
 })
 const local = { scsi0: 'local-lvm:vm-510-disk-0,size=32G' }
 
@@ -42,5 +42,5 @@ test('ignores CD drives, cloud-init drives and unused disks', () => {
 test('handles unlisted storages, single nodes and missing configurations', () => {
   expect(subjectsOf(haGuestOnLocalStorage, facts({ scsi0: 'gone:vm-510-disk-0' }))).toEqual([])
   expect(subjectsOf(haGuestOnLocalStorage, facts(local, [], ['alder']))).toEqual([])
-  expect(subjectsOf(haGuestOnLocalStorage, { ...facts(local), guestConfigs: byKey({}) })).toEqual([])
+  expect(subjectsOf(haGuestOnLocalStorage, { ...facts(local), guestConfigs: keyedTestReadings({}) })).toEqual([])
 })

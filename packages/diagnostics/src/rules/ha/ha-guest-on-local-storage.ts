@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
-import { activeOf } from '../../helpers/ha.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { activeHaServicesOf } from '../../helpers/ha.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * HA would start a guest with local disks on a node that does not have them. A replicated guest is fine, because the
@@ -25,7 +25,7 @@ export const haGuestOnLocalStorage = defineRule({
     )
     const isLocal = new Set(storages.value.filter((row) => !row.shared).map((row) => row.id))
     if (new Set(storages.value.map((row) => row.node)).size < 2) return []
-    return activeOf(ha.value).flatMap((service) => {
+    return activeHaServicesOf(ha.value).flatMap((service) => {
       const config = guestConfigs.read.get(service.vmid)
       const node = guests.value.find((row) => row.id === service.vmid)?.node
       if (!config || node === undefined || replicated.has(service.vmid)) return []
@@ -37,11 +37,11 @@ export const haGuestOnLocalStorage = defineRule({
       return [
         {
           subject: service.subject,
-          params: { guest: service.vmid, storages: listed(names), disks: local.length },
+          params: { guest: service.vmid, storages: joinSorted(names), disks: local.length },
           evidence: [
-            ...local.map((disk) => seen(config, disk.key, config.value.values[disk.key] ?? '')),
-            seen(storages, 'shared', false),
-            seen(ha, service.sid, service.state),
+            ...local.map((disk) => evidenceFrom(config, disk.key, config.value.values[disk.key] ?? '')),
+            evidenceFrom(storages, 'shared', false),
+            evidenceFrom(ha, service.sid, service.state),
           ],
         },
       ]

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { activeOf, isDead } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { activeHaServicesOf, isHaManagerDead } from '../../helpers/ha.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
 
 /** Reports a node whose HA manager is dead. A removed node's row may remain in the status, and is ignored. */
@@ -16,10 +16,10 @@ export const haManagerOfNodeDead = defineRule({
     const members = new Set(
       nodes.value.filter((node) => !node.ghost && !hasJustBooted(node, passed)).map((node) => node.name),
     )
-    const services = activeOf(ha.value)
+    const services = activeHaServicesOf(ha.value)
     if (services.length === 0) return []
     return ha.value
-      .filter((row) => row.type === 'lrm' && isDead(row))
+      .filter((row) => row.type === 'lrm' && isHaManagerDead(row))
       .flatMap((row) => {
         const name = row.node ?? row.id.replace(/^lrm:/, '')
         if (!members.has(name)) return []
@@ -28,7 +28,7 @@ export const haManagerOfNodeDead = defineRule({
           {
             subject: nodeSubject(name, 'lrm'),
             params: { node: name, guests: here.length },
-            evidence: [seen(ha, row.id, row.status)],
+            evidence: [evidenceFrom(ha, row.id, row.status)],
             explains: here.map((service) => service.subject),
           },
         ]

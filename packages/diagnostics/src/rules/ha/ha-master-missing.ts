@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { activeOf, isDead } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { activeHaServicesOf, isHaManagerDead } from '../../helpers/ha.ts'
 
 /** Reports HA without a master. Without quorum there is never a master, and another rule reports that. */
 export const haMasterMissing = defineRule({
@@ -14,13 +14,13 @@ export const haMasterMissing = defineRule({
   check: ({ ha }) => {
     const quorate = ha.value.find((row) => row.type === 'quorum')?.quorate
     const master = ha.value.find((row) => row.type === 'master')
-    const guests = activeOf(ha.value).length
-    if (guests === 0 || quorate === undefined || !quorate || (master && !isDead(master))) return []
+    const guests = activeHaServicesOf(ha.value).length
+    if (guests === 0 || quorate === undefined || !quorate || (master && !isHaManagerDead(master))) return []
     return [
       {
         subject: { kind: 'cluster', id: 'ha-master' },
         params: { guests, master: master?.node ?? '–' },
-        evidence: [seen(ha, 'master', master?.status), seen(ha, 'guests under HA', guests)],
+        evidence: [evidenceFrom(ha, 'master', master?.status), evidenceFrom(ha, 'guests under HA', guests)],
       },
     ]
   },

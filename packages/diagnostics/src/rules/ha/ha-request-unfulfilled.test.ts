@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { service } from '../../testing/ha.ts'
-import { guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { haServiceRow } from '../../testing/ha.ts'
+import { guest, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { haRequestUnfulfilled } from './ha-request-unfulfilled.ts'
 
-const facts = (row: Parameters<typeof service>[1], values: Parameters<typeof guest>[1]) => ({
-  ha: read([service(510, row)]),
-  guests: read([guest(510, values)]),
+const facts = (row: Parameters<typeof haServiceRow>[1], values: Parameters<typeof guest>[1]) => ({
+  ha: testReading([haServiceRow(510, row)]),
+  guests: testReading([guest(510, values)]),
 })
 
 test('accepts guests in their requested state', () => {
@@ -35,6 +35,8 @@ test('ignores paused guests, which HA counts as running, and states that have th
 test('handles outdated states and unlisted guests', () => {
   const stale = facts({}, { state: 'stopped', unknown: 'statistics-stalled' })
   expect(subjectsOf(haRequestUnfulfilled, stale)).toEqual([])
-  expect(subjectsOf(haRequestUnfulfilled, { ha: read([service(510)]), guests: read([]) })).toEqual([])
+  expect(subjectsOf(haRequestUnfulfilled, { ha: testReading([haServiceRow(510)]), guests: testReading([]) })).toEqual(
+    [],
+  )
   expect(subjectsOf(haRequestUnfulfilled, facts({ request_state: undefined }, { state: 'stopped' }))).toEqual([])
 })

@@ -1,7 +1,7 @@
-import type { SteadyGuest } from '@steward/contracts'
+import type { GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { activeOf, type HaService } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { activeHaServicesOf, type HaService } from '../../helpers/ha.ts'
 
 /**
  * An HA task that ended with "OK" proves nothing: the guest changes 10 to 20 s later, or never if its manager is dead.
@@ -15,7 +15,7 @@ export const haRequestUnfulfilled = defineRule({
   confirmSec: 180,
   fix: 'unstick-ha',
   check: ({ ha, guests }) =>
-    activeOf(ha.value).flatMap((service) => {
+    activeHaServicesOf(ha.value).flatMap((service) => {
       const guest = guests.value.find((row) => row.id === service.vmid)
       if (!guest || guest.unknown !== null || guest.template || !differs(service, guest)) return []
       return [
@@ -28,9 +28,9 @@ export const haRequestUnfulfilled = defineRule({
             node: service.node ?? guest.node,
           },
           evidence: [
-            seen(ha, `${service.sid} request_state`, service.request_state),
-            seen(ha, `${service.sid} state`, service.state),
-            seen(guests, 'run state', guest.rawState),
+            evidenceFrom(ha, `${service.sid} request_state`, service.request_state),
+            evidenceFrom(ha, `${service.sid} state`, service.state),
+            evidenceFrom(guests, 'run state', guest.rawState),
           ],
         },
       ]
@@ -39,7 +39,7 @@ export const haRequestUnfulfilled = defineRule({
 
 /** These states are reported by other rules, or exist on purpose. */
 const elsewhere = new Set(['error', 'freeze', 'deleting', 'fence', 'recovery', 'migrate', 'relocate'])
-function differs(service: HaService, guest: SteadyGuest): boolean {
+function differs(service: HaService, guest: GuestWithoutMetrics): boolean {
   if (elsewhere.has(service.state ?? '')) return false
   if (service.request_state === 'started') return guest.state === 'stopped'
   return (service.request_state === 'stopped' || service.request_state === 'disabled') && guest.state === 'running'

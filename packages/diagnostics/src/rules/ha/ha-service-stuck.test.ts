@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { service } from '../../testing/ha.ts'
-import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { haServiceRow } from '../../testing/ha.ts'
+import { paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { haServiceStuck } from './ha-service-stuck.ts'
 
 const facts = (state: string | undefined, tasks: ReturnType<typeof task>[] = []) => ({
-  ha: read([service(510, { state })]),
-  tasks: read(tasks),
+  ha: testReading([haServiceRow(510, { state })]),
+  tasks: testReading(tasks),
 })
 
 test('accepts permanent states', () => {

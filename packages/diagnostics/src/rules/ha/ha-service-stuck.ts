@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { servicesOf } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { haServicesOf } from '../../helpers/ha.ts'
 
 const passing = new Set(['fence', 'recovery', 'migrate', 'relocate'])
 
@@ -22,12 +22,12 @@ export const haServiceStuck = defineRule({
         task.state === 'running' && !task.unconfirmed && task.type.endsWith('migrate') ? [task.subject] : [],
       ),
     )
-    return servicesOf(ha.value)
+    return haServicesOf(ha.value)
       .filter((service) => passing.has(service.state ?? '') && !moving.has(service.vmid))
       .map((service) => ({
         subject: service.subject,
         params: { guest: service.vmid, sid: service.sid, state: service.state ?? '', node: service.node ?? '–' },
-        evidence: [seen(ha, `${service.sid} state`, service.state), seen(ha, 'node', service.node)],
+        evidence: [evidenceFrom(ha, `${service.sid} state`, service.state), evidenceFrom(ha, 'node', service.node)],
       }))
   },
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { activeOf, isDisarmed } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { activeHaServicesOf, isHaDisarmed } from '../../helpers/ha.ts'
 
 /** If one of two nodes fails, the remaining one has no quorum, so its HA watchdog resets it repeatedly. */
 export const haWithTwoNodes = defineRule({
@@ -14,13 +14,13 @@ export const haWithTwoNodes = defineRule({
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, quorum }) => {
     const { votes, qdevice } = quorum.value
-    const guests = activeOf(ha.value).length
-    if (votes.length !== 2 || qdevice !== null || guests === 0 || isDisarmed(ha.value)) return []
+    const guests = activeHaServicesOf(ha.value).length
+    if (votes.length !== 2 || qdevice !== null || guests === 0 || isHaDisarmed(ha.value)) return []
     return [
       {
         subject: { kind: 'cluster', id: 'ha' },
         params: { first: votes[0]?.node ?? '', second: votes[1]?.node ?? '', guests },
-        evidence: [seen(quorum, 'nodes', votes.length), seen(ha, 'guests under HA', guests)],
+        evidence: [evidenceFrom(quorum, 'nodes', votes.length), evidenceFrom(ha, 'guests under HA', guests)],
         explains: [{ kind: 'cluster', id: 'qdevice' }],
       },
     ]

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { subjectsOf } from '../../testing/inputs.ts'
-import { lockInputs, lockSince } from '../../testing/locks.ts'
+import { lockInputs, observedLock } from '../../testing/locks.ts'
 import { containerMountedLong } from './container-mounted-long.ts'
 
 test('reports a mounted container after half a day', () => {
@@ -13,5 +13,7 @@ test('ignores other locks', () => {
 })
 
 test('handles a lock without a start time', () => {
-  expect(subjectsOf(containerMountedLong, { ...lockInputs('mounted', 9e5), observed: lockSince(0, 'x') })).toEqual([])
+  expect(subjectsOf(containerMountedLong, { ...lockInputs('mounted', 9e5), observed: observedLock(0, 'x') })).toEqual(
+    [],
+  )
 })

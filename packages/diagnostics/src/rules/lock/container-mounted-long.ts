@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
@@ -19,7 +19,7 @@ export const containerMountedLong = defineRule({
           subject: guestSubject(guest, 'lock'),
           began: since,
           params: guestParams(guest),
-          evidence: [seen(facts.guests, 'lock', lock.word)],
+          evidence: [evidenceFrom(facts.guests, 'lock', lock.word)],
         },
       ]
     }),

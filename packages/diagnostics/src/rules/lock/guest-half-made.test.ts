@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { subjectsOf } from '../../testing/inputs.ts'
-import { lockInputs, running } from '../../testing/locks.ts'
+import { lockInputs, runningBackupTask } from '../../testing/locks.ts'
 import { guestHalfMade } from './guest-half-made.ts'
 
 test('accepts a guest that a running task creates, and other locks', () => {
   expect(
-    subjectsOf(guestHalfMade, lockInputs('create', 9999, [running({ type: 'qmrestore', subject: '101' })])),
+    subjectsOf(guestHalfMade, lockInputs('create', 9999, [runningBackupTask({ type: 'qmrestore', subject: '101' })])),
   ).toEqual([])
-  expect(subjectsOf(guestHalfMade, lockInputs('clone', 9999, [running({ type: 'qmclone', subject: '100' })]))).toEqual(
-    [],
-  )
+  expect(
+    subjectsOf(guestHalfMade, lockInputs('clone', 9999, [runningBackupTask({ type: 'qmclone', subject: '100' })])),
+  ).toEqual([])
   expect(subjectsOf(guestHalfMade, lockInputs('backup', 9999))).toEqual([])
 })
 

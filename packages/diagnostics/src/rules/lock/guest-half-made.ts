@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
@@ -24,7 +24,10 @@ export const guestHalfMade = defineRule({
           subject: guestSubject(guest, 'lock'),
           began: since,
           params: { ...guestParams(guest), lock: lock.word },
-          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'tasks that could own it', 0)],
+          evidence: [
+            evidenceFrom(facts.guests, 'lock', lock.word),
+            evidenceFrom(facts.tasks, 'tasks that could own it', 0),
+          ],
         },
       ]
     }),

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
@@ -19,7 +19,10 @@ export const guestHibernatedLong = defineRule({
           subject: guestSubject(guest, 'lock'),
           began: since,
           params: { ...guestParams(guest), days: Math.floor((now - since) / 86_400) },
-          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.guests, 'state', guest.rawState)],
+          evidence: [
+            evidenceFrom(facts.guests, 'lock', lock.word),
+            evidenceFrom(facts.guests, 'state', guest.rawState),
+          ],
         },
       ]
     }),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
-import { lockInputs, lockSince, running } from '../../testing/locks.ts'
+import { lockInputs, observedLock, runningBackupTask } from '../../testing/locks.ts'
 import { lockHeldLong } from './lock-held-long.ts'
 
-const job = running({ subject: '101' })
+const job = runningBackupTask({ subject: '101' })
 
 test('accepts a lock for up to six hours, and locks without a task', () => {
   expect(subjectsOf(lockHeldLong, lockInputs('backup', 6 * 3600 - 1, [job]))).toEqual([])
@@ -19,7 +19,7 @@ test('reports a lock after six hours', () => {
 })
 
 test('handles an unknown start time', () => {
-  expect(subjectsOf(lockHeldLong, { ...lockInputs('backup', 9e5, [job]), observed: lockSince(9e5, 'other') })).toEqual(
-    [],
-  )
+  expect(
+    subjectsOf(lockHeldLong, { ...lockInputs('backup', 9e5, [job]), observed: observedLock(9e5, 'other') }),
+  ).toEqual([])
 })

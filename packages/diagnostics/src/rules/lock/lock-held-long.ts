@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
@@ -22,7 +22,10 @@ export const lockHeldLong = defineRule({
           subject: guestSubject(guest, 'lock'),
           began: since,
           params: { ...guestParams(guest), lock: lock.word, hours: Math.floor((now - since) / 3600), type: owner.type },
-          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'running task', owner.id)],
+          evidence: [
+            evidenceFrom(facts.guests, 'lock', lock.word),
+            evidenceFrom(facts.tasks, 'running task', owner.id),
+          ],
         },
       ]
     }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { node, paramsOf, subjectsOf } from '../../testing/inputs.ts'
-import { lockInputs, running } from '../../testing/locks.ts'
+import { lockInputs, runningBackupTask } from '../../testing/locks.ts'
 import { lockLeftOver } from './lock-left-over.ts'
 
 test('accepts guests without a lock, and locks that last on purpose', () => {
@@ -15,8 +15,8 @@ test('reports a lock after three minutes without a task that may own it', () => 
 })
 
 test('reports a lock after 20 s if the task that took it broke off long ago', () => {
-  const task = (more: Parameters<typeof running>[0]) =>
-    running({ type: 'vzdump', subject: '101', state: 'unknown', endedAt: 1000, ...more })
+  const task = (more: Parameters<typeof runningBackupTask>[0]) =>
+    runningBackupTask({ type: 'vzdump', subject: '101', state: 'unknown', endedAt: 1000, ...more })
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 19, [task({})]))).toEqual([])
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({})]))).toEqual(['guest/101/lock'])
   // A task that takes a different lock, or that succeeded, does not explain this lock.
@@ -25,32 +25,39 @@ test('reports a lock after 20 s if the task that took it broke off long ago', ()
 })
 
 test('accepts a running task that may own it: the guest’s own, a backup of all guests, a clone or migration on another node', () => {
-  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running()]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [runningBackupTask()]))).toEqual([])
   expect(
-    subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [running({ type: 'qmsnapshot', subject: '101' })])),
+    subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [runningBackupTask({ type: 'qmsnapshot', subject: '101' })])),
   ).toEqual([])
   expect(
-    subjectsOf(lockLeftOver, lockInputs('migrate', 9999, [running({ type: 'qmigrate', subject: '7', node: 'birch' })])),
+    subjectsOf(
+      lockLeftOver,
+      lockInputs('migrate', 9999, [runningBackupTask({ type: 'qmigrate', subject: '7', node: 'birch' })]),
+    ),
   ).toEqual([])
 })
 
 test('accepts a backup of all guests as the owner of backup locks on its node, and a bulk action as the owner of any lock', () => {
-  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ node: 'birch' })]))).toEqual(['guest/101/lock'])
-  expect(subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [running()]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [running()]))).toEqual(['guest/101/lock'])
-  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [running({ type: 'stopall' })]))).toEqual([])
-  const bulk = running({ type: 'bulk-suspend', node: 'birch' })
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [runningBackupTask({ node: 'birch' })]))).toEqual([
+    'guest/101/lock',
+  ])
+  expect(subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [runningBackupTask()]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [runningBackupTask()]))).toEqual(['guest/101/lock'])
+  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [runningBackupTask({ type: 'stopall' })]))).toEqual([])
+  const bulk = runningBackupTask({ type: 'bulk-suspend', node: 'birch' })
   expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [bulk]))).toEqual([])
 })
 
 test('does not count consoles, tasks of other guests and unconfirmed tasks as owners', () => {
   expect(
-    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ type: 'vncproxy', subject: '101' })])),
+    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [runningBackupTask({ type: 'vncproxy', subject: '101' })])),
   ).toHaveLength(1)
   expect(
-    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ type: 'qmstart', subject: '102' })])),
+    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [runningBackupTask({ type: 'qmstart', subject: '102' })])),
   ).toHaveLength(1)
-  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ unconfirmed: true })]))).toHaveLength(1)
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [runningBackupTask({ unconfirmed: true })]))).toHaveLength(
+    1,
+  )
 })
 
 test('ignores nodes that are offline or hide the tasks of other users', () => {

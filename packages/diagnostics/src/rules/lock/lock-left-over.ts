@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
@@ -30,7 +30,10 @@ export const lockLeftOver = defineRule({
           subject: guestSubject(guest, 'lock'),
           began: since,
           params: { ...guestParams(guest), lock: lock.word, minutes: Math.floor((now - since) / 60) },
-          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'tasks that could own it', 0)],
+          evidence: [
+            evidenceFrom(facts.guests, 'lock', lock.word),
+            evidenceFrom(facts.tasks, 'tasks that could own it', 0),
+          ],
           // The same interrupted snapshot task leaves both the lock and an unfinished snapshot.
           explains: [guestSubject(guest, 'snapshots')],
         },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { node, subjectsOf } from '../../testing/inputs.ts'
-import { lockInputs, running } from '../../testing/locks.ts'
+import { lockInputs, runningBackupTask } from '../../testing/locks.ts'
 import { lockOwnerUnseen } from './lock-owner-unseen.ts'
 
 const blind = [node('alder', { unknown: 'no-right' })]
@@ -22,5 +22,5 @@ test('reports hidden tasks, on the guest’s node or another one', () => {
 
 test('ignores hibernated guests, and locks with a visible task', () => {
   expect(subjectsOf(lockOwnerUnseen, lockInputs('suspended', 9999, [], blind))).toEqual([])
-  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 9999, [running()], blind))).toEqual([])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 9999, [runningBackupTask()], blind))).toEqual([])
 })

@@ -1,9 +1,9 @@
-import { portsOf } from '@steward/pve-format'
+import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing } from '../../helpers/network-ports.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isPortMissing } from '../../helpers/network-ports.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * After a kernel update or a change of slots, a card may have a new name, while the configuration still has the old
@@ -18,17 +18,20 @@ export const bondMemberMissing = defineRule({
   lasting: false,
   fix: 'repair-ports',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces
         .filter((item) => item.type === 'bond')
         .flatMap((item) => {
-          const missing = portsOf(item.slaves).filter((port) => isMissing(port, part.value.interfaces))
+          const missing = parsePortList(item.slaves).filter((port) => isPortMissing(port, part.value.interfaces))
           if (missing.length === 0) return []
           return [
             {
               subject: nodeSubject(node.name, item.iface),
-              params: { node: node.name, iface: item.iface, missing: listed(missing) },
-              evidence: [seen(part, `${item.iface} slaves`, item.slaves), seen(part, 'not there', listed(missing))],
+              params: { node: node.name, iface: item.iface, missing: joinSorted(missing) },
+              evidence: [
+                evidenceFrom(part, `${item.iface} slaves`, item.slaves),
+                evidenceFrom(part, 'not there', joinSorted(missing)),
+              ],
             },
           ]
         }),

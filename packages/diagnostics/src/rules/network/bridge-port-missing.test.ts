@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
-import { card, network } from '../../testing/network.ts'
+import { networkCardRow, networkInputs } from '../../testing/network.ts'
 import { bridgePortMissing } from './bridge-port-missing.ts'
 
 const of = (bridge_ports: string | undefined): NetworkInterface => ({
@@ -12,29 +12,38 @@ const of = (bridge_ports: string | undefined): NetworkInterface => ({
 })
 
 test('accepts a bridge with all its cards', () => {
-  expect(subjectsOf(bridgePortMissing, network([card('eno1'), card('eno2'), of('eno1 eno2')]))).toEqual([])
+  expect(
+    subjectsOf(bridgePortMissing, networkInputs([networkCardRow('eno1'), networkCardRow('eno2'), of('eno1 eno2')])),
+  ).toEqual([])
 })
 
 test('reports a card that is missing from PVE’s list, or only exists in the configuration', () => {
-  expect(paramsOf(bridgePortMissing, network([card('eno1'), of('eno1 enp9s0')]))).toMatchObject({
+  expect(paramsOf(bridgePortMissing, networkInputs([networkCardRow('eno1'), of('eno1 enp9s0')]))).toMatchObject({
     node: 'alder',
     iface: 'bridge0',
     missing: 'enp9s0',
   })
-  const configured = card('eno2', { exists: undefined, active: undefined })
-  expect(subjectsOf(bridgePortMissing, network([configured, of('eno2')]))).toEqual(['node/alder/bridge0'])
-  expect(subjectsOf(bridgePortMissing, network([card('eno2', { exists: 0, active: 0 }), of('eno2')]))).toHaveLength(1)
+  const configured = networkCardRow('eno2', { exists: undefined, active: undefined })
+  expect(subjectsOf(bridgePortMissing, networkInputs([configured, of('eno2')]))).toEqual(['node/alder/bridge0'])
+  expect(
+    subjectsOf(bridgePortMissing, networkInputs([networkCardRow('eno2', { exists: 0, active: 0 }), of('eno2')])),
+  ).toHaveLength(1)
 })
 
 test('accepts a card without a cable, and one that is up', () => {
-  expect(subjectsOf(bridgePortMissing, network([card('eno1', { active: undefined }), of('eno1')]))).toEqual([])
-  expect(subjectsOf(bridgePortMissing, network([card('eth0', { exists: undefined }), of('eth0')]))).toEqual([])
+  expect(
+    subjectsOf(bridgePortMissing, networkInputs([networkCardRow('eno1', { active: undefined }), of('eno1')])),
+  ).toEqual([])
+  expect(
+    subjectsOf(bridgePortMissing, networkInputs([networkCardRow('eth0', { exists: undefined }), of('eth0')])),
+  ).toEqual([])
 })
 
 test('ignores interfaces that are not physical cards', () => {
-  expect(subjectsOf(bridgePortMissing, network([of('bond1 eno1.100 vxlan7 tap100i0')]))).toEqual([])
+  expect(subjectsOf(bridgePortMissing, networkInputs([of('bond1 eno1.100 vxlan7 tap100i0')]))).toEqual([])
 })
 
 test('handles empty and missing lists', () => {
-  for (const ports of ['none', '', undefined]) expect(subjectsOf(bridgePortMissing, network([of(ports)]))).toEqual([])
+  for (const ports of ['none', '', undefined])
+    expect(subjectsOf(bridgePortMissing, networkInputs([of(ports)]))).toEqual([])
 })

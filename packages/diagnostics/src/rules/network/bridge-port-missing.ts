@@ -1,9 +1,9 @@
-import { portsOf } from '@steward/pve-format'
+import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing } from '../../helpers/network-ports.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isPortMissing } from '../../helpers/network-ports.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * After a kernel update or a change of slots, a card may have a new name, while the configuration still has the old
@@ -17,19 +17,19 @@ export const bridgePortMissing = defineRule({
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces
         .filter((item) => item.type === 'bridge')
         .flatMap((item) => {
-          const missing = portsOf(item.bridge_ports).filter((port) => isMissing(port, part.value.interfaces))
+          const missing = parsePortList(item.bridge_ports).filter((port) => isPortMissing(port, part.value.interfaces))
           if (missing.length === 0) return []
           return [
             {
               subject: nodeSubject(node.name, item.iface),
-              params: { node: node.name, iface: item.iface, missing: listed(missing) },
+              params: { node: node.name, iface: item.iface, missing: joinSorted(missing) },
               evidence: [
-                seen(part, `${item.iface} bridge_ports`, item.bridge_ports),
-                seen(part, 'not there', listed(missing)),
+                evidenceFrom(part, `${item.iface} bridge_ports`, item.bridge_ports),
+                evidenceFrom(part, 'not there', joinSorted(missing)),
               ],
               // The missing port also explains why the bridge is down.
               explains: [nodeSubject(node.name, item.iface)],

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /**
  * Reports interfaces that should start at boot but are not up. Network cards are skipped, because they are down without
@@ -17,15 +17,15 @@ export const interfaceInactive = defineRule({
   lasting: false,
   fix: 'bring-interface-up',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces
         .filter((item) => isDown(item) && !isChanging(item.iface, part.value.changes))
         .map((item) => ({
           subject: nodeSubject(node.name, item.iface),
           params: { node: node.name, iface: item.iface, type: item.type },
           evidence: [
-            seen(part, `${item.iface} autostart`, item.autostart),
-            seen(part, `${item.iface} active`, item.active ?? 'absent'),
+            evidenceFrom(part, `${item.iface} autostart`, item.autostart),
+            evidenceFrom(part, `${item.iface} active`, item.active ?? 'absent'),
           ],
         })),
     ),

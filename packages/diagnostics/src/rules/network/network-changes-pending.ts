@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const networkChangesPending = defineRule({
   id: 'network-changes-pending',
@@ -12,14 +12,14 @@ export const networkChangesPending = defineRule({
   atOnce: true,
   fix: 'apply-network',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const lines = (part.value.changes ?? '').split('\n').filter((line) => /^[+-](?![+-]{2} )/.test(line))
       if (lines.length === 0) return []
       return [
         {
           subject: nodeSubject(node.name, 'network-changes'),
           params: { node: node.name, lines: lines.length },
-          evidence: [seen(part, 'changes', lines.slice(0, 8).join('\n'))],
+          evidence: [evidenceFrom(part, 'changes', lines.slice(0, 8).join('\n'))],
         },
       ]
     }),

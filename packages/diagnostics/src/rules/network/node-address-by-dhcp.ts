@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const nodeAddressByDhcp = defineRule({
   id: 'node-address-by-dhcp',
@@ -10,7 +10,7 @@ export const nodeAddressByDhcp = defineRule({
   needs: ['nodes', 'nodeNetwork'],
   fix: 'fix-address',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const { interfaces } = part.value
       const leased = interfaces.find((item) => item.method === 'dhcp' && item.type !== 'loopback')
       // If the node's own address is static, DHCP is for something else.
@@ -22,7 +22,10 @@ export const nodeAddressByDhcp = defineRule({
         {
           subject: nodeSubject(node.name, 'address'),
           params: { node: node.name, iface: leased.iface },
-          evidence: [seen(part, `${leased.iface} method`, leased.method), seen(nodes, 'address', node.address)],
+          evidence: [
+            evidenceFrom(part, `${leased.iface} method`, leased.method),
+            evidenceFrom(nodes, 'address', node.address),
+          ],
         },
       ]
     }),

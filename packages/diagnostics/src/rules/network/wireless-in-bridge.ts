@@ -1,8 +1,8 @@
-import { isWireless, portsOf } from '@steward/pve-format'
+import { isWireless, parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /** A wireless client may only send with its own MAC address, so the guests behind it get no replies. */
 export const wirelessInBridge = defineRule({
@@ -14,17 +14,17 @@ export const wirelessInBridge = defineRule({
   fix: 'replace-wireless',
   learnMore: 'https://pve.proxmox.com/wiki/WLAN',
   check: ({ nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) =>
       part.value.interfaces
         .filter((item) => item.type === 'bridge')
         .flatMap((item) => {
-          const wireless = portsOf(item.bridge_ports).filter(isWireless)
+          const wireless = parsePortList(item.bridge_ports).filter(isWireless)
           if (wireless.length === 0) return []
           return [
             {
               subject: nodeSubject(node.name, item.iface),
-              params: { node: node.name, iface: item.iface, ports: listed(wireless) },
-              evidence: [seen(part, `${item.iface} bridge_ports`, item.bridge_ports)],
+              params: { node: node.name, iface: item.iface, ports: joinSorted(wireless) },
+              evidence: [evidenceFrom(part, `${item.iface} bridge_ports`, item.bridge_ports)],
             },
           ]
         }),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { paramsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeApiDown } from './node-api-down.ts'
 
 const facts = (notAsked: 'no-daemon' | 'no-file-system' | 'offline' | null) => ({
-  quorum: read(quorum({ views: [{ node: 'birch', quorate: null, online: null, readAt: null, notAsked }] })),
+  quorum: testReading(quorum({ views: [{ node: 'birch', quorate: null, online: null, readAt: null, notAsked }] })),
 })
 
 test('ignores nodes that answer, and nodes that do not respond at all', () => {

@@ -1,6 +1,6 @@
 import type { QuorumView } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /** Maps the way a node's API fails to the service that must be dead. */
@@ -29,7 +29,7 @@ export const nodeApiDown = defineRule({
         {
           subject: nodeSubject(node, 'api'),
           params: { node, service },
-          evidence: [seen({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, notAsked)],
+          evidence: [evidenceFrom({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, notAsked)],
           explains: [nodeSubject(node), nodeSubject(node, service), nodeSubject(node, 'statistics')],
         },
       ]

@@ -1,10 +1,10 @@
 import type { NodeRow, QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, node, now, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, node, now, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeApiSilent } from './node-api-silent.ts'
 
 const facts = (notAsked: QuorumView['notAsked'], values: Partial<NodeRow> = {}, silentFor = 60) => ({
-  observed: read({
+  observed: testReading({
     lockSince: new Map(),
     nodeOfflineSince: new Map(),
     silentSince: new Map([['alder', now - silentFor]]),
@@ -12,8 +12,8 @@ const facts = (notAsked: QuorumView['notAsked'], values: Partial<NodeRow> = {}, 
     wentOff: new Set<string>(),
     storageUsed: new Map(),
   }),
-  quorum: read(quorum({ views: [{ node: 'alder', quorate: null, online: null, readAt: null, notAsked }] })),
-  nodes: read([node('alder', { startedAt: now - 5000, ...values })]),
+  quorum: testReading(quorum({ views: [{ node: 'alder', quorate: null, online: null, readAt: null, notAsked }] })),
+  nodes: testReading([node('alder', { startedAt: now - 5000, ...values })]),
 })
 
 test('reports a node whose API no longer responds although the cluster sees it', () => {

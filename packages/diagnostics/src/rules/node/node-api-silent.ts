@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
 
 /** Stalled usage metrics are noticed after 30 s, and may be ten seconds old when they arrive. */
@@ -48,10 +48,10 @@ export const nodeApiSilent = defineRule({
               // Every change on the node depends on pmxcfs, and HA resets a node that stops reporting through it.
               severity: 'critical' as const,
               params: { node, service: 'pve-cluster', context: 'pmxcfs' },
-              evidence: [seen(nodes, 'figures stand still since', standing)],
+              evidence: [evidenceFrom(nodes, 'figures stand still since', standing)],
               explains: [nodeSubject(node, 'statistics')],
             }
-      const silence = seen({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none')
+      const silence = evidenceFrom({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none')
       return [
         {
           ...cause,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { guest, node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { guest, node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCoresOvercommitted } from './node-cores-overcommitted.ts'
 
 const facts = (cores: number | null, more = {}, cpuMax: number | null = 4) => ({
-  nodes: read([node('alder', { cpuMax })]),
-  guests: read([guest(100, { cpuMax: cores, ...more })]),
+  nodes: testReading([node('alder', { cpuMax })]),
+  guests: testReading([guest(100, { cpuMax: cores, ...more })]),
 })
 const production = { profile: 'production' } as const
 

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 
 export const nodeCoresOvercommitted = defineRule({
   id: 'node-cores-overcommitted',
@@ -13,7 +13,7 @@ export const nodeCoresOvercommitted = defineRule({
   confirmSec: 120,
   fix: 'relieve-cpu',
   check: ({ nodes, guests }, { settings }) =>
-    onlineOf(nodes).flatMap(({ name, cpuMax }) => {
+    onlineNodesOf(nodes).flatMap(({ name, cpuMax }) => {
       const here = guests.value.filter((guest) => guest.node === name && guest.state === 'running')
       const cores = here.reduce((sum, guest) => sum + (guest.cpuMax ?? 0), 0)
       if (cpuMax === null || cpuMax <= 0 || cores / cpuMax <= settings.perCore) return []
@@ -21,7 +21,10 @@ export const nodeCoresOvercommitted = defineRule({
         {
           subject: nodeSubject(name, 'cores-promised'),
           params: { node: name, cores, real: cpuMax, ratio: Math.round((cores / cpuMax) * 10) / 10 },
-          evidence: [seen(nodes, 'maxcpu', cpuMax), seen(guests, 'cores of the guests that run', cores)],
+          evidence: [
+            evidenceFrom(nodes, 'maxcpu', cpuMax),
+            evidenceFrom(guests, 'cores of the guests that run', cores),
+          ],
         },
       ]
     }),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCpuHigh } from './node-cpu-high.ts'
 
-const facts = (cpu: number | null, more = {}) => ({ nodeUsage: read([node('alder', { cpu, ...more })]) })
+const facts = (cpu: number | null, more = {}) => ({ nodeUsage: testReading([node('alder', { cpu, ...more })]) })
 
 test('reports usage from the threshold on', () => {
   expect(subjectsOf(nodeCpuHigh, facts(0.84))).toEqual([])

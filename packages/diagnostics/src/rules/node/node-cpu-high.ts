@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 
 export const nodeCpuHigh = defineRule({
   id: 'node-cpu-high',
@@ -16,7 +16,7 @@ export const nodeCpuHigh = defineRule({
   confirmSec: 300,
   fix: 'relieve-cpu',
   check: ({ nodeUsage }, { settings }) =>
-    onlineOf(nodeUsage).flatMap(({ name, cpu, cpuMax }) => {
+    onlineNodesOf(nodeUsage).flatMap(({ name, cpu, cpuMax }) => {
       const percent = cpu === null ? null : cpu * 100
       if (percent === null || percent < settings.high) return []
       return [
@@ -24,7 +24,7 @@ export const nodeCpuHigh = defineRule({
           subject: nodeSubject(name, 'cpu'),
           severity: percent >= settings.veryHigh ? ('warning' as const) : ('notice' as const),
           params: { node: name, percent: Math.floor(percent), cores: cpuMax ?? 0 },
-          evidence: [seen(nodeUsage, 'cpu', cpu), seen(nodeUsage, 'maxcpu', cpuMax)],
+          evidence: [evidenceFrom(nodeUsage, 'cpu', cpu), evidenceFrom(nodeUsage, 'maxcpu', cpuMax)],
         },
       ]
     }),

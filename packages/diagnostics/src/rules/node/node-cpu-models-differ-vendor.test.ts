@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCpuModelsDifferVendor } from './node-cpu-models-differ-vendor.ts'
 
 const facts = (...models: (string | null)[]) => ({
-  nodes: read(models.map((cpuModel, index) => node(`node${index}`, { cpuModel }))),
+  nodes: testReading(models.map((cpuModel, index) => node(`node${index}`, { cpuModel }))),
 })
 const intel = 'Intel(R) Core(TM) i5-10500T CPU @ 2.30GHz'
 const amd = 'AMD Ryzen 7 5700G with Radeon Graphics'

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 export const nodeCpuModelsDifferVendor = defineRule({
   id: 'node-cpu-models-differ-vendor',
@@ -12,7 +12,7 @@ export const nodeCpuModelsDifferVendor = defineRule({
   fix: 'plan-migration',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_requirements',
   check: ({ nodes }) => {
-    const known = onlineOf(nodes).flatMap(({ name, cpuModel }) => {
+    const known = onlineNodesOf(nodes).flatMap(({ name, cpuModel }) => {
       const vendor = vendorOf(cpuModel)
       return vendor === null ? [] : [{ name, vendor, cpuModel }]
     })
@@ -20,9 +20,13 @@ export const nodeCpuModelsDifferVendor = defineRule({
     return [
       {
         subject: { kind: 'cluster', id: 'cpu-vendors' },
-        params: { vendors: listed(known.map((node) => `${node.name}: ${node.vendor}`)) },
+        params: { vendors: joinSorted(known.map((node) => `${node.name}: ${node.vendor}`)) },
         evidence: known.map((node) =>
-          seen({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'cpuinfo.model', node.cpuModel),
+          evidenceFrom(
+            { call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt },
+            'cpuinfo.model',
+            node.cpuModel,
+          ),
         ),
       },
     ]

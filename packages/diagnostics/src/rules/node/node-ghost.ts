@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { guestsOf, nodeSubject } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestSubjectsOnNode, nodeSubject } from '../../helpers/nodes.ts'
 
 export const nodeGhost = defineRule({
   id: 'node-ghost',
@@ -14,11 +14,14 @@ export const nodeGhost = defineRule({
     nodes.value
       .filter((node) => node.ghost)
       .map(({ name }) => {
-        const here = guestsOf(name, guests)
+        const here = guestSubjectsOnNode(name, guests)
         return {
           subject: nodeSubject(name),
           params: { node: name, guests: here.length },
-          evidence: [seen(nodes, 'in the member list', false), seen(guests, 'guests that name it', here.length)],
+          evidence: [
+            evidenceFrom(nodes, 'in the member list', false),
+            evidenceFrom(guests, 'guests that name it', here.length),
+          ],
           explains: here,
         }
       }),

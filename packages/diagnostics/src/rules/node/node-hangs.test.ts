@@ -1,13 +1,13 @@
 import type { NodeRow, QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, node, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, node, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeHangs } from './node-hangs.ts'
 
 const facts = (notAsked: QuorumView['notAsked'], state: NodeRow['state']) => ({
-  quorum: read(quorum({ views: [{ node: 'alder', quorate: null, online: null, readAt: null, notAsked }] })),
-  nodes: read([node('alder', { state })]),
-  guests: read([]),
-  storages: read([]),
+  quorum: testReading(quorum({ views: [{ node: 'alder', quorate: null, online: null, readAt: null, notAsked }] })),
+  nodes: testReading([node('alder', { state })]),
+  guests: testReading([]),
+  storages: testReading([]),
 })
 
 test('reports a node that accepts connections without answering, and that the others have lost', () => {

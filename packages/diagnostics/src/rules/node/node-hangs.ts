@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeMetricSubjects, guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
  * Reports a node that accepts connections but never responds, and that the cluster has lost. Either the whole node
@@ -26,17 +26,17 @@ export const nodeHangs = defineRule({
           subject: nodeSubject(node),
           params: { node, service: 'pve-cluster' },
           evidence: [
-            seen({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none'),
-            seen(nodes, 'state', row.state),
+            evidenceFrom({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none'),
+            evidenceFrom(nodes, 'state', row.state),
           ],
           explains: [
             nodeSubject(node, 'api'),
             nodeSubject(node, 'statistics'),
-            ...figuresOfNode(node),
+            ...nodeMetricSubjects(node),
             nodeSubject(node, 'lrm'),
             { kind: 'cluster', id: 'votes' } as const,
-            ...guestsOf(node, guests),
-            ...storagesOf(node, storages),
+            ...guestSubjectsOnNode(node, guests),
+            ...storageSubjectsOnNode(node, storages),
           ],
         },
       ]

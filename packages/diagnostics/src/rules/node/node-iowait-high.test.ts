@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeIowaitHigh } from './node-iowait-high.ts'
 
-const facts = (ioWait: number | null, more = {}) => ({ nodeUsage: read([node('alder', { ioWait, ...more })]) })
+const facts = (ioWait: number | null, more = {}) => ({ nodeUsage: testReading([node('alder', { ioWait, ...more })]) })
 
 test('reports values from the threshold on in both profiles', () => {
   expect(subjectsOf(nodeIowaitHigh, facts(0.29))).toEqual([])

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 
 export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
@@ -13,14 +13,14 @@ export const nodeIowaitHigh = defineRule({
   confirmSec: 600,
   fix: 'relieve-disks',
   check: ({ nodeUsage }, { settings }) =>
-    onlineOf(nodeUsage).flatMap(({ name, ioWait }) => {
+    onlineNodesOf(nodeUsage).flatMap(({ name, ioWait }) => {
       const percent = ioWait === null ? null : ioWait * 100
       if (percent === null || percent < settings.high) return []
       return [
         {
           subject: nodeSubject(name, 'iowait'),
           params: { node: name, percent: Math.floor(percent) },
-          evidence: [seen({ call: `GET /nodes/${name}/status`, readAt: nodeUsage.readAt }, 'wait', ioWait)],
+          evidence: [evidenceFrom({ call: `GET /nodes/${name}/status`, readAt: nodeUsage.readAt }, 'wait', ioWait)],
         },
       ]
     }),

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /** PVE does not report the start of maintenance, so the time counts from the first reading that shows it. */
@@ -17,7 +17,7 @@ export const nodeMaintenanceLong = defineRule({
         subject: nodeSubject(name),
         params: { node: name },
         evidence: [
-          seen({ call: 'GET /cluster/ha/status/current', readAt: nodes.readAt }, `lrm:${name}`, 'maintenance'),
+          evidenceFrom({ call: 'GET /cluster/ha/status/current', readAt: nodes.readAt }, `lrm:${name}`, 'maintenance'),
         ],
       })),
 })

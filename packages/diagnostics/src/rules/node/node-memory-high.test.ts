@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { PveNodeStatus } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeMemoryHigh } from './node-memory-high.ts'
 
 const gib = 1024 ** 3
 const facts = (memory: PveNodeStatus['memory'], state: 'online' | 'offline' = 'online') => ({
-  nodes: read([node('alder', { state })]),
-  nodeStatus: byKey<PveNodeStatus>({ alder: { uptime: 1, loadavg: [], pveversion: '', memory } }),
+  nodes: testReading([node('alder', { state })]),
+  nodeStatus: keyedTestReadings<PveNodeStatus>({ alder: { uptime: 1, loadavg: [], pveversion: '', memory } }),
 })
 
 test('reports usage from the threshold on at home', () => {
@@ -36,7 +36,9 @@ test('handles odd input', () => {
 test('does not count the ARC as used', () => {
   const withArc = (arc: number) => {
     const memory = { total: 128 * gib, available: 2 * gib }
-    const nodeStatus = byKey<PveNodeStatus>({ alder: { uptime: 1, loadavg: [], pveversion: '', memory, arc } })
+    const nodeStatus = keyedTestReadings<PveNodeStatus>({
+      alder: { uptime: 1, loadavg: [], pveversion: '', memory, arc },
+    })
     return findingsOf(nodeMemoryHigh, { ...facts(memory), nodeStatus })
   }
   expect(withArc(96 * gib)).toEqual([])

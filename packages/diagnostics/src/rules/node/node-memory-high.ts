@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveNodeStatus } from '../../engine/rule-input.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 
 export const nodeMemoryHigh = defineRule({
@@ -17,7 +17,7 @@ export const nodeMemoryHigh = defineRule({
   confirmSec: 300,
   fix: 'relieve-node',
   check: ({ nodes, nodeStatus }, { settings }) =>
-    readOnline(nodeStatus, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeStatus, nodes).flatMap(({ node, part }) => {
       const { memory, arc } = part.value
       const withArc = inUse(memory)
       const used = withArc === null ? null : withArc - (arc ?? 0)
@@ -35,10 +35,10 @@ export const nodeMemoryHigh = defineRule({
             ...(arc !== undefined && { context: 'without-arc' }),
           },
           evidence: [
-            seen(part, 'memory.total', memory?.total),
-            seen(part, 'memory.available', memory?.available),
-            seen(part, 'memory.used', memory?.used),
-            seen(part, 'arcsize', arc),
+            evidenceFrom(part, 'memory.total', memory?.total),
+            evidenceFrom(part, 'memory.available', memory?.available),
+            evidenceFrom(part, 'memory.used', memory?.used),
+            evidenceFrom(part, 'arcsize', arc),
           ],
         },
       ]

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { GuestConfig } from '../../engine/rule-input.ts'
-import { byKey, config, findingsOf, guest, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, findingsOf, guest, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeMemoryOvercommitted } from './node-memory-overcommitted.ts'
 
 const gib = 1024 ** 3
 const facts = (guests: ReturnType<typeof guest>[], configs: Record<string, GuestConfig> = {}, more = {}) => ({
-  nodeUsage: read([node('alder', { memory: 5 * gib, memoryMax: 10 * gib, ...more })]),
-  guests: read(guests),
-  guestConfigs: byKey(configs),
+  nodeUsage: testReading([node('alder', { memory: 5 * gib, memoryMax: 10 * gib, ...more })]),
+  guests: testReading(guests),
+  guestConfigs: keyedTestReadings(configs),
 })
 const of = (vmid: number, size: number, more = {}) => guest(vmid, { memoryMax: size * gib, ...more })
 

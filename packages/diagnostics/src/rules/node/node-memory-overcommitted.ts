@@ -1,9 +1,9 @@
-import type { SteadyGuest } from '@steward/contracts'
+import type { GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { remember } from '../../engine/memoize.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { memoizeByObject } from '../../engine/memoize.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 
 const mib = 1024 ** 2
@@ -26,7 +26,7 @@ export const nodeMemoryOvercommitted = defineRule({
   fix: 'relieve-node',
   check: ({ nodeUsage, guests, guestConfigs }, { settings }) => {
     const byNode = promisedOn(guests.value, balloonsOf(guestConfigs))
-    return onlineOf(nodeUsage).flatMap(({ name, memory, memoryMax }) => {
+    return onlineNodesOf(nodeUsage).flatMap(({ name, memory, memoryMax }) => {
       const { promised, count } = byNode.get(name) ?? nothing
       const percent = percentOf(promised, memoryMax)
       if (percent === null || percent <= settings.promised) return []
@@ -42,9 +42,9 @@ export const nodeMemoryOvercommitted = defineRule({
             guests: count,
           },
           evidence: [
-            seen(nodeUsage, 'maxmem', memoryMax),
-            seen(guests, 'memory of the guests that run, balloons at their minimum', promised),
-            seen(nodeUsage, 'mem', memory),
+            evidenceFrom(nodeUsage, 'maxmem', memoryMax),
+            evidenceFrom(guests, 'memory of the guests that run, balloons at their minimum', promised),
+            evidenceFrom(nodeUsage, 'mem', memory),
           ],
         },
       ]
@@ -52,12 +52,16 @@ export const nodeMemoryOvercommitted = defineRule({
   },
 })
 
-const isUsingMemory = (guest: SteadyGuest) => !guest.template && guest.state !== 'stopped' && guest.state !== 'unknown'
+const isUsingMemory = (guest: GuestWithoutMetrics) =>
+  !guest.template && guest.state !== 'stopped' && guest.state !== 'unknown'
 
 type Promised = { promised: number; count: number }
 const nothing: Promised = { promised: 0, count: 0 }
 
-function promisedOn(guests: readonly SteadyGuest[], balloons: ReadonlyMap<string, number>): Map<string, Promised> {
+function promisedOn(
+  guests: readonly GuestWithoutMetrics[],
+  balloons: ReadonlyMap<string, number>,
+): Map<string, Promised> {
   const byNode = new Map<string, Promised>()
   for (const guest of guests) {
     if (!isUsingMemory(guest)) continue
@@ -70,7 +74,7 @@ function promisedOn(guests: readonly SteadyGuest[], balloons: ReadonlyMap<string
 }
 
 /** The minimum of each guest with ballooning, in bytes. */
-const balloonsOf = remember((configs: RuleInput['guestConfigs']) => {
+const balloonsOf = memoizeByObject((configs: RuleInput['guestConfigs']) => {
   const least = new Map<string, number>()
   for (const [id, { value }] of configs.read) {
     const balloon = Number(value.values['balloon'])

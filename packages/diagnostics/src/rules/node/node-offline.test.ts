@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import {
-  byKey,
+  keyedTestReadings,
   config,
   findingsOf,
   guest,
   node,
   quorum,
-  read,
+  testReading,
   storage,
   subjectsOf,
   task,
@@ -14,10 +14,10 @@ import {
 import { nodeOffline } from './node-offline.ts'
 
 const facts = (state: 'online' | 'offline' | 'unknown', guests = [guest(100)], more = {}) => ({
-  nodes: read([node('alder', { state, ...more }), node('birch')]),
-  guests: read(guests),
-  storages: read([storage('alder', 'local'), storage('birch', 'local')]),
-  tasks: read([task({ id: 'UPID:1', unconfirmed: true }), task({ id: 'UPID:2' })]),
+  nodes: testReading([node('alder', { state, ...more }), node('birch')]),
+  guests: testReading(guests),
+  storages: testReading([storage('alder', 'local'), storage('birch', 'local')]),
+  tasks: testReading([task({ id: 'UPID:1', unconfirmed: true }), task({ id: 'UPID:2' })]),
 })
 
 test('ignores online and unknown nodes', () => {
@@ -54,8 +54,8 @@ test('names the guests whose disks are on shared storage', () => {
   const disk = (name: string) => config({ scsi0: `${name}:vm-100-disk-0,size=8G` })
   const of = (name: string) => ({
     ...facts('offline'),
-    storages: read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]),
-    guestConfigs: byKey({ 100: disk(name) }),
+    storages: testReading([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]),
+    guestConfigs: keyedTestReadings({ 100: disk(name) }),
   })
   expect(findingsOf(nodeOffline, of('nas'))[0]?.params).toMatchObject({ movable: 'guest-100' })
   expect(findingsOf(nodeOffline, of('local'))[0]?.params).toMatchObject({ context: 'none' })
@@ -65,8 +65,8 @@ test('names the guests whose disks are on shared storage', () => {
 test('leaves out templates, and includes guests without disks', () => {
   const guests = [guest(100), guest(900, { template: true })]
   const of = (disk: Record<string, string>) => {
-    const guestConfigs = byKey({ 100: config(disk), 900: config({ scsi0: 'nas:base-900-disk-0,size=8G' }) })
-    const storages = read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })])
+    const guestConfigs = keyedTestReadings({ 100: config(disk), 900: config({ scsi0: 'nas:base-900-disk-0,size=8G' }) })
+    const storages = testReading([storage('alder', 'local'), storage('alder', 'nas', { shared: true })])
     return findingsOf(nodeOffline, { ...facts('offline', guests), storages, guestConfigs })[0]?.params
   }
   expect(of({ scsi0: 'local:vm-100-disk-0,size=8G' })).toMatchObject({ guests: 1, context: 'none' })
@@ -77,7 +77,7 @@ test('ignores nodes that answer Steward, or that it has not tried yet', () => {
   const view = (more: object) => ({ node: 'alder', quorate: null, online: null, readAt: null, notAsked: null, ...more })
   const seen = (more: object, state: 'quorate' | 'split' = 'quorate') => ({
     ...facts('offline'),
-    quorum: read(quorum({ state, views: [view(more)] })),
+    quorum: testReading(quorum({ state, views: [view(more)] })),
   })
   expect(findingsOf(nodeOffline, seen({ notAsked: 'offline' }))[0]?.unsure).toBeUndefined()
   expect(findingsOf(nodeOffline, seen({ notAsked: 'not-yet' }))[0]?.unsure).toBe(true)

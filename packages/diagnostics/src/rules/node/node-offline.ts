@@ -1,10 +1,10 @@
-import type { SteadyGuest } from '@steward/contracts'
-import { defineRule, type Subject } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { type RuleInput, isMissing, type RuleInputs } from '../../engine/rule-input.ts'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { type RuleInput, isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
-import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { nodeMetricSubjects, guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * The guests of an offline node count as unknown, never as fine, although PVE still calls them running for five
@@ -36,25 +36,25 @@ export const nodeOffline = defineRule({
             node: name,
             wanted: wanted.length,
             guests: here.length,
-            movable: listed(movable.map((guest) => guest.name ?? guest.id)),
+            movable: joinSorted(movable.map((guest) => guest.name ?? guest.id)),
             ...(here.length === 0
               ? { context: 'empty' }
               : movable.length === 0 && { context: isRead(here, guestConfigs) ? 'none' : 'unread' }),
           },
           evidence: [
-            seen(nodes, 'state', 'offline'),
-            seen(nodes, 'address', address),
-            seen(guests, 'guests that should run', wanted.length),
+            evidenceFrom(nodes, 'state', 'offline'),
+            evidenceFrom(nodes, 'address', address),
+            evidenceFrom(guests, 'guests that should run', wanted.length),
           ],
           explains: [
             nodeSubject(name),
             nodeSubject(name, 'statistics'),
-            ...figuresOfNode(name),
+            ...nodeMetricSubjects(name),
             nodeSubject(name, 'lrm'),
-            { kind: 'cluster', id: 'votes' } satisfies Subject,
-            ...guestsOf(name, guests),
-            ...storagesOf(name, storages),
-            ...running.map((task): Subject => ({ kind: 'task', id: task.id })),
+            { kind: 'cluster', id: 'votes' } satisfies ProblemSubject,
+            ...guestSubjectsOnNode(name, guests),
+            ...storageSubjectsOnNode(name, storages),
+            ...running.map((task): ProblemSubject => ({ kind: 'task', id: task.id })),
           ],
         }
       }),
@@ -66,19 +66,19 @@ type Disks = { storages: RuleInput['storages']; guestConfigs: RuleInputs['guestC
  * Whether all of a guest's disks are on shared storage, so that it can be started elsewhere once its node is known to
  * be off.
  */
-function isOnShared({ id, node }: SteadyGuest, { storages, guestConfigs }: Disks): boolean {
-  const config = isMissing(guestConfigs) ? undefined : guestConfigs.read.get(id)
+function isOnShared({ id, node }: GuestWithoutMetrics, { storages, guestConfigs }: Disks): boolean {
+  const config = isMissingInput(guestConfigs) ? undefined : guestConfigs.read.get(id)
   const isShared = (name: string | null) =>
     storages.value.some((row) => row.node === node && row.storage === name && row.shared)
   return config !== undefined && dataDisksOf(config.value).every(({ storage }) => isShared(storage))
 }
 
 /** For a node that was off when Steward started, the guests' disks are not known. */
-const isRead = (guests: readonly SteadyGuest[], configs: RuleInputs['guestConfigs']): boolean =>
-  guests.every(({ id }) => !isMissing(configs) && configs.read.has(id))
+const isRead = (guests: readonly GuestWithoutMetrics[], configs: RuleInputs['guestConfigs']): boolean =>
+  guests.every(({ id }) => !isMissingInput(configs) && configs.read.has(id))
 
 const viewOf = (name: string, quorum: RuleInputs['quorum']) =>
-  isMissing(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
+  isMissingInput(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
 
 /**
  * Whether a node may still be alive: Steward is waiting for its response, or it responds to Steward but not to its
@@ -92,6 +92,6 @@ const mayLive = (name: string, quorum: RuleInputs['quorum']): boolean => {
 /** Whether another rule covers the node, because it is on but disconnected, or its services have stopped. */
 const isToldOtherwise = (name: string, quorum: RuleInputs['quorum']): boolean => {
   const view = viewOf(name, quorum)
-  const isSplit = !isMissing(quorum) && quorum.value.state === 'split' && view?.quorate === false
+  const isSplit = !isMissingInput(quorum) && quorum.value.state === 'split' && view?.quorate === false
   return isSplit || ['no-file-system', 'no-daemon', 'silent'].includes(view?.notAsked ?? '')
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { node, now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { node, now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeRebootedLately } from './node-rebooted-lately.ts'
 
 const minute = 60
 const startedAt = now - 20 * minute
 const older = task({ startedAt: startedAt - 500 * minute })
 const facts = (tasks: ReturnType<typeof task>[], started: number | null = startedAt) => ({
-  nodes: read([node('alder', { startedAt: started })]),
-  tasks: read(tasks),
+  nodes: testReading([node('alder', { startedAt: started })]),
+  tasks: testReading(tasks),
 })
 
 test('reports a boot until the threshold', () => {

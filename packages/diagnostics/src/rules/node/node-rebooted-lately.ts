@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 
 /**
  * In a clean shutdown, a node first stops its guests with a "stopall" task. A boot without one means that it lost
@@ -18,7 +18,7 @@ export const nodeRebootedLately = defineRule({
   confirmSec: 60,
   fix: 'find-reboot-cause',
   check: ({ nodes, tasks }, { now, settings }) =>
-    onlineOf(nodes).flatMap(({ name, startedAt }) => {
+    onlineNodesOf(nodes).flatMap(({ name, startedAt }) => {
       if (startedAt === null || startedAt > now || now - startedAt >= settings.lately * 60) return []
       const earlier = tasks.value.filter((task) => task.node === name && task.startedAt < startedAt)
       const inOrder = earlier.some(
@@ -29,7 +29,7 @@ export const nodeRebootedLately = defineRule({
         {
           subject: nodeSubject(name, 'start'),
           params: { node: name, minutes: Math.floor((now - startedAt) / 60) },
-          evidence: [seen(nodes, 'runs since', startedAt), seen(tasks, 'stopall before it', 'none')],
+          evidence: [evidenceFrom(nodes, 'runs since', startedAt), evidenceFrom(tasks, 'stopall before it', 'none')],
         },
       ]
     }),

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeRootFilling } from './node-root-filling.ts'
 
 const gib = 1024 ** 3
 const facts = (rootUsed: number | null, rootMax: number | null = 100 * gib, more = {}) => ({
-  nodeUsage: read([node('alder', { rootUsed, rootMax, ...more })]),
+  nodeUsage: testReading([node('alder', { rootUsed, rootMax, ...more })]),
 })
 
 test('reports usage from the threshold on', () => {

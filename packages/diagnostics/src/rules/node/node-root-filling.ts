@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 
 /** A full root file system stops pmxcfs, and with it all changes and sign-ins. */
@@ -17,7 +17,7 @@ export const nodeRootFilling = defineRule({
   confirmSec: 120,
   fix: 'free-root',
   check: ({ nodeUsage }, { settings }) =>
-    onlineOf(nodeUsage).flatMap(({ name, rootUsed, rootMax }) => {
+    onlineNodesOf(nodeUsage).flatMap(({ name, rootUsed, rootMax }) => {
       const percent = percentOf(rootUsed, rootMax)
       if (percent === null || percent < settings.filling) return []
       return [
@@ -30,7 +30,7 @@ export const nodeRootFilling = defineRule({
             free: gib((rootMax ?? 0) - (rootUsed ?? 0)),
             total: gib(rootMax ?? 0),
           },
-          evidence: [seen(nodeUsage, 'disk', rootUsed), seen(nodeUsage, 'maxdisk', rootMax)],
+          evidence: [evidenceFrom(nodeUsage, 'disk', rootUsed), evidenceFrom(nodeUsage, 'maxdisk', rootMax)],
         },
       ]
     }),

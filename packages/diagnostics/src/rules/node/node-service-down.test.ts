@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, now, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, node, now, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeServiceDown } from './node-service-down.ts'
 
 const service = (name: string, state: string, unit: string | undefined = 'enabled'): Service => ({
@@ -11,8 +11,8 @@ const service = (name: string, state: string, unit: string | undefined = 'enable
   'unit-state': unit,
 })
 const facts = (services: Service[], names = ['alder', 'birch']) => ({
-  nodes: read(names.map((name) => node(name))),
-  nodeServices: byKey({ alder: services }),
+  nodes: testReading(names.map((name) => node(name))),
+  nodeServices: keyedTestReadings({ alder: services }),
 })
 
 test('accepts a node whose services are all running', () => {
@@ -59,9 +59,9 @@ test('handles starting services and missing values', () => {
 test('waits for services that start after the guests at boot', () => {
   const booted = (startedAt: number, services: Service[]) => ({
     ...facts(services),
-    nodes: read([node('alder', { startedAt }), node('birch')]),
+    nodes: testReading([node('alder', { startedAt }), node('birch')]),
   })
-  const starting = read([task({ node: 'alder', type: 'startall', state: 'running' })])
+  const starting = testReading([task({ node: 'alder', type: 'startall', state: 'running' })])
   const waits = [service('pvescheduler', 'dead')]
   expect(subjectsOf(nodeServiceDown, booted(now - 60, waits))).toEqual([])
   expect(subjectsOf(nodeServiceDown, { ...booted(now - 900, waits), tasks: starting })).toEqual([])

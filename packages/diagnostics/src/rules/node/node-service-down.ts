@@ -1,8 +1,8 @@
-import { defineRule, type Subject } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing, type RuleInputs } from '../../engine/rule-input.ts'
-import { missedSeverity } from '../../helpers/node-services.ts'
-import { hasJustBooted, nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
+import { stoppedServiceSeverity } from '../../helpers/node-services.ts'
+import { hasJustBooted, nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const nodeServiceDown = defineRule({
   id: 'node-service-down',
@@ -18,9 +18,9 @@ export const nodeServiceDown = defineRule({
   fix: 'repair-service',
   check: ({ nodes, nodeServices, tasks }, { passed }) => {
     const members = nodes.value.filter(({ ghost }) => !ghost).length
-    return readOnline(nodeServices, nodes).flatMap(({ node, part }) =>
+    return readingsOfOnlineNodes(nodeServices, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((service) => {
-        const severity = missedSeverity(service, members)
+        const severity = stoppedServiceSeverity(service, members)
         if (severity === null) return []
         const hasFailed = service['active-state'] === 'failed' || service.state === 'failed'
         if (!hasFailed && (hasJustBooted(node, passed) || startsGuests(node.name, tasks))) return []
@@ -30,9 +30,9 @@ export const nodeServiceDown = defineRule({
             severity,
             params: { node: node.name, service: service.service, state: service.state, context: service.service },
             evidence: [
-              seen(part, `${service.service} state`, service.state),
-              seen(part, `${service.service} active-state`, service['active-state']),
-              seen(part, `${service.service} unit-state`, service['unit-state']),
+              evidenceFrom(part, `${service.service} state`, service.state),
+              evidenceFrom(part, `${service.service} active-state`, service['active-state']),
+              evidenceFrom(part, `${service.service} unit-state`, service['unit-state']),
             ],
             explains: consequences(node.name, service.service),
           },
@@ -44,10 +44,10 @@ export const nodeServiceDown = defineRule({
 
 /** After a boot, some services wait until the last guest was started, which may take many minutes. */
 const startsGuests = (node: string, tasks: RuleInputs['tasks']): boolean =>
-  !isMissing(tasks) &&
+  !isMissingInput(tasks) &&
   tasks.value.some((task) => task.node === node && task.type === 'startall' && task.state === 'running')
 
-function consequences(node: string, service: string): Subject[] {
+function consequences(node: string, service: string): ProblemSubject[] {
   // A stopped corosync explains why the other nodes have lost this one.
   if (service === 'corosync') return [{ kind: 'cluster', id: 'quorum' }, nodeSubject(node)]
   if (service === 'pvestatd') return [nodeSubject(node, 'statistics')]

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, node, now, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, guest, node, now, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { nodeStatisticsStalled } from './node-statistics-stalled.ts'
 
 const facts = (values: Parameters<typeof node>[1]) => ({
-  nodes: read([node('alder', values)]),
-  guests: read([guest(100), guest(200, { node: 'birch' })]),
-  storages: read([storage('alder', 'nas')]),
+  nodes: testReading([node('alder', values)]),
+  guests: testReading([guest(100), guest(200, { node: 'birch' })]),
+  storages: testReading([storage('alder', 'nas')]),
 })
 
 test('accepts usage data that changes', () => {
@@ -43,9 +43,12 @@ test('handles an offline node and a time in the future', () => {
 })
 
 test('reports a stopped service without waiting', () => {
-  const stopped = { ...facts({}), pvestatd: read([{ node: 'alder', runs: false, waitsFor: [] }]) }
+  const stopped = { ...facts({}), pvestatd: testReading([{ node: 'alder', runs: false, waitsFor: [] }]) }
   expect(subjectsOf(nodeStatisticsStalled, stopped)).toEqual(['node/alder/statistics'])
   expect(
-    subjectsOf(nodeStatisticsStalled, { ...stopped, pvestatd: read([{ node: 'alder', runs: true, waitsFor: [] }]) }),
+    subjectsOf(nodeStatisticsStalled, {
+      ...stopped,
+      pvestatd: testReading([{ node: 'alder', runs: true, waitsFor: [] }]),
+    }),
   ).toEqual([])
 })

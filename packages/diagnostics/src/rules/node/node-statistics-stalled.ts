@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing } from '../../engine/rule-input.ts'
-import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
-import { hungIn } from '../../helpers/storages.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
+import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
+import { isStorageHanging } from '../../helpers/storages.ts'
 
 /**
  * PVE drops stale metrics after 300 s, and `node-statistics-unknown` is confirmed 30 s later. This problem stays until
@@ -30,11 +30,14 @@ export const nodeStatisticsStalled = defineRule({
     nodes.value.flatMap(({ name, state, stalledSince }) => {
       const standing = stalledSince === null ? 0 : now - stalledSince
       const isLong = stalledSince !== null && passed(stalledSince, settings.standing)
-      const hasStopped = !isMissing(pvestatd) && pvestatd.value.some((one) => one.node === name && !one.runs)
+      const hasStopped = !isMissingInput(pvestatd) && pvestatd.value.some((one) => one.node === name && !one.runs)
       const isDropped = state === 'unknown' && stalledSince !== null && !passed(stalledSince, handoverSec)
       if ((state !== 'online' && !isDropped) || (!isLong && !hasStopped)) return []
       // If the node's API does not respond either, the cause is pmxcfs rather than a storage (see node-api-silent).
-      if (!isMissing(quorum) && quorum.value.views.some((view) => view.node === name && view.notAsked === 'silent'))
+      if (
+        !isMissingInput(quorum) &&
+        quorum.value.views.some((view) => view.node === name && view.notAsked === 'silent')
+      )
         return []
       return [
         {
@@ -44,13 +47,13 @@ export const nodeStatisticsStalled = defineRule({
             minutes: Math.max(1, Math.floor(standing / 60)),
             ...(hasStopped && { service: 'pvestatd', context: 'stopped' }),
           },
-          evidence: [seen(nodes, 'figures stand still since', stalledSince)],
+          evidence: [evidenceFrom(nodes, 'figures stand still since', stalledSince)],
           explains: [
-            ...guestsOf(name, guests),
+            ...guestSubjectsOnNode(name, guests),
             // A storage that is known to hang is the cause.
-            ...storagesOf(name, {
+            ...storageSubjectsOnNode(name, {
               ...storages,
-              value: storages.value.filter((row) => row.unknown !== 'read-failed' && !hungIn(pvestatd)(row)),
+              value: storages.value.filter((row) => row.unknown !== 'read-failed' && !isStorageHanging(pvestatd)(row)),
             }),
           ],
         },

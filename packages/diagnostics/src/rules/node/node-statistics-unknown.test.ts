@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, guest, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeStatisticsUnknown } from './node-statistics-unknown.ts'
 
 const facts = (values: Parameters<typeof node>[1]) => ({
-  nodes: read([node('alder', values)]),
-  guests: read([guest(100, { state: 'unknown', unknown: 'statistics-stalled', name: null })]),
-  storages: read([]),
+  nodes: testReading([node('alder', values)]),
+  guests: testReading([guest(100, { state: 'unknown', unknown: 'statistics-stalled', name: null })]),
+  storages: testReading([]),
 })
 
 test('ignores nodes with data, and offline nodes', () => {

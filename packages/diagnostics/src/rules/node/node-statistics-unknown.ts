@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
  * PVE discards metrics that are older than 300 s. The node is then online, but the state of everything on it is
@@ -21,7 +21,7 @@ export const nodeStatisticsUnknown = defineRule({
       .map(({ name, state }) => ({
         subject: nodeSubject(name, 'statistics'),
         params: { node: name },
-        evidence: [seen(nodes, 'state of the node', state)],
-        explains: [nodeSubject(name), ...guestsOf(name, guests), ...storagesOf(name, storages)],
+        evidence: [evidenceFrom(nodes, 'state of the node', state)],
+        explains: [nodeSubject(name), ...guestSubjectsOnNode(name, guests), ...storageSubjectsOnNode(name, storages)],
       })),
 })

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { findingsOf, now, read } from '../../testing/inputs.ts'
+import { findingsOf, now, testReading } from '../../testing/inputs.ts'
 import { nodeStoppedByChange } from './node-stopped-by-change.ts'
 
 const found = (ageSec: number) =>
   findingsOf(nodeStoppedByChange, {
-    stoppingNodes: read([{ run: 17, node: 'alder', reboots: true, since: now - ageSec }]),
-    guests: read([]),
-    storages: read([]),
+    stoppingNodes: testReading([{ run: 17, node: 'alder', reboots: true, since: now - ageSec }]),
+    guests: testReading([]),
+    storages: testReading([]),
   })
 
 test('names the change that reboots a node', () => {

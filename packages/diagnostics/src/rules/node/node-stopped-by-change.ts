@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
  * How long a rebooting node may be away, allowing for guest shutdowns and a slow boot. After that, its absence is a
@@ -27,12 +27,12 @@ export const nodeStoppedByChange = defineRule({
       .map(({ run, node, reboots }) => ({
         subject: nodeSubject(node, 'change'),
         params: { node, run, ...(!reboots && { context: 'off' }) },
-        evidence: [seen(stoppingNodes, 'change', `R-${run}`)],
+        evidence: [evidenceFrom(stoppingNodes, 'change', `R-${run}`)],
         explains: [
           nodeSubject(node),
           { kind: 'cluster', id: 'votes' } as const,
-          ...guestsOf(node, guests),
-          ...storagesOf(node, storages),
+          ...guestSubjectsOnNode(node, guests),
+          ...storageSubjectsOnNode(node, storages),
         ],
       })),
 })

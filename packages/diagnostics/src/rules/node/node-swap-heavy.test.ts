@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeSwapHeavy } from './node-swap-heavy.ts'
 
 const facts = (swapUsed: number | null, memory: number | null, more = {}) => ({
-  nodeUsage: read([node('alder', { swapUsed, swapMax: 10 * 1024 ** 3, memory, memoryMax: 100, ...more })]),
+  nodeUsage: testReading([node('alder', { swapUsed, swapMax: 10 * 1024 ** 3, memory, memoryMax: 100, ...more })]),
 })
 const gib = 1024 ** 3
 

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 
 /** Used swap is normal: the kernel moves unused pages there. It only matters if memory is short too. */
@@ -17,7 +17,7 @@ export const nodeSwapHeavy = defineRule({
   confirmSec: 600,
   fix: 'relieve-node',
   check: ({ nodeUsage }, { settings }) =>
-    onlineOf(nodeUsage).flatMap(({ name, swapUsed, swapMax, memory, memoryMax }) => {
+    onlineNodesOf(nodeUsage).flatMap(({ name, swapUsed, swapMax, memory, memoryMax }) => {
       const swap = percentOf(swapUsed, swapMax)
       const used = percentOf(memory, memoryMax)
       if (swap === null || used === null || swap < settings.swap || used < settings.memory) return []
@@ -26,10 +26,10 @@ export const nodeSwapHeavy = defineRule({
           subject: nodeSubject(name, 'swap'),
           params: { node: name, swap: Math.floor(swap), memory: Math.floor(used), size: gib(swapMax ?? 0) },
           evidence: [
-            seen(nodeUsage, 'swap.used', swapUsed),
-            seen(nodeUsage, 'swap.total', swapMax),
-            seen(nodeUsage, 'mem', memory),
-            seen(nodeUsage, 'maxmem', memoryMax),
+            evidenceFrom(nodeUsage, 'swap.used', swapUsed),
+            evidenceFrom(nodeUsage, 'swap.total', swapMax),
+            evidenceFrom(nodeUsage, 'mem', memory),
+            evidenceFrom(nodeUsage, 'maxmem', memoryMax),
           ],
         },
       ]

@@ -1,6 +1,6 @@
 import type { PveMessage } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, now, read } from '../../testing/inputs.ts'
+import { findingsOf, now, testReading } from '../../testing/inputs.ts'
 import { pveMessageReceived } from './pve-message-received.ts'
 
 const message = (more: Partial<PveMessage>): PveMessage => ({
@@ -16,7 +16,9 @@ const message = (more: Partial<PveMessage>): PveMessage => ({
   ...more,
 })
 const found = (more: Partial<PveMessage>) =>
-  findingsOf(pveMessageReceived, { pveMessages: read([message(more)]) }).map(({ id, severity }) => `${severity} ${id}`)
+  findingsOf(pveMessageReceived, { pveMessages: testReading([message(more)]) }).map(
+    ({ id, severity }) => `${severity} ${id}`,
+  )
 
 test('reports a mail to root as a problem of its node for a day', () => {
   expect(found({})).toEqual(['warning pve-message-received:node/alder/system-mail/abc'])

@@ -1,6 +1,6 @@
 import type { PveMessage } from '@steward/contracts'
 import { defineRule, type Severity } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
@@ -30,7 +30,7 @@ export const pveMessageReceived = defineRule({
           severity,
           began: at,
           params: { title, text, node: node ?? 'PVE' },
-          evidence: [seen({ ...pveMessages, readAt: at }, kind, message.severity)],
+          evidence: [evidenceFrom({ ...pveMessages, readAt: at }, kind, message.severity)],
         },
       ]
     }),

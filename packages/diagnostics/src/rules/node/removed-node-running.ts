@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
@@ -19,6 +19,6 @@ export const removedNodeRunning = defineRule({
     strangers.value.map((node) => ({
       subject: nodeSubject(node, 'removed'),
       params: { node },
-      evidence: [seen(strangers, `${node} calls itself a member`, true)],
+      evidence: [evidenceFrom(strangers, `${node} calls itself a member`, true)],
     })),
 })

@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest'
 import type { GuestRow, TaskRow } from '@steward/contracts'
-import { byKey, config, findingsOf, guest, node, now, read, subjectsOf, task } from '../../testing/inputs.ts'
+import {
+  keyedTestReadings,
+  config,
+  findingsOf,
+  guest,
+  node,
+  now,
+  testReading,
+  subjectsOf,
+  task,
+} from '../../testing/inputs.ts'
 import { guestDownUnexpectedly } from './guest-down-unexpectedly.ts'
 
 type More = {
@@ -16,11 +26,11 @@ const ago = (seconds: number) => now - seconds
 const facts = (more: Partial<GuestRow> = {}, rest: More = {}) => {
   const { offFor = 100, ran = true, tasks = [], bootedFor = 86_400, lockedFor = 0, onboot = '1' } = rest
   return {
-    guests: read([guest(101, { state: 'stopped', ...more })]),
-    guestConfigs: byKey({ 101: config({ onboot }) }),
-    nodes: read([node('alder', { startedAt: ago(bootedFor) })]),
-    tasks: read(tasks.map((one) => task({ subject: '101', ...one }))),
-    observed: read({
+    guests: testReading([guest(101, { state: 'stopped', ...more })]),
+    guestConfigs: keyedTestReadings({ 101: config({ onboot }) }),
+    nodes: testReading([node('alder', { startedAt: ago(bootedFor) })]),
+    tasks: testReading(tasks.map((one) => task({ subject: '101', ...one }))),
+    observed: testReading({
       lockSince: new Map([[`101:${more.lock}`, ago(lockedFor)]]),
       nodeOfflineSince: new Map(),
       stateSince: new Map([['101:stopped', ago(offFor)]]),
@@ -75,7 +85,7 @@ test('ignores a backup that stops the guest, and a backup of a guest that was of
 test('ignores HA guests and locked guests, which have their own rules, and unread configurations', () => {
   expect(found({ ha: 'stopped' })).toEqual([])
   expect(found({ lock: 'suspended' })).toEqual([])
-  expect(subjectsOf(guestDownUnexpectedly, { ...facts(), guestConfigs: byKey({}) })).toEqual([])
+  expect(subjectsOf(guestDownUnexpectedly, { ...facts(), guestConfigs: keyedTestReadings({}) })).toEqual([])
 })
 
 test('handles garbage in onboot', () => {
@@ -86,7 +96,10 @@ test('ignores a guest that has never run, until its node has booted without star
   const given = facts()
   const since = (at: number) => {
     const stateSince = new Map([...given.observed.value.stateSince, ['101:new', at]])
-    return subjectsOf(guestDownUnexpectedly, { ...given, observed: read({ ...given.observed.value, stateSince }) })
+    return subjectsOf(guestDownUnexpectedly, {
+      ...given,
+      observed: testReading({ ...given.observed.value, stateSince }),
+    })
   }
   expect(since(now - 60)).toEqual([])
   expect(since(1)).toEqual(['guest/101'])

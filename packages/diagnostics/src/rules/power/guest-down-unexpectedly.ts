@@ -1,10 +1,10 @@
-import type { SteadyGuest } from '@steward/contracts'
-import { isOn } from '@steward/pve-format'
+import type { GuestWithoutMetrics } from '@steward/contracts'
+import { isPveTrue } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { isConsole, mayLock } from '../../helpers/task-kinds.ts'
+import { isConsoleTask, taskMayLockGuest } from '../../helpers/task-kinds.ts'
 
 /**
  * The grace period for a guest that was not seen stopping by itself. Its node, which starts guests one after another,
@@ -31,7 +31,7 @@ export const guestDownUnexpectedly = defineRule({
       // HA decides for itself which guests run, and the HA rules cover those.
       if (guest.state !== 'stopped' || guest.offOnPurpose !== null || guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
-      const wanted = config !== undefined && isOn(config.value.values['onboot'])
+      const wanted = config !== undefined && isPveTrue(config.value.values['onboot'])
       if (!config || !wanted) return []
       const offSince = observed.value.stateSince.get(`${guest.id}:stopped`) ?? guests.readAt
       if (hasTask(guest, { tasks, observed, offSince })) return []
@@ -51,7 +51,10 @@ export const guestDownUnexpectedly = defineRule({
             ...(guest.kind === 'lxc' && { context: 'container' }),
             ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }),
           },
-          evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
+          evidence: [
+            evidenceFrom(guests, 'state', guest.rawState),
+            evidenceFrom(config, 'onboot', config.value.values['onboot']),
+          ],
         },
       ]
     })
@@ -61,15 +64,15 @@ export const guestDownUnexpectedly = defineRule({
 type Work = Pick<RuleInput, 'tasks' | 'observed'> & { offSince: number }
 
 /** Whether a task has stopped the guest temporarily, or is about to start it. Leftover locks have their own rules. */
-function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boolean {
+function hasTask(guest: GuestWithoutMetrics, { tasks, observed, offSince }: Work): boolean {
   // A backup of a guest that was off before does not change its state.
   if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
   if (guest.lock !== null) return true
-  return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayLock(task, guest))
+  return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && taskMayLockGuest(task, guest))
 }
 
 /** Whether the guest's newest task is a migration that failed, or whose node was lost. */
-function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boolean {
+function hasBrokenMigration({ id }: GuestWithoutMetrics, tasks: RuleInput['tasks']): boolean {
   const [last] = tasks.value
     .filter(({ subject, type }) => subject === id && !isIdle(type))
     .toSorted((a, b) => b.startedAt - a.startedAt)
@@ -77,11 +80,11 @@ function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boo
 }
 
 /** The time of the last task on the guest since it stopped, such as a restore (Unix seconds); 0 if there was none. */
-const lastWorkOn = ({ id }: SteadyGuest, tasks: RuleInput['tasks'], offSince: number): number =>
+const lastWorkOn = ({ id }: GuestWithoutMetrics, tasks: RuleInput['tasks'], offSince: number): number =>
   Math.max(
     0,
     ...tasks.value
       .filter(({ subject, type, startedAt }) => subject === id && startedAt > offSince && !isIdle(type))
       .map(({ startedAt, endedAt }) => endedAt ?? startedAt),
   )
-const isIdle = (type: string) => type === 'vzdump' || isConsole(type)
+const isIdle = (type: string) => type === 'vzdump' || isConsoleTask(type)

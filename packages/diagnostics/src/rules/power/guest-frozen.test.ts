@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, now, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, guest, now, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { guestFrozen } from './guest-frozen.ts'
 
 const facts = (answers: boolean, more: Parameters<typeof guest>[1] = {}) => ({
-  guests: read([guest(100, more)]),
-  qemuAnswers: byKey({ 100: answers }),
+  guests: testReading([guest(100, more)]),
+  qemuAnswers: keyedTestReadings({ 100: answers }),
 })
 
 test('reports a QEMU process that does not answer while PVE calls the guest running', () => {
@@ -18,5 +18,5 @@ test('ignores guests that answer, are off, or were started since', () => {
 })
 
 test('handles a guest that was never checked', () => {
-  expect(subjectsOf(guestFrozen, { ...facts(true), qemuAnswers: byKey({}) })).toEqual([])
+  expect(subjectsOf(guestFrozen, { ...facts(true), qemuAnswers: keyedTestReadings({}) })).toEqual([])
 })

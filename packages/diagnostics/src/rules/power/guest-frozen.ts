@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** PVE reports a frozen VM as running, because its QEMU process still exists. */
@@ -21,7 +21,7 @@ export const guestFrozen = defineRule({
         {
           subject: guestSubject(guest),
           params: guestParams(guest),
-          evidence: [seen(answer, 'QEMU answers', answer.value), seen(guests, 'state', guest.rawState)],
+          evidence: [evidenceFrom(answer, 'QEMU answers', answer.value), evidenceFrom(guests, 'state', guest.rawState)],
         },
       ]
     }),

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** QEMU has met an error from which it cannot recover; only a restart of the guest helps. */
@@ -17,6 +17,6 @@ export const guestInternalError = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'state', guest.rawState)],
+        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
       })),
 })

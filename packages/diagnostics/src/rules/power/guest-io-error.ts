@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /**
@@ -20,6 +20,6 @@ export const guestIoError = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'state', guest.rawState)],
+        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
       })),
 })

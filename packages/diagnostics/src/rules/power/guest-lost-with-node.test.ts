@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, guest, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { guestLostWithNode } from './guest-lost-with-node.ts'
 
 const facts = (more: Parameters<typeof guest>[1], onboot?: string) => ({
-  guests: read([guest(100, { state: 'stopped', lostWithNode: true, ...more })]),
-  guestConfigs: byKey({ 100: config(onboot === undefined ? {} : { onboot }) }),
+  guests: testReading([guest(100, { state: 'stopped', lostWithNode: true, ...more })]),
+  guestConfigs: keyedTestReadings({ 100: config(onboot === undefined ? {} : { onboot }) }),
 })
 
 test('reports a guest that ran when its node failed, and that will not be started', () => {
@@ -19,5 +19,5 @@ test('ignores guests that were off, are running, start at boot, or are managed b
 })
 
 test('handles a configuration that was never read', () => {
-  expect(subjectsOf(guestLostWithNode, { ...facts({}), guestConfigs: byKey({}) })).toEqual([])
+  expect(subjectsOf(guestLostWithNode, { ...facts({}), guestConfigs: keyedTestReadings({}) })).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isOn } from '@steward/pve-format'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isPveTrue } from '@steward/pve-format'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /**
@@ -19,12 +19,15 @@ export const guestLostWithNode = defineRule({
     guests.value.flatMap((guest) => {
       if (guest.state !== 'stopped' || !guest.lostWithNode || guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
-      if (!config || isOn(config.value.values['onboot'])) return []
+      if (!config || isPveTrue(config.value.values['onboot'])) return []
       return [
         {
           subject: guestSubject(guest),
           params: guestParams(guest),
-          evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
+          evidence: [
+            evidenceFrom(guests, 'state', guest.rawState),
+            evidenceFrom(config, 'onboot', config.value.values['onboot']),
+          ],
         },
       ]
     }),

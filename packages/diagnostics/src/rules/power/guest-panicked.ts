@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** The guest's pvpanic device has reported a crash of its kernel. */
@@ -17,6 +17,6 @@ export const guestPanicked = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'state', guest.rawState)],
+        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
       })),
 })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** Backups start a stopped VM in the "prelaunch" state. The state only persists if a start has failed. */
@@ -17,6 +17,6 @@ export const guestPrelaunch = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'state', guest.rawState)],
+        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
       })),
 })

@@ -1,8 +1,8 @@
 import type { TaskRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { isShutdown, isStart } from '../../helpers/task-kinds.ts'
+import { isShutdownTask, isStartTask } from '../../helpers/task-kinds.ts'
 
 /**
  * A guest that is started repeatedly is probably crashing. Starts do not count if they follow a stop by a user, or come
@@ -32,7 +32,7 @@ export const guestRestartsOften = defineRule({
         {
           subject: guestSubject(guest),
           params: { ...guestParams(guest), count: starts.length, hours: settings.within },
-          evidence: starts.slice(0, 5).map((task) => seen(tasks, task.id, task.exit)),
+          evidence: starts.slice(0, 5).map((task) => evidenceFrom(tasks, task.id, task.exit)),
         },
       ]
     })
@@ -41,11 +41,11 @@ export const guestRestartsOften = defineRule({
 
 /** Whether a task stops, moves or restores a guest, and so accounts for the next start. */
 const explains = (type: string): boolean =>
-  isShutdown(type) ||
+  isShutdownTask(type) ||
   /^(qmstop|vzstop|qmsuspend|vzsuspend|qmigrate|vzmigrate|qmrollback|vzrollback|qmrestore|vzrestore|ha)/.test(type)
 
 function unexplained(own: readonly TaskRow[], boots: readonly TaskRow[]): TaskRow[] {
-  const starts = own.filter((task) => isStart(task.type) && task.state !== 'failed')
+  const starts = own.filter((task) => isStartTask(task.type) && task.state !== 'failed')
   return starts.filter((start, index) => {
     const before = starts[index - 1]
     // HA starts a guest on another node after its own node has failed.

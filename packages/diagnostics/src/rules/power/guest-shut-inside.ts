@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** The system has shut down but the QEMU process remains: it still takes memory, and PVE calls the guest running. */
@@ -17,6 +17,6 @@ export const guestShutInside = defineRule({
       .map((guest) => ({
         subject: guestSubject(guest),
         params: guestParams(guest),
-        evidence: [seen(guests, 'state', guest.rawState)],
+        evidence: [evidenceFrom(guests, 'state', guest.rawState)],
       })),
 })

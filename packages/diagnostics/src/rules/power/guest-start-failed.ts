@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { isPower, isStart, wasStopped } from '../../helpers/task-kinds.ts'
+import { isPowerTask, isStartTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
 /** Whether a start only failed because the guest was already running or is on another node. */
 const isNoFailure = (exit: string | null) => /already running|configuration file .* does not exist/i.test(exit ?? '')
@@ -20,17 +20,17 @@ export const guestStartFailed = defineRule({
     guests.value.flatMap((guest) => {
       if (guest.state !== 'stopped' || guest.template) return []
       const own = tasks.value.filter(
-        (task) => task.subject === guest.id && isPower(task.type) && !isNoFailure(task.exit),
+        (task) => task.subject === guest.id && isPowerTask(task.type) && !isNoFailure(task.exit),
       )
       // A later successful stop or shutdown proves that the guest was running.
       const last = own
         .toSorted((a, b) => b.startedAt - a.startedAt)
-        .find(({ type, state }) => isStart(type) || state === 'ok')
+        .find(({ type, state }) => isStartTask(type) || state === 'ok')
       if (
         !last ||
-        !isStart(last.type) ||
+        !isStartTask(last.type) ||
         last.state !== 'failed' ||
-        wasStopped(last.exit) ||
+        wasTaskInterrupted(last.exit) ||
         now - last.startedAt > settings.within * 3600
       )
         return []
@@ -43,7 +43,7 @@ export const guestStartFailed = defineRule({
             error: last.exit ?? '–',
             ...(guest.kind === 'lxc' && { context: 'container' }),
           },
-          evidence: [seen(tasks, last.id, last.exit), seen(guests, 'state', guest.rawState)],
+          evidence: [evidenceFrom(tasks, last.id, last.exit), evidenceFrom(guests, 'state', guest.rawState)],
         },
       ]
     }),

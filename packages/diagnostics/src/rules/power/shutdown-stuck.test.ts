@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { guest, now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { shutdownStuck } from './shutdown-stuck.ts'
 
 const waiting = (seconds: number, more = {}) =>
@@ -15,8 +15,8 @@ const waiting = (seconds: number, more = {}) =>
     ...more,
   })
 const facts = (one: ReturnType<typeof task> | ReturnType<typeof task>[], state: 'running' | 'stopped' = 'running') => ({
-  tasks: read([one].flat()),
-  guests: read([guest(101, { state })]),
+  tasks: testReading([one].flat()),
+  guests: testReading([guest(101, { state })]),
 })
 const givenUp = { state: 'failed', exit: 'VM quit/powerdown failed - got timeout' }
 
@@ -45,7 +45,7 @@ test('ignores a request that never reached the guest because of its lock file', 
 test('ends when the guest is off, was started again, or was stopped by another task', () => {
   const ended = waiting(600, { ...givenUp, endedAt: now - 540 })
   expect(subjectsOf(shutdownStuck, facts(ended, 'stopped'))).toEqual([])
-  const anew = { tasks: read([ended]), guests: read([guest(101, { startedAt: now - 60 })]) }
+  const anew = { tasks: testReading([ended]), guests: testReading([guest(101, { startedAt: now - 60 })]) }
   expect(subjectsOf(shutdownStuck, anew)).toEqual([])
   const off = task({ id: 'UPID:off', type: 'qmstop', subject: '101', startedAt: now - 100 })
   expect(subjectsOf(shutdownStuck, facts([ended, off]))).toEqual([])

@@ -1,8 +1,8 @@
-import { shutdownPatienceSec, type TaskRow } from '@steward/contracts'
+import { shutdownHangAfterSec, type TaskRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { ignoredShutdown } from '../../helpers/ignored-shutdown.ts'
+import { findIgnoredShutdown } from '../../helpers/ignored-shutdown.ts'
 
 /**
  * PVE gives up on a shutdown after 60 s, and only its task list shows that. The problem therefore remains until the
@@ -15,7 +15,7 @@ export const shutdownStuck = defineRule({
   effects: 'none',
   needs: ['tasks', 'guests'],
   settings: {
-    patience: { unit: 'seconds', home: shutdownPatienceSec, production: shutdownPatienceSec, min: 15, max: 3600 },
+    patience: { unit: 'seconds', home: shutdownHangAfterSec, production: shutdownHangAfterSec, min: 15, max: 3600 },
     told: { unit: 'hours', home: 24, production: 24, min: 1, max: 720 },
   },
   atOnce: true,
@@ -23,7 +23,7 @@ export const shutdownStuck = defineRule({
   check: ({ tasks, guests }, { now, passed, settings }) =>
     guests.value.flatMap((guest) => {
       if (guest.state === 'stopped' || guest.template) return []
-      const last = ignoredShutdown(guest, tasks.value)
+      const last = findIgnoredShutdown(guest, tasks.value)
       if (!last) return []
       const waited = now - last.startedAt
       if (!passed(last.startedAt, settings.patience) || waited > settings.told * 3600) return []
@@ -39,9 +39,9 @@ export const shutdownStuck = defineRule({
             ...contextOf(last, waited),
           },
           evidence: [
-            seen(tasks, 'task', last.id),
-            seen(tasks, 'its end', last.exit),
-            seen(guests, 'state', guest.rawState),
+            evidenceFrom(tasks, 'task', last.id),
+            evidenceFrom(tasks, 'its end', last.exit),
+            evidenceFrom(guests, 'state', guest.rawState),
           ],
         },
       ]

@@ -1,16 +1,18 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { clusterJoinRunning } from './cluster-join-running.ts'
 
 const running = { state: 'running', endedAt: null, exit: null } as const
 
 test('accepts a cluster without such a task, or with an ended one', () => {
-  expect(subjectsOf(clusterJoinRunning, { tasks: read([task(running), task({ type: 'clusterjoin' })]) })).toEqual([])
+  expect(
+    subjectsOf(clusterJoinRunning, { tasks: testReading([task(running), task({ type: 'clusterjoin' })]) }),
+  ).toEqual([])
 })
 
 test('reports a join and the creation of a cluster', () => {
   for (const type of ['clusterjoin', 'clustercreate'])
-    expect(paramsOf(clusterJoinRunning, { tasks: read([task({ ...running, type })]) })).toMatchObject({
+    expect(paramsOf(clusterJoinRunning, { tasks: testReading([task({ ...running, type })]) })).toMatchObject({
       node: 'alder',
       type,
     })
@@ -18,6 +20,6 @@ test('reports a join and the creation of a cluster', () => {
 
 test('ignores a task whose node is offline, because it may have ended, and an empty list', () => {
   const unconfirmed = task({ ...running, type: 'clusterjoin', unconfirmed: true })
-  expect(subjectsOf(clusterJoinRunning, { tasks: read([unconfirmed]) })).toEqual([])
-  expect(subjectsOf(clusterJoinRunning, { tasks: read([]) })).toEqual([])
+  expect(subjectsOf(clusterJoinRunning, { tasks: testReading([unconfirmed]) })).toEqual([])
+  expect(subjectsOf(clusterJoinRunning, { tasks: testReading([]) })).toEqual([])
 })

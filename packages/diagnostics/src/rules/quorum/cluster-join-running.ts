@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** While a node joins, quorum may be lost for a few seconds, and passwords may be refused. */
 export const clusterJoinRunning = defineRule({
@@ -19,7 +19,7 @@ export const clusterJoinRunning = defineRule({
       {
         subject: { kind: 'cluster', id: 'join' },
         params: { node: running.node, type: running.type },
-        evidence: [seen(tasks, running.type, running.id)],
+        evidence: [evidenceFrom(tasks, running.type, running.id)],
         explains: [
           { kind: 'cluster', id: 'votes' },
           { kind: 'cluster', id: 'status' },

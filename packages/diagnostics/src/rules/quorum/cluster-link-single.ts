@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { byName, listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { sortByName, joinSorted } from '../../helpers/numbers.ts'
 
 export const clusterLinkSingle = defineRule({
   id: 'cluster-link-single',
@@ -12,14 +12,14 @@ export const clusterLinkSingle = defineRule({
   fix: 'add-corosync-link',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
   check: ({ clusterNodes }) => {
-    const nodes = byName(clusterNodes.value, (node) => node.node)
+    const nodes = sortByName(clusterNodes.value, (node) => node.node)
     const single = nodes.filter((node) => linksOf(node) === 1).map((node) => node.node)
     if (nodes.length < 2 || single.length === 0) return []
     return [
       {
         subject: { kind: 'cluster', id: 'links' },
-        params: { nodes: listed(single), count: single.length },
-        evidence: nodes.map((node) => seen(clusterNodes, `links of ${node.node}`, linksOf(node))),
+        params: { nodes: joinSorted(single), count: single.length },
+        evidence: nodes.map((node) => evidenceFrom(clusterNodes, `links of ${node.node}`, linksOf(node))),
       },
     ]
   },

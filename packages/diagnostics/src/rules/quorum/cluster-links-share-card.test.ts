@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
-import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
-import { bridge, card, network } from '../../testing/network.ts'
+import { paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
+import { bridgeRow, networkCardRow, networkInputs } from '../../testing/network.ts'
 import { clusterLinksShareCard } from './cluster-links-share-card.ts'
 
 const member = (more: Partial<PveConfigNode> = {}): PveConfigNode => ({
@@ -11,10 +11,10 @@ const member = (more: Partial<PveConfigNode> = {}): PveConfigNode => ({
   ...more,
 })
 const facts = (interfaces: NetworkInterface[], row: PveConfigNode = member()) => ({
-  ...network(interfaces),
-  clusterNodes: read([row]),
+  ...networkInputs(interfaces),
+  clusterNodes: testReading([row]),
 })
-const lan = bridge('vmbr0', 'eno1')
+const lan = bridgeRow('vmbr0', 'eno1')
 const vlan = (iface: string, more: Partial<NetworkInterface> = {}): NetworkInterface => ({
   iface,
   type: 'vlan',
@@ -24,36 +24,40 @@ const vlan = (iface: string, more: Partial<NetworkInterface> = {}): NetworkInter
 })
 
 test('accepts two cards, and a second link on a bond of two cards', () => {
-  const second = card('eno2', { method: 'static', address: '198.51.100.1' })
-  expect(subjectsOf(clusterLinksShareCard, facts([card('eno1'), second, lan]))).toEqual([])
+  const second = networkCardRow('eno2', { method: 'static', address: '198.51.100.1' })
+  expect(subjectsOf(clusterLinksShareCard, facts([networkCardRow('eno1'), second, lan]))).toEqual([])
   const bond = [
     { iface: 'bond0', type: 'bond', active: 1, slaves: 'eno1 eno2' },
-    bridge('vmbr0', 'bond0'),
+    bridgeRow('vmbr0', 'bond0'),
     vlan('vmbr0.50'),
   ]
-  expect(subjectsOf(clusterLinksShareCard, facts([card('eno1'), card('eno2'), ...bond]))).toEqual([])
+  expect(subjectsOf(clusterLinksShareCard, facts([networkCardRow('eno1'), networkCardRow('eno2'), ...bond]))).toEqual(
+    [],
+  )
 })
 
 test('reports a VLAN on the bridge of the first link, because it uses the same cable', () => {
-  const found = facts([card('eno1'), lan, vlan('vmbr0.50')])
+  const found = facts([networkCardRow('eno1'), lan, vlan('vmbr0.50')])
   expect(paramsOf(clusterLinksShareCard, found)).toMatchObject({
     node: 'alder',
     card: 'eno1',
     addresses: '192.0.2.1, 198.51.100.1',
   })
-  const named = facts([card('eno1'), lan, vlan('ring', { 'vlan-raw-device': 'eno1' })])
+  const named = facts([networkCardRow('eno1'), lan, vlan('ring', { 'vlan-raw-device': 'eno1' })])
   expect(subjectsOf(clusterLinksShareCard, named)).toEqual(['node/alder/links'])
 })
 
 test('ignores a single link, and addresses that no interface has', () => {
-  expect(subjectsOf(clusterLinksShareCard, facts([card('eno1'), lan], member({ ring1_addr: undefined })))).toEqual([])
-  expect(subjectsOf(clusterLinksShareCard, facts([card('eno1'), lan]))).toEqual([])
   expect(
-    subjectsOf(clusterLinksShareCard, facts([card('eno1'), lan, vlan('vmbr0.50')], member({ node: 'x' }))),
+    subjectsOf(clusterLinksShareCard, facts([networkCardRow('eno1'), lan], member({ ring1_addr: undefined }))),
+  ).toEqual([])
+  expect(subjectsOf(clusterLinksShareCard, facts([networkCardRow('eno1'), lan]))).toEqual([])
+  expect(
+    subjectsOf(clusterLinksShareCard, facts([networkCardRow('eno1'), lan, vlan('vmbr0.50')], member({ node: 'x' }))),
   ).toEqual([])
 })
 
 test('handles a bridge that contains itself', () => {
-  const circle = [bridge('vmbr0', 'vmbr1'), bridge('vmbr1', 'vmbr0', { address: '198.51.100.1' })]
+  const circle = [bridgeRow('vmbr0', 'vmbr1'), bridgeRow('vmbr1', 'vmbr0', { address: '198.51.100.1' })]
   expect(subjectsOf(clusterLinksShareCard, facts(circle))).toEqual([])
 })

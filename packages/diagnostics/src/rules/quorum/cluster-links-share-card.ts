@@ -1,9 +1,9 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
-import { cardsUnder } from '../../helpers/network-ports.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { physicalCardsOf } from '../../helpers/network-ports.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * Two corosync links over one network card fail together. The API returns the links' configured addresses, but not
@@ -17,7 +17,7 @@ export const clusterLinksShareCard = defineRule({
   fix: 'separate-corosync-links',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
   check: ({ clusterNodes, nodes, nodeNetwork }) =>
-    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {
       const member = clusterNodes.value.find((one) => one.node === node.name)
       const links = member ? linksOf(member, part.value.interfaces) : []
       const [first] = links
@@ -26,10 +26,14 @@ export const clusterLinksShareCard = defineRule({
       return [
         {
           subject: nodeSubject(node.name, 'links'),
-          params: { node: node.name, card: first.card ?? '', addresses: listed(links.map(({ address }) => address)) },
+          params: {
+            node: node.name,
+            card: first.card ?? '',
+            addresses: joinSorted(links.map(({ address }) => address)),
+          },
           evidence: [
-            ...links.map(({ key, address }) => seen(clusterNodes, `${key} of ${node.name}`, address)),
-            seen(part, 'card under all of them', first.card),
+            ...links.map(({ key, address }) => evidenceFrom(clusterNodes, `${key} of ${node.name}`, address)),
+            evidenceFrom(part, 'card under all of them', first.card),
           ],
         },
       ]
@@ -42,7 +46,7 @@ function linksOf(member: PveConfigNode, interfaces: readonly NetworkInterface[])
   return Object.entries(member).flatMap(([key, address]) => {
     if (!/^ring\d_addr$/.test(key) || typeof address !== 'string' || address === '') return []
     const own = interfaces.find((item) => item.address === address || item.address6 === address)
-    const cards = own ? cardsUnder(own.iface, interfaces) : []
+    const cards = own ? physicalCardsOf(own.iface, interfaces) : []
     // A bond of several cards still works if one fails.
     return [{ key, address, card: cards.length === 1 ? (cards[0] ?? null) : null }]
   })

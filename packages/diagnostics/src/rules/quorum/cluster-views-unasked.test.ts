@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { QuorumView } from '@steward/contracts'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { paramsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { clusterViewsUnasked } from './cluster-views-unasked.ts'
 
 const facts = (...reasons: QuorumView['notAsked'][]) => ({
-  quorum: read(
+  quorum: testReading(
     quorum({
       views: reasons.map((notAsked, index) => ({
         node: `node${index}`,

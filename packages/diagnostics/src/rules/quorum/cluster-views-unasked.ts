@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { byName, listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { sortByName, joinSorted } from '../../helpers/numbers.ts'
 
 export const clusterViewsUnasked = defineRule({
   id: 'cluster-views-unasked',
@@ -10,13 +10,13 @@ export const clusterViewsUnasked = defineRule({
   confirmSec: 300,
   fix: 'add-addresses',
   check: ({ quorum }) => {
-    const unasked = byName(quorum.value.views, (view) => view.node).filter((view) => view.notAsked === 'no-address')
+    const unasked = sortByName(quorum.value.views, (view) => view.node).filter((view) => view.notAsked === 'no-address')
     if (unasked.length === 0 || quorum.value.state === 'single-node') return []
     return [
       {
         subject: { kind: 'cluster', id: 'views' },
-        params: { nodes: listed(unasked.map((view) => view.node)), count: unasked.length },
-        evidence: unasked.map((view) => seen(quorum, `view of ${view.node}`, 'no address')),
+        params: { nodes: joinSorted(unasked.map((view) => view.node)), count: unasked.length },
+        evidence: unasked.map((view) => evidenceFrom(quorum, `view of ${view.node}`, 'no address')),
       },
     ]
   },

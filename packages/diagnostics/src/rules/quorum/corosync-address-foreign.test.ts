@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, quorum, read } from '../../testing/inputs.ts'
-import { bridge } from '../../testing/network.ts'
+import { keyedTestReadings, findingsOf, quorum, testReading } from '../../testing/inputs.ts'
+import { bridgeRow } from '../../testing/network.ts'
 import { corosyncAddressForeign } from './corosync-address-foreign.ts'
 
-const own = bridge('vmbr0', 'eno1', { method: 'static', cidr: '10.0.0.7/24', cidr6: 'fd00::7/64' })
+const own = bridgeRow('vmbr0', 'eno1', { method: 'static', cidr: '10.0.0.7/24', cidr6: 'fd00::7/64' })
 const found = (address: string, { quorate = false, card = own }: { quorate?: boolean; card?: NetworkInterface } = {}) =>
   findingsOf(corosyncAddressForeign, {
-    quorum: read(quorum({ views: [{ node: 'alder', quorate, online: ['alder'], readAt: 1, notAsked: null }] })),
-    clusterNodes: read([{ node: 'alder', ring0_addr: address }]),
-    nodeNetwork: byKey({ alder: { interfaces: [card], changes: null } }),
+    quorum: testReading(quorum({ views: [{ node: 'alder', quorate, online: ['alder'], readAt: 1, notAsked: null }] })),
+    clusterNodes: testReading([{ node: 'alder', ring0_addr: address }]),
+    nodeNetwork: keyedTestReadings({ alder: { interfaces: [card], changes: null } }),
   }).map(({ params }) => params)
 
 test('names an address that a disconnected node does not have, IPv4 or IPv6', () => {

@@ -1,6 +1,6 @@
-import { plainAddress, readInterface } from '@steward/pve-format'
+import { normalizeAddress, parseNodeInterface } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { NodeNetwork, PveConfigNode } from '../../engine/rule-input.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
@@ -12,10 +12,10 @@ const addressesOf = (member: PveConfigNode): string[] =>
 
 /** A node's configured addresses; null if the list may be incomplete, because DHCP is used or changes are pending. */
 function ownAddresses({ interfaces, changes }: NodeNetwork): Set<string | null> | null {
-  const all = interfaces.map(readInterface)
+  const all = interfaces.map(parseNodeInterface)
   if (changes || all.some(({ automatic, automatic6 }) => automatic || automatic6)) return null
   const cidrs = all.flatMap(({ settings }) => [settings['cidr'] ?? [], settings['cidr6'] ?? []].flat())
-  return new Set(cidrs.map((cidr) => plainAddress(cidr.split('/')[0] ?? '')))
+  return new Set(cidrs.map((cidr) => normalizeAddress(cidr.split('/')[0] ?? '')))
 }
 
 /**
@@ -38,15 +38,15 @@ export const corosyncAddressForeign = defineRule({
       const network = nodeNetwork.read.get(node)
       const own = network && ownAddresses(network.value)
       const isApart = quorum.value.views.some((view) => view.node === node && view.quorate === false)
-      const address = addressesOf(member).find((one) => own?.has(plainAddress(one)) === false)
+      const address = addressesOf(member).find((one) => own?.has(normalizeAddress(one)) === false)
       if (!network || !isApart || address === undefined) return []
       return [
         {
           subject: { kind: 'cluster', id: `quorum/${node}` } as const,
           params: { node, address },
           evidence: [
-            seen(clusterNodes, `address of ${node}`, address),
-            seen(network, 'addresses', [...(own ?? [])].join(', ')),
+            evidenceFrom(clusterNodes, `address of ${node}`, address),
+            evidenceFrom(network, 'addresses', [...(own ?? [])].join(', ')),
           ],
           explains: [{ kind: 'cluster', id: 'quorum' } as const, nodeSubject(node)],
         },

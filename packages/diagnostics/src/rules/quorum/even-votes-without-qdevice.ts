@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * If a cluster with an even number of votes splits in half, both halves stop. This rule covers four nodes and more; two
@@ -20,7 +20,7 @@ export const evenVotesWithoutQdevice = defineRule({
       {
         subject: { kind: 'cluster', id: 'qdevice' },
         params: { nodes: votes.length, votes: sum, half: sum / 2 },
-        evidence: [seen(quorum, 'nodes', votes.length), seen(quorum, 'votes', sum)],
+        evidence: [evidenceFrom(quorum, 'nodes', votes.length), evidenceFrom(quorum, 'votes', sum)],
       },
     ]
   },

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** `pvecm expected` lasts until the membership changes; `two_node` in corosync.conf looks the same but is permanent. */
 export const expectedVotesLowered = defineRule({
@@ -18,7 +18,10 @@ export const expectedVotesLowered = defineRule({
       {
         subject: { kind: 'cluster', id: 'expected-votes' },
         params: { expected: expected ?? 0, present: present ?? 0 },
-        evidence: [seen(quorum, 'votes configured', expected), seen(quorum, 'votes present and enough', present)],
+        evidence: [
+          evidenceFrom(quorum, 'votes configured', expected),
+          evidenceFrom(quorum, 'votes present and enough', present),
+        ],
         explains: [{ kind: 'cluster', id: 'votes' }],
       },
     ]

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { qdeviceDisconnected } from './qdevice-disconnected.ts'
 
 const withState = (state: string, host: string | null = '192.0.2.9:5403') => ({
-  quorum: read(quorum({ qdevice: { state, host, votes: 1 } })),
+  quorum: testReading(quorum({ qdevice: { state, host, votes: 1 } })),
 })
 
 test('accepts a cluster without a QDevice, and a connected one', () => {
-  expect(subjectsOf(qdeviceDisconnected, { quorum: read(quorum()) })).toEqual([])
+  expect(subjectsOf(qdeviceDisconnected, { quorum: testReading(quorum()) })).toEqual([])
   expect(subjectsOf(qdeviceDisconnected, withState('Connected'))).toEqual([])
 })
 

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * A disconnected QDevice goes unnoticed: with all nodes online the cluster keeps quorum, but the next failure blocks
@@ -21,8 +21,8 @@ export const qdeviceDisconnected = defineRule({
         subject: { kind: 'cluster', id: 'qdevice' },
         params: { state: qdevice.state, host: qdevice.host ?? '–' },
         evidence: [
-          seen({ call: 'GET /cluster/config/qdevice', readAt: quorum.readAt }, 'State', qdevice.state),
-          seen({ call: 'GET /cluster/config/qdevice', readAt: quorum.readAt }, 'QNetd host', qdevice.host),
+          evidenceFrom({ call: 'GET /cluster/config/qdevice', readAt: quorum.readAt }, 'State', qdevice.state),
+          evidenceFrom({ call: 'GET /cluster/config/qdevice', readAt: quorum.readAt }, 'QNetd host', qdevice.host),
         ],
         explains: [{ kind: 'cluster', id: 'votes' }],
       },

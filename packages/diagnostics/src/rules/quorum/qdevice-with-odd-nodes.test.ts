@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { paramsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { qdeviceWithOddNodes } from './qdevice-with-odd-nodes.ts'
 
 const facts = (nodes: number, device = true) => ({
-  quorum: read(
+  quorum: testReading(
     quorum({
       votes: Array.from({ length: nodes }, (_, index) => ({ node: `node${index}`, votes: 1, present: true })),
       qdevice: device ? { state: 'Connected', host: null, votes: Math.max(1, nodes - 1) } : null,

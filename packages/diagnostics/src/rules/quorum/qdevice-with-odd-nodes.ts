@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * With an odd number of nodes, the QDevice gets one vote fewer than there are nodes (pve-cluster:
@@ -20,7 +20,10 @@ export const qdeviceWithOddNodes = defineRule({
       {
         subject: { kind: 'cluster', id: 'qdevice-votes' },
         params: { nodes: votes.length, votes: qdevice.votes },
-        evidence: [seen(quorum, 'nodes', votes.length), seen(quorum, 'votes of the QDevice', qdevice.votes)],
+        evidence: [
+          evidenceFrom(quorum, 'nodes', votes.length),
+          evidenceFrom(quorum, 'votes of the QDevice', qdevice.votes),
+        ],
       },
     ]
   },

@@ -1,17 +1,17 @@
 import type { QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import type { PveHaRow } from '../../engine/rule-input.ts'
-import { manager, master, service } from '../../testing/ha.ts'
-import { findingsOf, now, outcomeOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { haManagerRow, haMasterRow, haServiceRow } from '../../testing/ha.ts'
+import { findingsOf, now, outcomeOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { quorumLost } from './quorum-lost.ts'
 
 test('ignores a cluster with quorum, a single node and a split', () => {
   for (const state of ['quorate', 'single-node', 'split', 'unknown'] as const)
-    expect(subjectsOf(quorumLost, { quorum: read(quorum({ state })) })).toEqual([])
+    expect(subjectsOf(quorumLost, { quorum: testReading(quorum({ state })) })).toEqual([])
 })
 
 test('reports lost quorum, with the votes', () => {
-  const [finding] = findingsOf(quorumLost, { quorum: read(quorum({ state: 'lost', present: 1, mayFail: 0 })) })
+  const [finding] = findingsOf(quorumLost, { quorum: testReading(quorum({ state: 'lost', present: 1, mayFail: 0 })) })
   expect(finding).toMatchObject({
     id: 'quorum-lost:cluster/quorum',
     severity: 'critical',
@@ -22,7 +22,7 @@ test('reports lost quorum, with the votes', () => {
 test('waits while a missing node is being asked, because it may have quorum', () => {
   const unsure = (notAsked: QuorumView['notAsked']) => {
     const views = [{ node: 'birch', quorate: null, online: null, readAt: null, notAsked }]
-    return findingsOf(quorumLost, { quorum: read(quorum({ state: 'lost', views })) })[0]?.unsure
+    return findingsOf(quorumLost, { quorum: testReading(quorum({ state: 'lost', views })) })[0]?.unsure
   }
   expect(unsure('not-yet')).toBe(true)
   expect(unsure('offline')).toBeUndefined()
@@ -31,7 +31,7 @@ test('waits while a missing node is being asked, because it may have quorum', ()
 test('handles an unknown number of votes', () => {
   expect(
     findingsOf(quorumLost, {
-      quorum: read(quorum({ state: 'lost', present: null, needed: null, expected: null, votes: [] })),
+      quorum: testReading(quorum({ state: 'lost', present: null, needed: null, expected: null, votes: [] })),
     })[0]?.params,
   ).toEqual({ present: '?', needed: '?', expected: '?' })
 })
@@ -42,7 +42,7 @@ test('is not checked without its input', () => {
 
 test('explains the absent nodes if Steward is connected to the side that is cut off', () => {
   const votes = ['alder', 'birch', 'cedar'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
-  const [finding] = findingsOf(quorumLost, { quorum: read(quorum({ state: 'lost', present: 1, votes })) })
+  const [finding] = findingsOf(quorumLost, { quorum: testReading(quorum({ state: 'lost', present: 1, votes })) })
   expect(finding?.explains).toEqual([
     { kind: 'node', id: 'birch' },
     { kind: 'node', id: 'cedar' },
@@ -53,8 +53,12 @@ test('names the nodes that HA is about to reset, until the watchdog has had its 
   const votes = ['alder', 'birch'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
   const paramsAfter = (seconds: number) =>
     findingsOf(quorumLost, {
-      quorum: read(quorum({ state: 'lost', present: 1, votes })),
-      ha: read([service(100), manager('alder'), { ...manager('birch'), timestamp: now - seconds }]),
+      quorum: testReading(quorum({ state: 'lost', present: 1, votes })),
+      ha: testReading([
+        haServiceRow(100),
+        haManagerRow('alder'),
+        { ...haManagerRow('birch'), timestamp: now - seconds },
+      ]),
     })[0]?.params
   expect(paramsAfter(10)).toMatchObject({ context: 'ha', nodes: 'alder' })
   expect(paramsAfter(300)).not.toHaveProperty('context')
@@ -64,13 +68,17 @@ test('a surviving node without resources is reset too if its agent is still acti
   const votes = ['alder', 'birch'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
   const resetWith = (...rows: PveHaRow[]) =>
     findingsOf(quorumLost, {
-      quorum: read(quorum({ state: 'lost', present: 1, votes })),
-      ha: read([service(100, { node: 'birch' }), { ...manager('birch'), timestamp: now - 40 }, ...rows]),
+      quorum: testReading(quorum({ state: 'lost', present: 1, votes })),
+      ha: testReading([
+        haServiceRow(100, { node: 'birch' }),
+        { ...haManagerRow('birch'), timestamp: now - 40 },
+        ...rows,
+      ]),
     })[0]?.params?.['nodes']
-  const idle = manager('alder', 'idle, watchdog standby')
-  expect(resetWith(manager('alder'), master('birch'))).toBe('alder')
-  expect(resetWith(manager('alder', 'maintenance mode, watchdog active'), master('birch'))).toBe('alder')
-  expect(resetWith(manager('alder', 'maintenance mode, watchdog standby'), master('alder'))).toBeUndefined()
-  expect(resetWith(idle, master('alder'))).toBeUndefined()
-  expect(resetWith(idle, master('birch'))).toBeUndefined()
+  const idle = haManagerRow('alder', 'idle, watchdog standby')
+  expect(resetWith(haManagerRow('alder'), haMasterRow('birch'))).toBe('alder')
+  expect(resetWith(haManagerRow('alder', 'maintenance mode, watchdog active'), haMasterRow('birch'))).toBe('alder')
+  expect(resetWith(haManagerRow('alder', 'maintenance mode, watchdog standby'), haMasterRow('alder'))).toBeUndefined()
+  expect(resetWith(idle, haMasterRow('alder'))).toBeUndefined()
+  expect(resetWith(idle, haMasterRow('birch'))).toBeUndefined()
 })

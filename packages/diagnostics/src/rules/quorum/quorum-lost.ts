@@ -1,8 +1,8 @@
 import type { QuorumVote } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing, type PveHaRow } from '../../engine/rule-input.ts'
-import { activeOf, hasArmedWatchdog, isDisarmed } from '../../helpers/ha.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type PveHaRow } from '../../engine/rule-input.ts'
+import { activeHaServicesOf, hasArmedWatchdog, isHaDisarmed } from '../../helpers/ha.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
@@ -22,7 +22,7 @@ export const quorumLost = defineRule({
   check: ({ quorum, ha }, { passed }) => {
     const { state, present, needed, expected, votes, views } = quorum.value
     if (state !== 'lost') return []
-    const reset = isMissing(ha) ? [] : aboutToReset(ha.value, votes, passed)
+    const reset = isMissingInput(ha) ? [] : aboutToReset(ha.value, votes, passed)
     return [
       {
         subject: { kind: 'cluster', id: 'quorum' },
@@ -35,12 +35,12 @@ export const quorumLost = defineRule({
           ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', ') }),
         },
         evidence: [
-          seen(quorum, 'votes present', present),
-          seen(quorum, 'votes needed', needed),
+          evidenceFrom(quorum, 'votes present', present),
+          evidenceFrom(quorum, 'votes needed', needed),
           ...views
             .filter((view) => view.quorate !== null)
             .map((view) =>
-              seen(
+              evidenceFrom(
                 { call: `GET /cluster/ha/status/current (${view.node})`, readAt: view.readAt ?? quorum.readAt },
                 `quorate as ${view.node} sees it`,
                 view.quorate,
@@ -72,8 +72,8 @@ function aboutToReset(
     0,
     ...rows.flatMap((row) => (row.type === 'lrm' && !isPresent(row.node) ? (row.timestamp ?? []) : [])),
   )
-  if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
-  const services = activeOf(rows)
+  if (isHaDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
+  const services = activeHaServicesOf(rows)
   const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(hasArmedWatchdog)]
   return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
 }

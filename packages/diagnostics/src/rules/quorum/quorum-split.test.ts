@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, quorum, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { quorumSplit } from './quorum-split.ts'
 
 const view = (node: string, quorate: boolean | null) => ({
@@ -12,17 +12,19 @@ const view = (node: string, quorate: boolean | null) => ({
 
 test('ignores all other states', () => {
   for (const state of ['quorate', 'lost', 'single-node', 'unknown'] as const)
-    expect(subjectsOf(quorumSplit, { quorum: read(quorum({ state })) })).toEqual([])
+    expect(subjectsOf(quorumSplit, { quorum: testReading(quorum({ state })) })).toEqual([])
 })
 
 test('names both sides, and explains the nodes that are cut off', () => {
   const views = [view('alder', true), view('birch', true), view('cedar', false)]
-  expect(findingsOf(quorumSplit, { quorum: read(quorum({ state: 'split', views })) })).toMatchObject([
+  expect(findingsOf(quorumSplit, { quorum: testReading(quorum({ state: 'split', views })) })).toMatchObject([
     { params: { inside: 'alder, birch', outside: 'cedar' }, explains: [{ kind: 'node', id: 'cedar' }] },
   ])
 })
 
 test('leaves out nodes whose view is not known', () => {
   const views = [view('alder', true), view('birch', null), view('cedar', false)]
-  expect(findingsOf(quorumSplit, { quorum: read(quorum({ state: 'split', views })) })[0]?.evidence).toHaveLength(2)
+  expect(findingsOf(quorumSplit, { quorum: testReading(quorum({ state: 'split', views })) })[0]?.evidence).toHaveLength(
+    2,
+  )
 })

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
-import { byName, listed } from '../../helpers/numbers.ts'
+import { sortByName, joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * Reports a split in which one side has quorum and the other does not. This needs the views of all nodes, because each
@@ -19,16 +19,19 @@ export const quorumSplit = defineRule({
   fix: 'heal-split',
   check: ({ quorum }) => {
     const { state } = quorum.value
-    const views = byName(quorum.value.views, (view) => view.node)
+    const views = sortByName(quorum.value.views, (view) => view.node)
     if (state !== 'split') return []
     const cut = views.filter((view) => view.quorate === false)
     const whole = views.filter((view) => view.quorate === true)
     return [
       {
         subject: { kind: 'cluster', id: 'quorum' },
-        params: { inside: listed(whole.map((view) => view.node)), outside: listed(cut.map((view) => view.node)) },
+        params: {
+          inside: joinSorted(whole.map((view) => view.node)),
+          outside: joinSorted(cut.map((view) => view.node)),
+        },
         evidence: [...whole, ...cut].map((view) =>
-          seen(
+          evidenceFrom(
             { call: `GET /cluster/ha/status/current (${view.node})`, readAt: view.readAt ?? quorum.readAt },
             `quorate as ${view.node} sees it`,
             view.quorate,

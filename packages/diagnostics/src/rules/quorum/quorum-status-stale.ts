@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** `/cluster/status` is a cache that is only updated when the membership changes (docs/pve-behaviour.md §6.4). */
 export const quorumStatusStale = defineRule({
@@ -17,8 +17,8 @@ export const quorumStatusStale = defineRule({
         subject: { kind: 'cluster', id: 'status' },
         params: state === 'quorate' ? {} : { context: state },
         evidence: [
-          seen(quorum, 'cluster status and HA manager agree', false),
-          seen(quorum, 'believed', `HA manager: ${state}`),
+          evidenceFrom(quorum, 'cluster status and HA manager agree', false),
+          evidenceFrom(quorum, 'believed', `HA manager: ${state}`),
         ],
       },
     ]

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 export const twoNodesWithoutQdevice = defineRule({
   id: 'two-nodes-without-qdevice',
@@ -18,7 +18,7 @@ export const twoNodesWithoutQdevice = defineRule({
       {
         subject: { kind: 'cluster', id: 'qdevice' },
         params: { first: votes[0]?.node ?? '', second: votes[1]?.node ?? '' },
-        evidence: [seen(quorum, 'nodes', votes.length), seen(quorum, 'votes needed', needed)],
+        evidence: [evidenceFrom(quorum, 'nodes', votes.length), evidenceFrom(quorum, 'votes needed', needed)],
       },
     ]
   },

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * Reports a cluster that loses quorum with the next failure. That is always true of two nodes without a QDevice, which
@@ -27,12 +27,12 @@ export const votesFragile = defineRule({
           present,
           needed,
           expected,
-          ...(absent.length === 0 ? { absent: '–', context: 'whole' } : { absent: listed(absent) }),
+          ...(absent.length === 0 ? { absent: '–', context: 'whole' } : { absent: joinSorted(absent) }),
         },
         evidence: [
-          seen(quorum, 'votes present', present),
-          seen(quorum, 'votes needed', needed),
-          seen(quorum, 'votes expected', expected),
+          evidenceFrom(quorum, 'votes present', present),
+          evidenceFrom(quorum, 'votes needed', needed),
+          evidenceFrom(quorum, 'votes expected', expected),
         ],
       },
     ]

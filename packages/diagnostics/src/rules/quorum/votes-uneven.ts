@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 export const votesUneven = defineRule({
   id: 'votes-uneven',
@@ -14,8 +14,8 @@ export const votesUneven = defineRule({
     return [
       {
         subject: { kind: 'cluster', id: 'vote-counts' },
-        params: { votes: listed(votes.map((vote) => `${vote.node}: ${vote.votes}`)) },
-        evidence: votes.map((vote) => seen(quorum, `votes of ${vote.node}`, vote.votes)),
+        params: { votes: joinSorted(votes.map((vote) => `${vote.node}: ${vote.votes}`)) },
+        evidence: votes.map((vote) => evidenceFrom(quorum, `votes of ${vote.node}`, vote.votes)),
       },
     ]
   },

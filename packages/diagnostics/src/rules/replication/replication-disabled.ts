@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { jobsOf } from '../../helpers/replication.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { replicationJobsOf } from '../../helpers/replication.ts'
 
 export const replicationDisabled = defineRule({
   id: 'replication-disabled',
@@ -10,11 +10,14 @@ export const replicationDisabled = defineRule({
   confirmSec: 3600,
   fix: 'repair-replication',
   check: ({ nodes, nodeReplication }) =>
-    jobsOf(nodeReplication, nodes)
+    replicationJobsOf(nodeReplication, nodes)
       .filter(({ job }) => Boolean(job.disable))
       .map(({ job, part, guest, source, subject }) => ({
         subject,
         params: { guest, node: source, target: job.target ?? '–' },
-        evidence: [seen(part, `${job.id} disable`, job.disable), seen(part, 'last_sync', job.last_sync)],
+        evidence: [
+          evidenceFrom(part, `${job.id} disable`, job.disable),
+          evidenceFrom(part, 'last_sync', job.last_sync),
+        ],
       })),
 })

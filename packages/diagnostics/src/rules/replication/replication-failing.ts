@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { jobsOf, waitsForTarget } from '../../helpers/replication.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { replicationJobsOf, waitsForOfflineTarget } from '../../helpers/replication.ts'
 
 export const replicationFailing = defineRule({
   id: 'replication-failing',
@@ -13,18 +13,18 @@ export const replicationFailing = defineRule({
   fix: 'repair-replication',
   learnMore: 'https://pve.proxmox.com/wiki/Storage_Replication',
   check: ({ nodes, nodeReplication }, { settings }) =>
-    jobsOf(nodeReplication, nodes).flatMap((listed) => {
+    replicationJobsOf(nodeReplication, nodes).flatMap((listed) => {
       const { job, part, guest, source, subject } = listed
       const failures = job.fail_count ?? 0
-      if (failures < settings.failures || job.disable || waitsForTarget(listed)) return []
+      if (failures < settings.failures || job.disable || waitsForOfflineTarget(listed)) return []
       return [
         {
           subject,
           params: { guest, node: source, target: job.target ?? '–', failures, error: job.error ?? '–' },
           evidence: [
-            seen(part, `${job.id} fail_count`, failures),
-            seen(part, 'error', job.error),
-            seen(part, 'last_sync', job.last_sync),
+            evidenceFrom(part, `${job.id} fail_count`, failures),
+            evidenceFrom(part, 'error', job.error),
+            evidenceFrom(part, 'last_sync', job.last_sync),
           ],
         },
       ]

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { jobsOf } from '../../helpers/replication.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { replicationJobsOf } from '../../helpers/replication.ts'
 
 /** If a replication job's target has been removed from the cluster, PVE cannot even delete the job in the usual way. */
 export const replicationTargetGone = defineRule({
@@ -12,12 +12,15 @@ export const replicationTargetGone = defineRule({
   confirmSec: 120,
   fix: 'remove-replication',
   check: ({ nodes, nodeReplication }) =>
-    jobsOf(nodeReplication, nodes)
+    replicationJobsOf(nodeReplication, nodes)
       .filter(({ job, target }) => job.target !== undefined && (target === undefined || target.ghost))
       .map(({ job, part, guest, source, subject }) => ({
         subject,
         params: { guest, node: source, target: job.target ?? '', job: job.id },
-        evidence: [seen(part, `${job.id} target`, job.target), seen(nodes, 'in the member list', false)],
+        evidence: [
+          evidenceFrom(part, `${job.id} target`, job.target),
+          evidenceFrom(nodes, 'in the member list', false),
+        ],
         explains: [subject],
       })),
 })

@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { standardOn } from '../../helpers/repositories.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { enabledStandardRepositories } from '../../helpers/repositories.ts'
 
 const without = new Set(['notfound', 'invalid', 'expired', 'suspended'])
 
@@ -15,17 +15,17 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',
   check: ({ nodes, nodeRepositories, nodeSubscription }) =>
-    readOnline(nodeRepositories, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
       const subscription = nodeSubscription.read.get(node.name)
-      const enterprise = standardOn(part.value).filter((handle) => /(^|-)enterprise$/.test(handle))
+      const enterprise = enabledStandardRepositories(part.value).filter((handle) => /(^|-)enterprise$/.test(handle))
       if (!subscription || enterprise.length === 0 || !without.has(subscription.value.status)) return []
       return [
         {
           subject: nodeSubject(node.name, 'enterprise'),
-          params: { node: node.name, repositories: listed(enterprise), status: subscription.value.status },
+          params: { node: node.name, repositories: joinSorted(enterprise), status: subscription.value.status },
           evidence: [
-            seen(part, 'enabled', listed(enterprise)),
-            seen(subscription, 'subscription', subscription.value.status),
+            evidenceFrom(part, 'enabled', joinSorted(enterprise)),
+            evidenceFrom(subscription, 'subscription', subscription.value.status),
           ],
           // The missing subscription explains why updating the package lists fails.
           explains: [nodeSubject(node.name, 'aptupdate')],

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { enabledOf, isOfPve, standardOn } from '../../helpers/repositories.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { enabledRepositoriesOf, isPveRepository, enabledStandardRepositories } from '../../helpers/repositories.ts'
 
 /** PVE only counts its own servers as "standard", so a mirror is recognized by its components. */
 export const repositoryNoneEnabled = defineRule({
@@ -13,16 +13,19 @@ export const repositoryNoneEnabled = defineRule({
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',
   check: ({ nodes, nodeRepositories }) =>
-    readOnline(nodeRepositories, nodes).flatMap(({ node, part }) => {
-      const standard = standardOn(part.value).filter((handle) => !handle.startsWith('ceph'))
-      const enabled = enabledOf(part.value)
+    readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
+      const standard = enabledStandardRepositories(part.value).filter((handle) => !handle.startsWith('ceph'))
+      const enabled = enabledRepositoriesOf(part.value)
       const unreadable = part.value.errors.length > 0 || part.value.files.length === 0
-      if (unreadable || standard.length > 0 || enabled.some(isOfPve)) return []
+      if (unreadable || standard.length > 0 || enabled.some(isPveRepository)) return []
       return [
         {
           subject: nodeSubject(node.name, 'repositories'),
           params: { node: node.name, enabled: enabled.length },
-          evidence: [seen(part, 'repositories of PVE that are enabled', 0), seen(part, 'enabled', enabled.length)],
+          evidence: [
+            evidenceFrom(part, 'repositories of PVE that are enabled', 0),
+            evidenceFrom(part, 'enabled', enabled.length),
+          ],
         },
       ]
     }),

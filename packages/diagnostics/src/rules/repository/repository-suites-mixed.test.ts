@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
-import { packageSources, repositories } from '../../testing/maintenance.ts'
+import { repositoryInputs, repositories } from '../../testing/maintenance.ts'
 import { repositorySuitesMixed } from './repository-suites-mixed.ts'
 
 const debian = (suite: string) => ({ component: 'main contrib', suite, uri: 'http://deb.debian.org/debian/' })
@@ -8,12 +8,12 @@ const pve = (suite: string, enabled = 1) => ({ component: 'pve-no-subscription',
 
 test('accepts one release with its updates and security fixes', () => {
   const sources = repositories([debian('trixie'), debian('trixie-updates'), debian('trixie-security'), pve('trixie')])
-  expect(subjectsOf(repositorySuitesMixed, packageSources(sources))).toEqual([])
+  expect(subjectsOf(repositorySuitesMixed, repositoryInputs(sources))).toEqual([])
 })
 
 test('reports two releases', () => {
   expect(
-    paramsOf(repositorySuitesMixed, packageSources(repositories([debian('bookworm'), pve('trixie')]))),
+    paramsOf(repositorySuitesMixed, repositoryInputs(repositories([debian('bookworm'), pve('trixie')]))),
   ).toMatchObject({
     node: 'alder',
     suites: 'bookworm, trixie',
@@ -23,12 +23,12 @@ test('reports two releases', () => {
 test('ignores disabled repositories, and those of other vendors', () => {
   const vendor = { component: 'stable', suite: 'bookworm', uri: 'https://download.example.com/linux/debian' }
   const sources = repositories([debian('trixie'), pve('bookworm', 0), vendor, { component: 'main', suite: 'bullseye' }])
-  expect(subjectsOf(repositorySuitesMixed, packageSources(sources))).toEqual([])
+  expect(subjectsOf(repositorySuitesMixed, repositoryInputs(sources))).toEqual([])
 })
 
 test('handles suites that are not releases, and an empty list', () => {
   const sources = repositories([debian('stable'), pve('trixie')])
-  expect(subjectsOf(repositorySuitesMixed, packageSources(sources))).toEqual([])
+  expect(subjectsOf(repositorySuitesMixed, repositoryInputs(sources))).toEqual([])
   const empty = repositories([], {}, { files: [{ path: '/x', repositories: [{ Enabled: 1 }] }] })
-  expect(subjectsOf(repositorySuitesMixed, packageSources(empty))).toEqual([])
+  expect(subjectsOf(repositorySuitesMixed, repositoryInputs(empty))).toEqual([])
 })

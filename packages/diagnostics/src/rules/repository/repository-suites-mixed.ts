@@ -1,8 +1,8 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { enabledOf, isOfPve } from '../../helpers/repositories.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import { enabledRepositoriesOf, isPveRepository } from '../../helpers/repositories.ts'
 
 const releases = ['buster', 'bullseye', 'bookworm', 'trixie', 'forky', 'duke']
 
@@ -15,16 +15,16 @@ export const repositorySuitesMixed = defineRule({
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }) =>
-    readOnline(nodeRepositories, nodes).flatMap(({ node, part }) => {
-      const basic = enabledOf(part.value).filter((item) => isOfPve(item) || isOfDebian(item))
+    readingsOfOnlineNodes(nodeRepositories, nodes).flatMap(({ node, part }) => {
+      const basic = enabledRepositoriesOf(part.value).filter((item) => isPveRepository(item) || isOfDebian(item))
       const suites = new Set(basic.flatMap((item) => (item.Suites ?? []).map((suite) => suite.split(/[-/]/)[0] ?? '')))
       const mixed = releases.filter((release) => suites.has(release))
       if (mixed.length < 2) return []
       return [
         {
           subject: nodeSubject(node.name, 'suites'),
-          params: { node: node.name, suites: listed(mixed) },
-          evidence: basic.map((item) => seen(part, listed(item.URIs ?? []), listed(item.Suites ?? []))),
+          params: { node: node.name, suites: joinSorted(mixed) },
+          evidence: basic.map((item) => evidenceFrom(part, joinSorted(item.URIs ?? []), joinSorted(item.Suites ?? []))),
         },
       ]
     }),

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
-import { packageSources, repositories } from '../../testing/maintenance.ts'
+import { repositoryInputs, repositories } from '../../testing/maintenance.ts'
 import { repositoryTestEnabled } from './repository-test-enabled.ts'
 
 test('accepts other repositories, and a disabled test repository', () => {
   const sources = repositories([{ component: 'pve-test', enabled: 0 }], { 'no-subscription': 1, test: 0 })
-  expect(subjectsOf(repositoryTestEnabled, packageSources(sources))).toEqual([])
+  expect(subjectsOf(repositoryTestEnabled, repositoryInputs(sources))).toEqual([])
 })
 
 test('reports an enabled one: a notice at home, a warning in production', () => {
-  const facts = packageSources(repositories([], { test: 1 }))
+  const facts = repositoryInputs(repositories([], { test: 1 }))
   expect(findingsOf(repositoryTestEnabled, facts)[0]).toMatchObject({
     severity: 'notice',
     params: { node: 'alder', repositories: 'test' },
@@ -18,12 +18,12 @@ test('reports an enabled one: a notice at home, a warning in production', () => 
 })
 
 test('includes mirrors, and the test repository of Ceph', () => {
-  const facts = packageSources(repositories([{ component: 'pvetest' }], { 'ceph-squid-test': 1 }))
+  const facts = repositoryInputs(repositories([{ component: 'pvetest' }], { 'ceph-squid-test': 1 }))
   expect(findingsOf(repositoryTestEnabled, facts)[0]?.params).toMatchObject({
     repositories: 'ceph-squid-test, pvetest',
   })
 })
 
 test('handles an empty list', () => {
-  expect(subjectsOf(repositoryTestEnabled, packageSources(repositories([], {}, { files: [] })))).toEqual([])
+  expect(subjectsOf(repositoryTestEnabled, repositoryInputs(repositories([], {}, { files: [] })))).toEqual([])
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Subscription } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { subscriptionExpired } from './subscription-expired.ts'
 
 const facts = (subscription: Subscription) => ({
-  nodes: read([node('alder')]),
-  nodeSubscription: byKey({ alder: subscription }),
+  nodes: testReading([node('alder')]),
+  nodeSubscription: keyedTestReadings({ alder: subscription }),
 })
 
 test('accepts a valid subscription', () => {

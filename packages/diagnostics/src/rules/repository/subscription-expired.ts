@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /** Only reports a subscription that has lapsed. Having none is fine. */
 export const subscriptionExpired = defineRule({
@@ -11,7 +11,7 @@ export const subscriptionExpired = defineRule({
   needs: ['nodes', 'nodeSubscription'],
   fix: 'check-subscription',
   check: ({ nodes, nodeSubscription }) =>
-    readOnline(nodeSubscription, nodes).flatMap(({ node, part }) => {
+    readingsOfOnlineNodes(nodeSubscription, nodes).flatMap(({ node, part }) => {
       const { status, nextduedate, message } = part.value
       if (status !== 'expired' && status !== 'invalid' && status !== 'suspended') return []
       return [
@@ -19,9 +19,9 @@ export const subscriptionExpired = defineRule({
           subject: nodeSubject(node.name, 'subscription'),
           params: { node: node.name, status, due: nextduedate ?? '–' },
           evidence: [
-            seen(part, 'status', status),
-            seen(part, 'nextduedate', nextduedate),
-            seen(part, 'message', message),
+            evidenceFrom(part, 'status', status),
+            evidenceFrom(part, 'nextduedate', nextduedate),
+            evidenceFrom(part, 'message', message),
           ],
           explains: [nodeSubject(node.name, 'enterprise')],
         },

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * A tablet's key is rotated at each visit. If an old key is used again, it was copied, or the browser was restored from
@@ -19,6 +19,6 @@ export const boardDeviceLocked = defineRule({
     lockedDevices.value.map(({ id, name }) => ({
       subject: { kind: 'steward', id: `boards/${id}` },
       params: { device: name },
-      evidence: [seen(lockedDevices, 'key', 'used again after it was replaced')],
+      evidence: [evidenceFrom(lockedDevices, 'key', 'used again after it was replaced')],
     })),
 })

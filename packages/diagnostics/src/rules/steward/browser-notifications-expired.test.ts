@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { browserNotificationsExpired } from './browser-notifications-expired.ts'
 
 const facts = (isExpired: boolean) => ({
-  failingTargets: read([{ id: 'phone', name: 'Phone', tries: 1, answer: '410 gone', isExpired }]),
+  failingTargets: testReading([{ id: 'phone', name: 'Phone', tries: 1, answer: '410 gone', isExpired }]),
 })
 
 test('reports a browser whose subscription has expired at once', () => {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** The push service has reported a subscription as permanently invalid. Only the user can renew it, in that browser. */
 export const browserNotificationsExpired = defineRule({
@@ -18,6 +18,6 @@ export const browserNotificationsExpired = defineRule({
       .map(({ id, name, answer }) => ({
         subject: { kind: 'steward', id: `notifications/${id}` },
         params: { target: name },
-        evidence: [seen(failingTargets, 'answer', answer)],
+        evidence: [evidenceFrom(failingTargets, 'answer', answer)],
       })),
 })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** Users who rely on a failing target get no notifications, so this problem is sent to the other targets. */
 export const notificationTargetFailing = defineRule({
@@ -19,6 +19,6 @@ export const notificationTargetFailing = defineRule({
       .map(({ id, name, tries, answer }) => ({
         subject: { kind: 'steward', id: `notifications/${id}` },
         params: { target: name, answer },
-        evidence: [seen(failingTargets, 'attempts', tries), seen(failingTargets, 'answer', answer)],
+        evidence: [evidenceFrom(failingTargets, 'attempts', tries), evidenceFrom(failingTargets, 'answer', answer)],
       })),
 })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { plannedChangeStopped } from './planned-change-stopped.ts'
 
 test('reports a scheduled change that waits for a user', () => {
-  expect(subjectsOf(plannedChangeStopped, { plannedChanges: read([]) })).toEqual([])
-  const facts = { plannedChanges: read([{ id: 12, state: 'needs-attention' }]) }
+  expect(subjectsOf(plannedChangeStopped, { plannedChanges: testReading([]) })).toEqual([])
+  const facts = { plannedChanges: testReading([{ id: 12, state: 'needs-attention' }]) }
   expect(subjectsOf(plannedChangeStopped, facts)).toEqual(['steward/runs/12'])
   expect(paramsOf(plannedChangeStopped, facts)).toMatchObject({ id: 12 })
 })

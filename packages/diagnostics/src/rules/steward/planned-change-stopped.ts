@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 const context: Readonly<Record<string, string>> = { failed: 'failed', partly: 'failed', paused: 'paused' }
 
@@ -18,6 +18,6 @@ export const plannedChangeStopped = defineRule({
     plannedChanges.value.map(({ id, state }) => ({
       subject: { kind: 'steward', id: `runs/${id}` },
       params: { id, ...(context[state] && { context: context[state] }) },
-      evidence: [seen(plannedChanges, 'state', state)],
+      evidence: [evidenceFrom(plannedChanges, 'state', state)],
     })),
 })

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * Reports that the last backup of Steward's own data failed. Steward keeps the earlier backups, and retries every hour.
@@ -20,7 +20,7 @@ export const stewardBackupFailed = defineRule({
       {
         subject: { kind: 'steward', id: 'data/backup' },
         params: { answer: backupFailure },
-        evidence: [seen(ownData, 'error', backupFailure)],
+        evidence: [evidenceFrom(ownData, 'error', backupFailure)],
       },
     ]
   },

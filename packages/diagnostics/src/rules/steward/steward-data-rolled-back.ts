@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** Restoring Steward's data is usually intended, but leaves a gap in the history and the audit log. */
 export const stewardDataRolledBack = defineRule({
@@ -17,7 +17,7 @@ export const stewardDataRolledBack = defineRule({
       {
         subject: { kind: 'steward', id: 'data/rollback' },
         params: {},
-        evidence: [seen(ownData, 'time', new Date(rolledBackAt * 1000).toISOString())],
+        evidence: [evidenceFrom(ownData, 'time', new Date(rolledBackAt * 1000).toISOString())],
       },
     ]
   },

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** With a full disk, Steward keeps polling, but refuses changes and stores no history. */
 export const stewardDiskFull = defineRule({
@@ -18,7 +18,7 @@ export const stewardDiskFull = defineRule({
       {
         subject: { kind: 'steward', id: 'data/disk' },
         params: { path: fullFolder },
-        evidence: [seen(ownData, 'path', fullFolder)],
+        evidence: [evidenceFrom(ownData, 'path', fullFolder)],
       },
     ]
   },

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { findingsOf, read } from '../../testing/inputs.ts'
+import { findingsOf, testReading } from '../../testing/inputs.ts'
 import { stewardOverLimit } from './steward-over-limit.ts'
 
 test('warns while a limit is exceeded, and names it', () => {
-  expect(findingsOf(stewardOverLimit, { overload: read(null) })).toEqual([])
-  const overload = read({ of: 'heap', value: 512, max: 268 } as const)
+  expect(findingsOf(stewardOverLimit, { overload: testReading(null) })).toEqual([])
+  const overload = testReading({ of: 'heap', value: 512, max: 268 } as const)
   expect(findingsOf(stewardOverLimit, { overload })).toMatchObject([
     { severity: 'warning', params: { context: 'heap', value: 512, max: 268 } },
   ])

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * Connected clusters can outgrow Steward's limits. It keeps polling all of them, but may become slow or run out of
@@ -21,7 +21,7 @@ export const stewardOverLimit = defineRule({
       {
         subject: { kind: 'steward', id: 'limits' },
         params: { value, max, ...(of !== 'guests' && { context: of }) },
-        evidence: [seen(overload, of, value)],
+        evidence: [evidenceFrom(overload, of, value)],
       },
     ]
   },

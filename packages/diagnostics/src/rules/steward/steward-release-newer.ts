@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * Announces a newer Steward release to users who have enabled the check. It is not a problem, so it sends no
@@ -17,6 +17,6 @@ export const stewardReleaseNewer = defineRule({
     newerVersions.value.map((version) => ({
       subject: { kind: 'steward', id: 'release' },
       params: { version },
-      evidence: [seen(newerVersions, 'newest release', version)],
+      evidence: [evidenceFrom(newerVersions, 'newest release', version)],
     })),
 })

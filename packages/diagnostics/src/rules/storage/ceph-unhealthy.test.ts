@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CephStatus } from '../../engine/rule-input.ts'
-import { findingsOf, read } from '../../testing/inputs.ts'
+import { findingsOf, testReading } from '../../testing/inputs.ts'
 import { cephUnhealthy } from './ceph-unhealthy.ts'
 
 const status = (more: Partial<CephStatus> = {}): CephStatus => ({
@@ -10,7 +10,7 @@ const status = (more: Partial<CephStatus> = {}): CephStatus => ({
   osdsUp: 6,
   ...more,
 })
-const found = (value: CephStatus | null) => findingsOf(cephUnhealthy, { ceph: read(value) })
+const found = (value: CephStatus | null) => findingsOf(cephUnhealthy, { ceph: testReading(value) })
 const check = (name: string, message = '') => ({ name, severity: 'HEALTH_WARN', message })
 
 test('accepts a healthy Ceph, and none at all', () => {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
 const full = /^(POOL_FULL|OSD_FULL)$/
@@ -30,11 +30,11 @@ export const cephUnhealthy = defineRule({
           health: status.health,
           up: status.osdsUp ?? '?',
           osds: status.osds ?? '?',
-          checks: listed(status.checks.map(({ name, message }) => (message === '' ? name : message))),
+          checks: joinSorted(status.checks.map(({ name, message }) => (message === '' ? name : message))),
         },
         evidence: [
-          seen(ceph, 'health.status', status.health),
-          ...status.checks.map(({ name, message }) => seen(ceph, name, message)),
+          evidenceFrom(ceph, 'health.status', status.health),
+          ...status.checks.map(({ name, message }) => evidenceFrom(ceph, name, message)),
         ],
       },
     ]

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /** A disk behind a RAID controller has the state "UNKNOWN", which is not a problem. */
 export const diskHealthFailed = defineRule({
@@ -11,7 +11,7 @@ export const diskHealthFailed = defineRule({
   needs: ['nodes', 'nodeDisks'],
   fix: 'replace-disk',
   check: ({ nodes, nodeDisks }) =>
-    readOnline(nodeDisks, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value
         .filter((disk) => /fail/i.test(disk.health ?? ''))
         .map((disk) => ({
@@ -24,10 +24,10 @@ export const diskHealthFailed = defineRule({
             health: disk.health ?? '',
           },
           evidence: [
-            seen(part, 'health', disk.health),
-            seen(part, 'model', disk.model),
-            seen(part, 'serial', disk.serial),
-            seen(part, 'used', disk.used),
+            evidenceFrom(part, 'health', disk.health),
+            evidenceFrom(part, 'model', disk.model),
+            evidenceFrom(part, 'serial', disk.serial),
+            evidenceFrom(part, 'used', disk.used),
           ],
         })),
     ),

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import type { NodeDisk } from '../../engine/rule-input.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const diskWorn = defineRule({
   id: 'disk-worn',
@@ -15,7 +15,7 @@ export const diskWorn = defineRule({
   },
   fix: 'replace-disk',
   check: ({ nodes, nodeDisks }, { settings }) =>
-    readOnline(nodeDisks, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((disk) => {
         const worn = wornOf(disk)
         if (worn === null || worn < settings.worn) return []
@@ -30,7 +30,10 @@ export const diskWorn = defineRule({
               serial: disk.serial ?? '–',
               percent: Math.floor(worn),
             },
-            evidence: [seen(part, 'wearout (per cent left)', disk.wearout), seen(part, 'type', disk.type)],
+            evidence: [
+              evidenceFrom(part, 'wearout (per cent left)', disk.wearout),
+              evidenceFrom(part, 'type', disk.type),
+            ],
           },
         ]
       }),

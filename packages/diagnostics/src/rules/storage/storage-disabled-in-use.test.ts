@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, guest, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { storageDisabledInUse } from './storage-disabled-in-use.ts'
 
 const facts = (disable: number | undefined, disk: string) => ({
-  storageConfig: read([{ storage: 'old', type: 'dir', disable }]),
-  guests: read([guest(101)]),
-  guestConfigs: byKey({ 101: config({ scsi0: disk }) }),
+  storageConfig: testReading([{ storage: 'old', type: 'dir', disable }]),
+  guests: testReading([guest(101)]),
+  guestConfigs: keyedTestReadings({ 101: config({ scsi0: disk }) }),
 })
 
 test('accepts enabled storages, and disabled ones without disks', () => {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { disksOf } from '../../helpers/guest-config.ts'
 import { guestParams } from '../../helpers/guests.ts'
 
@@ -28,7 +28,7 @@ export const storageDisabledInUse = defineRule({
           {
             subject: { kind: 'storage' as const, id: storage.storage },
             params: { storage: storage.storage, count: users.length, first: guestParams(first).guest },
-            evidence: [seen(storageConfig, `disable of ${storage.storage}`, storage.disable)],
+            evidence: [evidenceFrom(storageConfig, `disable of ${storage.storage}`, storage.disable)],
           },
         ]
       }),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, guest, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, findingsOf, guest, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageFilling } from './storage-filling.ts'
 
-const facts = (...rows: ReturnType<typeof storage>[]) => ({ storages: read(rows) })
+const facts = (...rows: ReturnType<typeof storage>[]) => ({ storages: testReading(rows) })
 const at = (used: number, more = {}) => storage('alder', 'tank', { used, max: 100, ...more })
 
 test('accepts usage below 85 %', () => {
@@ -26,14 +26,18 @@ test('handles unknown, zero and negative values', () => {
 })
 
 test('explains the guests that it has paused, if it is full and their disks are known to be on it', () => {
-  const guests = read([guest(100, { state: 'io-error' }), guest(101), guest(102, { state: 'io-error', node: 'birch' })])
+  const guests = testReading([
+    guest(100, { state: 'io-error' }),
+    guest(101),
+    guest(102, { state: 'io-error', node: 'birch' }),
+  ])
   const on = (disk: string) => config({ scsi0: `${disk}:vm-1-disk-0,size=8G` })
-  const guestConfigs = byKey({ 100: on('tank'), 101: on('tank'), 102: on('tank') })
+  const guestConfigs = keyedTestReadings({ 100: on('tank'), 101: on('tank'), 102: on('tank') })
   const explained = (row: ReturnType<typeof storage>, configs = guestConfigs) =>
-    findingsOf(storageFilling, { storages: read([row]), guests, guestConfigs: configs })[0]?.explains
+    findingsOf(storageFilling, { storages: testReading([row]), guests, guestConfigs: configs })[0]?.explains
   expect(explained(at(100))).toEqual([{ kind: 'guest', id: '100' }])
   expect(explained(at(96))).toEqual([])
-  expect(explained(at(100), byKey({ 100: on('other') }))).toEqual([])
+  expect(explained(at(100), keyedTestReadings({ 100: on('other') }))).toEqual([])
   expect(explained(at(100, { shared: true }))).toHaveLength(2)
 })
 

@@ -1,11 +1,11 @@
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
-import { defineRule, type Subject } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing, type RuleInputs } from '../../engine/rule-input.ts'
+import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { guestSubject } from '../../helpers/guests.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
-import { oncePerStorage, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
+import { uniqueStorages, storageParams, storageSubject, guestsUsingStorage } from '../../helpers/storages.ts'
 
 /**
  * The usage in percent at which writes already fail. A few kilobytes always remain: PVE reports 57344 free bytes for a
@@ -17,12 +17,15 @@ const full = 99.5
  * The guests that QEMU paused after a failed write. PVE does not say which disk failed, so a disk on a full storage is
  * assumed.
  */
-function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<RuleInputs, 'guests' | 'guestConfigs'>): Subject[] {
-  if (isMissing(guests) || isMissing(guestConfigs)) return []
+function pausedBy(
+  row: StorageRow,
+  { guests, guestConfigs }: Pick<RuleInputs, 'guests' | 'guestConfigs'>,
+): ProblemSubject[] {
+  if (isMissingInput(guests) || isMissingInput(guestConfigs)) return []
   const there = { ...guests, value: guests.value.filter((guest) => guest.state === 'io-error') }
   const nodes = row.shared ? new Set(there.value.map((guest) => guest.node)) : [row.node]
   return [...nodes].flatMap((node) =>
-    usersOf({ ...row, node }, there, guestConfigs).map((guest) => guestSubject(guest)),
+    guestsUsingStorage({ ...row, node }, there, guestConfigs).map((guest) => guestSubject(guest)),
   )
 }
 
@@ -41,7 +44,7 @@ export const storageFilling = defineRule({
   confirmSec: 60,
   fix: 'free-storage',
   check: ({ storages, guests, guestConfigs }, { settings }) =>
-    oncePerStorage(storages.value).flatMap((row) => {
+    uniqueStorages(storages.value).flatMap((row) => {
       const percent = row.state === 'available' ? percentOf(usageRatio(row), 1) : null
       if (percent === null || percent < settings.filling) return []
       return [
@@ -53,7 +56,10 @@ export const storageFilling = defineRule({
             percent: Math.floor(percent),
             free: gib(row.free ?? (row.max ?? 0) - (row.used ?? 0)),
           },
-          evidence: [seen(storages, `used of ${row.id}`, row.used), seen(storages, `total of ${row.id}`, row.max)],
+          evidence: [
+            evidenceFrom(storages, `used of ${row.id}`, row.used),
+            evidenceFrom(storages, `total of ${row.id}`, row.max),
+          ],
           explains: percent < full ? [] : pausedBy(row, { guests, guestConfigs }),
         },
       ]

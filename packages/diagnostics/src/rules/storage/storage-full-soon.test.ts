@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import { now, paramsOf, testReading, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageFullSoon } from './storage-full-soon.ts'
 
 const day = 86_400
@@ -9,8 +9,8 @@ const history = (perDay: number, days = 7) =>
     used: 500 + (perDay * index) / 4,
   }))
 const facts = (points: { at: number; used: number }[], max = 1000) => ({
-  storages: read([storage('alder', 'tank', { used: points.at(-1)?.used ?? 0, max })]),
-  observed: read({
+  storages: testReading([storage('alder', 'tank', { used: points.at(-1)?.used ?? 0, max })]),
+  observed: testReading({
     lockSince: new Map(),
     nodeOfflineSince: new Map(),
     stateSince: new Map(),

@@ -1,8 +1,8 @@
-import { capacityOf } from '@steward/pve-format'
+import { usableCapacityOf } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { fullIn } from '../../helpers/growth.ts'
-import { oncePerStorage, storageParams, storageSubject } from '../../helpers/storages.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { forecastDaysUntilFull } from '../../helpers/growth.ts'
+import { uniqueStorages, storageParams, storageSubject } from '../../helpers/storages.ts'
 
 /**
  * Forecasts linearly from at least three days of history. `storage-filling` takes over once the storage is full enough.
@@ -15,10 +15,10 @@ export const storageFullSoon = defineRule({
   settings: { within: { unit: 'days', home: 14, production: 30, min: 1, max: 180 } },
   fix: 'free-storage',
   check: ({ storages, observed }, { settings }) =>
-    oncePerStorage(storages.value).flatMap((row) => {
+    uniqueStorages(storages.value).flatMap((row) => {
       const points = observed.value.storageUsed.get(row.shared ? row.storage : row.id) ?? []
-      const capacity = capacityOf(row)
-      const full = row.state === 'available' && capacity !== null ? fullIn(points, capacity) : null
+      const capacity = usableCapacityOf(row)
+      const full = row.state === 'available' && capacity !== null ? forecastDaysUntilFull(points, capacity) : null
       if (full === null || full.days > settings.within) return []
       const { days, from, to } = full
       return [
@@ -32,9 +32,9 @@ export const storageFullSoon = defineRule({
             to: Math.max(Math.floor(from) + 1, Math.ceil(Math.min(to ?? 365, 365))),
           },
           evidence: [
-            seen(observed, 'first seen used', points[0]?.used),
-            seen(observed, 'last seen used', points.at(-1)?.used),
-            seen(storages, `total of ${row.id}`, row.max),
+            evidenceFrom(observed, 'first seen used', points[0]?.used),
+            evidenceFrom(observed, 'last seen used', points.at(-1)?.used),
+            evidenceFrom(storages, `total of ${row.id}`, row.max),
           ],
         },
       ]

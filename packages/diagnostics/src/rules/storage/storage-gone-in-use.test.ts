@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, config, guest, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { storageGoneInUse } from './storage-gone-in-use.ts'
 
 const facts = (isGone: boolean, line: string) => ({
-  guests: read([guest(101)]),
-  guestConfigs: byKey({ 101: config({ ide2: line }) }),
-  goneStorages: read(isGone ? ['old-nas'] : []),
+  guests: testReading([guest(101)]),
+  guestConfigs: keyedTestReadings({ 101: config({ ide2: line }) }),
+  goneStorages: testReading(isGone ? ['old-nas'] : []),
 })
 
 test('accepts existing storages, and removed ones that are not used', () => {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 import { disksOf } from '../../helpers/guest-config.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
@@ -26,7 +26,10 @@ export const storageGoneInUse = defineRule({
           {
             subject: guestSubject(guest),
             params: { ...guestParams(guest), storage, drive: drives.map(({ key }) => key).join(', ') },
-            evidence: [seen(config, first.key, first.volume), seen(goneStorages, storage, 'does not exist')],
+            evidence: [
+              evidenceFrom(config, first.key, first.volume),
+              evidenceFrom(goneStorages, storage, 'does not exist'),
+            ],
           },
         ]
       })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { storageNodeUnknown } from './storage-node-unknown.ts'
 
 const facts = (nodes: string | undefined) => ({
-  storageConfig: read([{ storage: 'tank', type: 'dir', nodes }]),
-  nodes: read([node('alder'), node('birch', { state: 'offline' }), node('ghost', { ghost: true })]),
+  storageConfig: testReading([{ storage: 'tank', type: 'dir', nodes }]),
+  nodes: testReading([node('alder'), node('birch', { state: 'offline' }), node('ghost', { ghost: true })]),
 })
 
 test('accepts storages for all nodes, or for members, even if they are offline', () => {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /** A storage that is limited to nodes outside the cluster is not available anywhere. */
 export const storageNodeUnknown = defineRule({
@@ -17,8 +17,8 @@ export const storageNodeUnknown = defineRule({
       return [
         {
           subject: { kind: 'storage' as const, id: storage.storage },
-          params: { storage: storage.storage, nodes: listed(gone) },
-          evidence: [seen(storageConfig, `nodes of ${storage.storage}`, storage.nodes)],
+          params: { storage: storage.storage, nodes: joinSorted(gone) },
+          evidence: [evidenceFrom(storageConfig, `nodes of ${storage.storage}`, storage.nodes)],
         },
       ]
     })

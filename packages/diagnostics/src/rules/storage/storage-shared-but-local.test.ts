@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { node, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { storageSharedButLocal } from './storage-shared-but-local.ts'
 
 const facts = (type: string, shared: number | undefined, count = 2) => ({
-  storageConfig: read([{ storage: 'tank', type, shared }]),
-  nodes: read(['alder', 'birch'].slice(0, count).map((name) => node(name))),
+  storageConfig: testReading([{ storage: 'tank', type, shared }]),
+  nodes: testReading(['alder', 'birch'].slice(0, count).map((name) => node(name))),
 })
 
 test('accepts local storages, really shared ones, and single nodes', () => {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /**
  * `shared 1` promises that every node sees the same files, so PVE does not copy disks when it migrates a guest. Among
@@ -22,8 +22,8 @@ export const storageSharedButLocal = defineRule({
             subject: { kind: 'storage' as const, id: storage.storage },
             params: { storage: storage.storage, type: storage.type },
             evidence: [
-              seen(storageConfig, `type of ${storage.storage}`, storage.type),
-              seen(storageConfig, `shared of ${storage.storage}`, storage.shared),
+              evidenceFrom(storageConfig, `type of ${storage.storage}`, storage.type),
+              evidenceFrom(storageConfig, `shared of ${storage.storage}`, storage.shared),
             ],
           })),
 })

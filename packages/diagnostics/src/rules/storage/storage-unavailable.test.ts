@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, guest, node, read, storage, subjectsOf } from '../../testing/inputs.ts'
+import {
+  keyedTestReadings,
+  config,
+  findingsOf,
+  guest,
+  node,
+  testReading,
+  storage,
+  subjectsOf,
+} from '../../testing/inputs.ts'
 import { storageUnavailable } from './storage-unavailable.ts'
 
 const facts = (
@@ -7,10 +16,10 @@ const facts = (
   more: Parameters<typeof node>[1] = {},
   state: 'running' | 'stopped' = 'running',
 ) => ({
-  storages: read([row]),
-  nodes: read([node('alder', more)]),
-  guests: read([guest(101, { state })]),
-  guestConfigs: byKey({ 101: config({ scsi0: 'tank:vm-101-disk-0,size=8G' }) }),
+  storages: testReading([row]),
+  nodes: testReading([node('alder', more)]),
+  guests: testReading([guest(101, { state })]),
+  guestConfigs: keyedTestReadings({ 101: config({ scsi0: 'tank:vm-101-disk-0,size=8G' }) }),
 })
 const dead = storage('alder', 'tank', { state: 'unknown', unknown: 'read-failed' })
 
@@ -39,11 +48,14 @@ test('handles a storage of an unlisted node', () => {
 test('reports a shared storage that blocks its node before PVE calls it unknown', () => {
   const held = {
     ...facts(storage('alder', 'tank')),
-    pvestatd: read([{ node: 'alder', runs: true, waitsFor: ['tank'] }]),
+    pvestatd: testReading([{ node: 'alder', runs: true, waitsFor: ['tank'] }]),
   }
   expect(subjectsOf(storageUnavailable, held)).toEqual(['storage/alder/tank'])
   expect(
-    subjectsOf(storageUnavailable, { ...held, pvestatd: read([{ node: 'birch', runs: true, waitsFor: ['tank'] }]) }),
+    subjectsOf(storageUnavailable, {
+      ...held,
+      pvestatd: testReading([{ node: 'birch', runs: true, waitsFor: ['tank'] }]),
+    }),
   ).toEqual([])
 })
 
@@ -51,8 +63,8 @@ test('reports a shared storage that hangs once, as the cause on all its nodes', 
   const rows = ['alder', 'birch', 'cedar'].map((name) => storage(name, 'nas', { shared: true }))
   const [found, ...more] = findingsOf(storageUnavailable, {
     ...facts(dead),
-    storages: read(rows),
-    pvestatd: read(['birch', 'alder'].map((name) => ({ node: name, runs: true, waitsFor: ['nas'] }))),
+    storages: testReading(rows),
+    pvestatd: testReading(['birch', 'alder'].map((name) => ({ node: name, runs: true, waitsFor: ['nas'] }))),
   })
   expect(more).toEqual([])
   expect(found).toMatchObject({ subject: { id: 'nas' }, params: { nodes: 'alder, birch' } })

@@ -1,11 +1,17 @@
 import type { StorageRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isMissing } from '../../engine/rule-input.ts'
-import { wakesItsStorage } from '../../helpers/backup-jobs.ts'
-import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
-import { hungIn, storageId, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
+import { jobWakesBackupServer } from '../../helpers/backup-jobs.ts'
+import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
+import {
+  isStorageHanging,
+  storageId,
+  storageParams,
+  storageSubject,
+  guestsUsingStorage,
+} from '../../helpers/storages.ts'
 
 /**
  * A storage that does not respond blocks starts, stops and backups of its guests, and finally the node’s usage data. A
@@ -21,19 +27,19 @@ export const storageUnavailable = defineRule({
   atOnce: true,
   fix: 'find-dead-storage',
   check: ({ storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks }) => {
-    const hangs = hungIn(pvestatd)
-    const online = new Set(onlineOf(nodes).map((node) => node.name))
+    const hangs = isStorageHanging(pvestatd)
+    const online = new Set(onlineNodesOf(nodes).map((node) => node.name))
     const isMissed = (row: StorageRow) =>
       hangs(row) || (row.state !== 'available' && row.unknown === 'read-failed' && online.has(row.node))
     return [...Map.groupBy(storages.value.filter(isMissed), storageId)].flatMap(([id, rows]) => {
       const [first] = rows
       if (!first) return []
-      const users = rows.flatMap((row) => usersOf(row, guests, guestConfigs))
-      const jobs = isMissing(backupJobs) ? [] : backupJobs.value
+      const users = rows.flatMap((row) => guestsUsingStorage(row, guests, guestConfigs))
+      const jobs = isMissingInput(backupJobs) ? [] : backupJobs.value
       const isAsleep =
         users.length === 0 &&
         !rows.some(hangs) &&
-        jobs.some((job) => job.storage === first.storage && wakesItsStorage(job, tasks))
+        jobs.some((job) => job.storage === first.storage && jobWakesBackupServer(job, tasks))
       return [
         {
           subject: storageSubject(first),
@@ -44,14 +50,14 @@ export const storageUnavailable = defineRule({
               : ('warning' as const),
           params: {
             ...storageParams(first),
-            nodes: listed(rows.map(({ node }) => node)),
+            nodes: joinSorted(rows.map(({ node }) => node)),
             guests: users.length,
             ...(users.length === 0
               ? { context: 'unused' }
-              : { names: listed([...new Set(users.map(({ name, id }) => name ?? id))]) }),
+              : { names: joinSorted([...new Set(users.map(({ name, id }) => name ?? id))]) }),
           },
           evidence: rows.map((row) =>
-            seen(storages, `status of ${row.id}`, hangs(row) ? 'no answer' : (row.unknown ?? row.state)),
+            evidenceFrom(storages, `status of ${row.id}`, hangs(row) ? 'no answer' : (row.unknown ?? row.state)),
           ),
           // pvestatd waits for a hanging storage, and then reports nothing about the node's other storages either. Each
           // node is checked separately.

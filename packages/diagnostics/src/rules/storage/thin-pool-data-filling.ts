@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf } from '../../helpers/numbers.ts'
 import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
 
@@ -18,7 +18,7 @@ export const thinPoolDataFilling = defineRule({
   },
   fix: 'free-thin-pool',
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
-    readOnline(nodeThinPools, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {
         const percent = percentOf(pool.used, pool.lv_size)
         if (percent === null || percent < settings.filling) return []
@@ -27,7 +27,7 @@ export const thinPoolDataFilling = defineRule({
             subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
             params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
-            evidence: [seen(part, 'used', pool.used), seen(part, 'lv_size', pool.lv_size)],
+            evidence: [evidenceFrom(part, 'used', pool.used), evidenceFrom(part, 'lv_size', pool.lv_size)],
             explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
           },
         ]

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { percentOf } from '../../helpers/numbers.ts'
 import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
 
@@ -21,7 +21,7 @@ export const thinPoolMetadataFilling = defineRule({
   },
   fix: 'free-thin-pool',
   check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
-    readOnline(nodeThinPools, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {
         const percent = percentOf(pool.metadata_used, pool.metadata_size)
         if (percent === null || percent < settings.filling) return []
@@ -31,8 +31,8 @@ export const thinPoolMetadataFilling = defineRule({
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
             params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
             evidence: [
-              seen(part, 'metadata_used', pool.metadata_used),
-              seen(part, 'metadata_size', pool.metadata_size),
+              evidenceFrom(part, 'metadata_used', pool.metadata_used),
+              evidenceFrom(part, 'metadata_size', pool.metadata_size),
             ],
             explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
           },

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { zfs } from '../../testing/disks.ts'
+import { zfsPoolInputs } from '../../testing/disks.ts'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolDegraded } from './zfs-pool-degraded.ts'
 
 test('accepts online pools, and nodes without pools', () => {
-  expect(subjectsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'ONLINE' }]))).toEqual([])
-  expect(subjectsOf(zfsPoolDegraded, zfs([]))).toEqual([])
+  expect(subjectsOf(zfsPoolDegraded, zfsPoolInputs([{ name: 'tank', health: 'ONLINE' }]))).toEqual([])
+  expect(subjectsOf(zfsPoolDegraded, zfsPoolInputs([]))).toEqual([])
 })
 
 test('reports every bad state', () => {
   for (const health of ['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED'])
-    expect(paramsOf(zfsPoolDegraded, zfs([{ name: 'tank', health }]))).toMatchObject({
+    expect(paramsOf(zfsPoolDegraded, zfsPoolInputs([{ name: 'tank', health }]))).toMatchObject({
       node: 'alder',
       pool: 'tank',
       health,
@@ -21,13 +21,13 @@ test('handles unknown and missing states, and offline nodes', () => {
   expect(
     subjectsOf(
       zfsPoolDegraded,
-      zfs([
+      zfsPoolInputs([
         { name: 'tank', health: '-' },
         { name: 'b', health: '' },
       ]),
     ),
   ).toEqual([])
-  expect(subjectsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED' }], 'offline'))).toEqual([])
+  expect(subjectsOf(zfsPoolDegraded, zfsPoolInputs([{ name: 'tank', health: 'DEGRADED' }], 'offline'))).toEqual([])
 })
 
 test('names the failed disk, and no idle spare', () => {
@@ -36,7 +36,7 @@ test('names the failed disk, and no idle spare', () => {
     state,
     errors: 0,
   }))
-  expect(paramsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED', devices }]))).toMatchObject({
+  expect(paramsOf(zfsPoolDegraded, zfsPoolInputs([{ name: 'tank', health: 'DEGRADED', devices }]))).toMatchObject({
     disks: 'sdb1',
   })
 })

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 const bad = new Set(['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED', 'REMOVED', 'OFFLINE'])
 
@@ -14,7 +14,7 @@ export const zfsPoolDegraded = defineRule({
   fix: 'repair-zfs',
   learnMore: 'https://pve.proxmox.com/wiki/ZFS_on_Linux#_zfs_administration',
   check: ({ nodes, nodeZfs }) =>
-    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value
         .filter((pool) => bad.has(pool.health))
         .map((pool) => {
@@ -27,12 +27,12 @@ export const zfsPoolDegraded = defineRule({
               health: pool.health,
               ...(failed.length > 0 && {
                 context: 'disks',
-                disks: listed(failed.map(({ name }) => name.replace(/^.*\//, ''))),
+                disks: joinSorted(failed.map(({ name }) => name.replace(/^.*\//, ''))),
               }),
             },
             evidence: [
-              seen(part, `health of ${pool.name}`, pool.health),
-              ...failed.map(({ name, state }) => seen(part, name, state)),
+              evidenceFrom(part, `health of ${pool.name}`, pool.health),
+              ...failed.map(({ name, state }) => evidenceFrom(part, name, state)),
             ],
           }
         }),

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import type { ZfsPoolStatus } from '../../engine/rule-input.ts'
-import { zfs } from '../../testing/disks.ts'
+import { zfsPoolInputs } from '../../testing/disks.ts'
 import { findingsOf } from '../../testing/inputs.ts'
 import { zfsPoolErrors } from './zfs-pool-errors.ts'
 
 const found = (more: Partial<ZfsPoolStatus>) =>
-  findingsOf(zfsPoolErrors, zfs([{ name: 'tank', health: 'ONLINE', errors: 'No known data errors', ...more }]))
+  findingsOf(
+    zfsPoolErrors,
+    zfsPoolInputs([{ name: 'tank', health: 'ONLINE', errors: 'No known data errors', ...more }]),
+  )
 const disk = (errors: number, state = 'ONLINE') => ({ name: '/dev/disk/by-id/ata-WDC_1-part1', state, errors })
 
 test('accepts a pool without errors, and leaves failed disks to the rule for degraded pools', () => {

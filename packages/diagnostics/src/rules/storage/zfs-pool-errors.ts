@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * A pool stays ONLINE while it loses data, and a pool on a single disk never becomes DEGRADED. Errors of a disk that ZFS
@@ -16,7 +16,7 @@ export const zfsPoolErrors = defineRule({
   fix: 'repair-zfs-errors',
   learnMore: 'https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A/',
   check: ({ nodes, nodeZfs }) =>
-    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, errors = '', devices = [] }) => {
         const hasLostData = /^(?:[1-9]\d* data errors?|Permanent errors)/.test(errors)
         const faulty = devices.filter((device) => device.errors > 0 && device.state === 'ONLINE')
@@ -28,12 +28,12 @@ export const zfsPoolErrors = defineRule({
             params: {
               node: node.name,
               pool: name,
-              disks: listed(faulty.map((device) => device.name.replace(/^.*\//, ''))),
+              disks: joinSorted(faulty.map((device) => device.name.replace(/^.*\//, ''))),
               ...(hasLostData && { context: 'data', errors }),
             },
             evidence: [
-              seen(part, `errors of ${name}`, errors),
-              ...faulty.map((device) => seen(part, `errors of ${device.name}`, device.errors)),
+              evidenceFrom(part, `errors of ${name}`, errors),
+              ...faulty.map((device) => evidenceFrom(part, `errors of ${device.name}`, device.errors)),
             ],
           },
         ]

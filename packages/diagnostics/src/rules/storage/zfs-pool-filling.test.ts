@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { zfs } from '../../testing/disks.ts'
+import { zfsPoolInputs } from '../../testing/disks.ts'
 import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolFilling } from './zfs-pool-filling.ts'
 
 const gib = 1024 ** 3
 const pool = (alloc: number | undefined, size: number | undefined = 100 * gib) =>
-  zfs([{ name: 'tank', health: 'ONLINE', alloc, size }])
+  zfsPoolInputs([{ name: 'tank', health: 'ONLINE', alloc, size }])
 
 test('reports usage from the threshold on', () => {
   expect(subjectsOf(zfsPoolFilling, pool(79.9 * gib))).toEqual([])
@@ -19,5 +19,5 @@ test('reports usage from the threshold on', () => {
 test('handles odd input', () => {
   expect(subjectsOf(zfsPoolFilling, pool(undefined))).toEqual([])
   expect(subjectsOf(zfsPoolFilling, pool(5, 0))).toEqual([])
-  expect(subjectsOf(zfsPoolFilling, zfs([{ name: 'tank', health: 'FAULTED' }]))).toEqual([])
+  expect(subjectsOf(zfsPoolFilling, zfsPoolInputs([{ name: 'tank', health: 'FAULTED' }]))).toEqual([])
 })

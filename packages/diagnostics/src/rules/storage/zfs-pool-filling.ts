@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 import { storagesOnZfsPool } from '../../helpers/pool-storages.ts'
 
@@ -18,7 +18,7 @@ export const zfsPoolFilling = defineRule({
   },
   fix: 'free-zfs',
   check: ({ nodes, nodeZfs, storages, storageConfig }, { settings }) =>
-    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, alloc, size }) => {
         const percent = percentOf(alloc, size)
         if (percent === null || percent < settings.filling) return []
@@ -32,7 +32,7 @@ export const zfsPoolFilling = defineRule({
               percent: Math.floor(percent),
               free: gib((size ?? 0) - (alloc ?? 0)),
             },
-            evidence: [seen(part, `alloc of ${name}`, alloc), seen(part, `size of ${name}`, size)],
+            evidence: [evidenceFrom(part, `alloc of ${name}`, alloc), evidenceFrom(part, `size of ${name}`, size)],
             explains: storagesOnZfsPool(node.name, name, { storages, storageConfig }),
           },
         ]

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { zfs } from '../../testing/disks.ts'
+import { zfsPoolInputs } from '../../testing/disks.ts'
 import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolFragmented } from './zfs-pool-fragmented.ts'
 
-const pool = (frag: number | undefined) => zfs([{ name: 'tank', health: 'ONLINE', frag }])
+const pool = (frag: number | undefined) => zfsPoolInputs([{ name: 'tank', health: 'ONLINE', frag }])
 
 test('reports a pool from the threshold on', () => {
   expect(subjectsOf(zfsPoolFragmented, pool(59))).toEqual([])

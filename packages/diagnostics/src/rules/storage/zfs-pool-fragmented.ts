@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const zfsPoolFragmented = defineRule({
   id: 'zfs-pool-fragmented',
@@ -10,7 +10,7 @@ export const zfsPoolFragmented = defineRule({
   settings: { fragmented: { unit: 'percent', home: 60, production: 50, min: 20, max: 100 } },
   fix: 'free-zfs',
   check: ({ nodes, nodeZfs }, { settings }) =>
-    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+    readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, frag }) =>
         frag === undefined || !(frag >= settings.fragmented && frag <= 100)
           ? []
@@ -18,7 +18,7 @@ export const zfsPoolFragmented = defineRule({
               {
                 subject: nodeSubject(node.name, `zfs-${name}-frag`),
                 params: { node: node.name, pool: name, percent: Math.floor(frag) },
-                evidence: [seen(part, `frag of ${name}`, frag)],
+                evidence: [evidenceFrom(part, `frag of ${name}`, frag)],
               },
             ],
       ),

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { now, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { taskFailedRepeatedly } from './task-failed-repeatedly.ts'
 
 const failed = (hoursAgo: number, more = {}) =>
   task({ id: `UPID:${hoursAgo}`, startedAt: now - hoursAgo * 3600, state: 'failed', exit: 'no such disk', ...more })
-const found = (...tasks: ReturnType<typeof task>[]) => subjectsOf(taskFailedRepeatedly, { tasks: read(tasks) })
+const found = (...tasks: ReturnType<typeof task>[]) => subjectsOf(taskFailedRepeatedly, { tasks: testReading(tasks) })
 
 test('reports a task from a certain number of failures in a certain time', () => {
   expect(found(failed(1), failed(2))).toEqual([])
   expect(found(failed(1), failed(2), failed(24))).toEqual(['guest/100/qmstart'])
   expect(found(failed(1), failed(2), failed(25))).toEqual([])
-  expect(paramsOf(taskFailedRepeatedly, { tasks: read([failed(1), failed(2), failed(3)]) })).toMatchObject({
+  expect(paramsOf(taskFailedRepeatedly, { tasks: testReading([failed(1), failed(2), failed(3)]) })).toMatchObject({
     type: 'qmstart',
     about: '100',
     node: 'alder',

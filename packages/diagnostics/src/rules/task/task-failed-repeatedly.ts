@@ -1,7 +1,7 @@
 import type { TaskRow } from '@steward/contracts'
-import { defineRule, type Subject } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isConsole, isOfGuest, wasStopped } from '../../helpers/task-kinds.ts'
+import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isConsoleTask, isGuestTask, wasTaskInterrupted } from '../../helpers/task-kinds.ts'
 
 /** Reports a task that keeps failing, with no success since. Backups have their own rules. */
 export const taskFailedRepeatedly = defineRule({
@@ -21,7 +21,8 @@ export const taskFailedRepeatedly = defineRule({
       const sorted = group.toSorted((a, b) => b.startedAt - a.startedAt)
       const well = sorted.findIndex((task) => task.state === 'ok' || task.state === 'warnings')
       const failures = (well === -1 ? sorted : sorted.slice(0, well)).filter(
-        (task) => task.state === 'failed' && !wasStopped(task.exit) && now - task.startedAt <= settings.within * 3600,
+        (task) =>
+          task.state === 'failed' && !wasTaskInterrupted(task.exit) && now - task.startedAt <= settings.within * 3600,
       )
       const [last] = failures
       if (!last || failures.length < settings.failures) return []
@@ -36,7 +37,7 @@ export const taskFailedRepeatedly = defineRule({
             count: failures.length,
             error: last.exit ?? '–',
           },
-          evidence: failures.slice(0, 5).map((task) => seen(tasks, task.id, task.exit)),
+          evidence: failures.slice(0, 5).map((task) => evidenceFrom(tasks, task.id, task.exit)),
         },
       ]
     }),
@@ -45,9 +46,9 @@ export const taskFailedRepeatedly = defineRule({
 function grouped(tasks: readonly TaskRow[]): Map<string, TaskRow[]> {
   const groups = new Map<string, TaskRow[]>()
   for (const task of tasks) {
-    if (isConsole(task.type) || task.type === 'vzdump') continue
+    if (isConsoleTask(task.type) || task.type === 'vzdump') continue
     // Guest tasks are grouped across nodes, because the guest may have moved. Other tasks are grouped by node.
-    const key = isOfGuest(task.type, task.subject)
+    const key = isGuestTask(task.type, task.subject)
       ? `${task.subject}/${task.type}`
       : [task.node, task.type, ...(task.subject === '' ? [] : [task.subject])].join('/')
     groups.set(key, [...(groups.get(key) ?? []), task])
@@ -55,7 +56,7 @@ function grouped(tasks: readonly TaskRow[]): Map<string, TaskRow[]> {
   return groups
 }
 
-const subjectOf = (task: TaskRow, key: string): Subject => ({
-  kind: isOfGuest(task.type, task.subject) ? 'guest' : 'node',
+const subjectOf = (task: TaskRow, key: string): ProblemSubject => ({
+  kind: isGuestTask(task.type, task.subject) ? 'guest' : 'node',
   id: key,
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { isConsole } from '../../helpers/task-kinds.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { isConsoleTask } from '../../helpers/task-kinds.ts'
 
 export const taskRunningLong = defineRule({
   id: 'task-running-long',
@@ -12,7 +12,7 @@ export const taskRunningLong = defineRule({
   fix: 'look-at-task',
   check: ({ tasks }, { now, passed, settings }) =>
     tasks.value
-      .filter((task) => task.state === 'running' && !task.unconfirmed && !isConsole(task.type))
+      .filter((task) => task.state === 'running' && !task.unconfirmed && !isConsoleTask(task.type))
       .filter((task) => passed(task.startedAt, settings.hours * 3600))
       .map((task) => ({
         subject: { kind: 'task' as const, id: task.id },
@@ -23,6 +23,6 @@ export const taskRunningLong = defineRule({
           node: task.node,
           hours: Math.floor((now - task.startedAt) / 3600),
         },
-        evidence: [seen(tasks, 'started at', task.startedAt), seen(tasks, 'user', task.user)],
+        evidence: [evidenceFrom(tasks, 'started at', task.startedAt), evidenceFrom(tasks, 'user', task.user)],
       })),
 })

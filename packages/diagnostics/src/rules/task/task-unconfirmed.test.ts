@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { fold } from '../../engine/run-rules.ts'
-import { findingsOf, guest, node, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
+import { groupByCause } from '../../engine/run-rules.ts'
+import { findingsOf, guest, node, paramsOf, testReading, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeOffline } from '../node/node-offline.ts'
 import { taskUnconfirmed } from './task-unconfirmed.ts'
 
@@ -8,11 +8,11 @@ const lost = task({ endedAt: null, exit: null, state: 'running', unconfirmed: tr
 
 test('accepts running and ended tasks', () => {
   const running = task({ endedAt: null, exit: null, state: 'running' })
-  expect(subjectsOf(taskUnconfirmed, { tasks: read([running, task()]) })).toEqual([])
+  expect(subjectsOf(taskUnconfirmed, { tasks: testReading([running, task()]) })).toEqual([])
 })
 
 test('reports a task of an offline node', () => {
-  expect(paramsOf(taskUnconfirmed, { tasks: read([lost]) })).toMatchObject({
+  expect(paramsOf(taskUnconfirmed, { tasks: testReading([lost]) })).toMatchObject({
     type: 'qmstart',
     about: '100',
     node: 'alder',
@@ -21,15 +21,17 @@ test('reports a task of an offline node', () => {
 
 test('is grouped below the offline node', () => {
   const facts = {
-    tasks: read([lost]),
-    nodes: read([node('alder', { state: 'offline' })]),
-    guests: read([guest(100)]),
-    storages: read([]),
+    tasks: testReading([lost]),
+    nodes: testReading([node('alder', { state: 'offline' })]),
+    guests: testReading([guest(100)]),
+    storages: testReading([]),
   }
-  const folded = fold([...findingsOf(taskUnconfirmed, facts), ...findingsOf(nodeOffline, facts)])
+  const folded = groupByCause([...findingsOf(taskUnconfirmed, facts), ...findingsOf(nodeOffline, facts)])
   expect(folded).toMatchObject([{ cause: { rule: 'node-offline' }, folded: [{ rule: 'task-unconfirmed' }] }])
 })
 
 test('handles missing values', () => {
-  expect(paramsOf(taskUnconfirmed, { tasks: read([{ ...lost, subject: '' }]) })).toMatchObject({ about: 'alder' })
+  expect(paramsOf(taskUnconfirmed, { tasks: testReading([{ ...lost, subject: '' }]) })).toMatchObject({
+    about: 'alder',
+  })
 })

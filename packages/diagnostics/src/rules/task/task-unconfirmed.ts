@@ -1,5 +1,5 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 /** A node that is off cannot report that its tasks have ended, so PVE lists them as running until it is back. */
 export const taskUnconfirmed = defineRule({
@@ -16,6 +16,6 @@ export const taskUnconfirmed = defineRule({
       .map((task) => ({
         subject: { kind: 'task' as const, id: task.id },
         params: { type: task.type, about: task.subject === '' ? task.node : task.subject, node: task.node },
-        evidence: [seen(tasks, 'listed as', 'running'), seen(tasks, 'started at', task.startedAt)],
+        evidence: [evidenceFrom(tasks, 'listed as', 'running'), evidenceFrom(tasks, 'started at', task.startedAt)],
       })),
 })

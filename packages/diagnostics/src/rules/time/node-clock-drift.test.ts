@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
-import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, node, now, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeClockDrift } from './node-clock-drift.ts'
 
 const facts = (offsets: Record<string, number>, askedAt: Record<string, number> = {}, away: string[] = []) => ({
-  nodes: read(Object.keys(offsets).map((name) => node(name, { state: away.includes(name) ? 'offline' : 'online' }))),
-  nodeTime: byKey(
+  nodes: testReading(
+    Object.keys(offsets).map((name) => node(name, { state: away.includes(name) ? 'offline' : 'online' })),
+  ),
+  nodeTime: keyedTestReadings(
     Object.fromEntries(
       Object.entries(offsets).map(([name, offset]) => {
         const asked = askedAt[name] ?? now

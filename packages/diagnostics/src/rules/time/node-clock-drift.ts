@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /**
  * Nodes are polled one after another, so each node's time is first compared with Steward's clock at that moment, and
@@ -15,7 +15,7 @@ export const nodeClockDrift = defineRule({
   settings: { apart: { unit: 'seconds', home: 5, production: 5, min: 2, max: 120 } },
   fix: 'set-clock',
   check: ({ nodes, nodeTime }, { settings }) => {
-    const clocks = readOnline(nodeTime, nodes)
+    const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))
       .filter((clock) => Number.isFinite(clock.ahead))
       .toSorted((a, b) => a.ahead - b.ahead)
@@ -27,7 +27,7 @@ export const nodeClockDrift = defineRule({
         subject: { kind: 'cluster', id: 'clocks' },
         params: { slow: slowest.name, fast: fastest.name, seconds: Math.round(fastest.ahead - slowest.ahead) },
         evidence: clocks.map(({ name, part, ahead }) =>
-          seen(part, `clock of ${name} against Steward's, seconds`, Math.round(ahead)),
+          evidenceFrom(part, `clock of ${name} against Steward's, seconds`, Math.round(ahead)),
         ),
       },
     ]

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { byKey, findingsOf, node, now, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, node, now, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeClockWrong } from './node-clock-wrong.ts'
 
 const facts = (offsets: Record<string, number>) => ({
-  nodes: read(Object.keys(offsets).map((name) => node(name))),
-  nodeTime: byKey(
+  nodes: testReading(Object.keys(offsets).map((name) => node(name))),
+  nodeTime: keyedTestReadings(
     Object.fromEntries(
       Object.entries(offsets).map(([name, offset]) => [
         name,

@@ -1,6 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /**
  * Compares each node's clock with Steward's. If several nodes agree with each other, Steward's clock is the wrong one.
@@ -14,7 +14,7 @@ export const nodeClockWrong = defineRule({
   settings: { wrong: { unit: 'seconds', home: 60, production: 60, min: 10, max: 3600 } },
   fix: 'set-clock',
   check: ({ nodes, nodeTime }, { settings }) => {
-    const clocks = readOnline(nodeTime, nodes)
+    const clocks = readingsOfOnlineNodes(nodeTime, nodes)
       .map(({ node, part }) => ({ name: node.name, part, ahead: part.value.time - part.value.askedAt }))
       .filter((clock) => Number.isFinite(clock.ahead))
     const wrong = clocks.filter((clock) => Math.abs(clock.ahead) > settings.wrong)
@@ -27,7 +27,7 @@ export const nodeClockWrong = defineRule({
           subject: { kind: 'steward', id: 'clock' },
           params: { clock: 'Steward', seconds: Math.round(Math.abs(first.ahead)) },
           evidence: wrong.map(({ name, part, ahead }) =>
-            seen(part, `clock of ${name}, seconds ahead`, Math.round(ahead)),
+            evidenceFrom(part, `clock of ${name}, seconds ahead`, Math.round(ahead)),
           ),
         },
       ]
@@ -36,7 +36,7 @@ export const nodeClockWrong = defineRule({
       subject: nodeSubject(name, 'clock'),
       // With no other node to compare, either of the two clocks may be the wrong one.
       params: { clock: name, seconds: Math.round(Math.abs(ahead)), ...(clocks.length === 1 && { context: 'either' }) },
-      evidence: [seen(part, 'time', part.value.time), seen(part, 'asked at', part.value.askedAt)],
+      evidence: [evidenceFrom(part, 'time', part.value.time), evidenceFrom(part, 'asked at', part.value.askedAt)],
       explains: [{ kind: 'cluster' as const, id: 'clocks' }],
     }))
   },

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, node, now, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeTimezonesDiffer } from './node-timezones-differ.ts'
 
 const facts = (zones: Record<string, string>) => ({
-  nodes: read(Object.keys(zones).map((name) => node(name))),
-  nodeTime: byKey(
+  nodes: testReading(Object.keys(zones).map((name) => node(name))),
+  nodeTime: keyedTestReadings(
     Object.fromEntries(
       Object.entries(zones).map(([name, timezone]) => [name, { time: now, localtime: now, timezone, askedAt: now }]),
     ),

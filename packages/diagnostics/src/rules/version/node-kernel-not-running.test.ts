@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Package } from '../../engine/rule-input.ts'
-import { byKey, node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { keyedTestReadings, node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeKernelNotRunning } from './node-kernel-not-running.ts'
 
 const facts = (
@@ -8,8 +8,8 @@ const facts = (
   kernels: Record<string, string>,
   state: 'online' | 'offline' = 'online',
 ) => ({
-  nodes: read([node('alder', { state })]),
-  nodePackages: byKey<readonly Package[]>({
+  nodes: testReading([node('alder', { state })]),
+  nodePackages: keyedTestReadings<readonly Package[]>({
     alder: [
       { Package: 'proxmox-ve', CurrentState: 'Installed', RunningKernel: running },
       ...Object.entries(kernels).map(([name, CurrentState]) => ({ Package: name, CurrentState })),

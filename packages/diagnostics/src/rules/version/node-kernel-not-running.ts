@@ -1,7 +1,7 @@
-import { judgeKernel } from '@steward/pve-format'
+import { compareKernels } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const nodeKernelNotRunning = defineRule({
   id: 'node-kernel-not-running',
@@ -11,14 +11,14 @@ export const nodeKernelNotRunning = defineRule({
   confirmSec: 3600,
   fix: 'reboot-into-kernel',
   check: ({ nodes, nodePackages }) =>
-    readOnline(nodePackages, nodes).flatMap(({ node, part }) => {
-      const { running, newest, rebootNeeded } = judgeKernel(part.value)
+    readingsOfOnlineNodes(nodePackages, nodes).flatMap(({ node, part }) => {
+      const { running, newest, rebootNeeded } = compareKernels(part.value)
       if (running === null || newest === null || !/^\d/.test(running) || !rebootNeeded) return []
       return [
         {
           subject: nodeSubject(node.name, 'kernel'),
           params: { node: node.name, running, newest },
-          evidence: [seen(part, 'RunningKernel', running), seen(part, 'newest installed', newest)],
+          evidence: [evidenceFrom(part, 'RunningKernel', running), evidenceFrom(part, 'newest installed', newest)],
         },
       ]
     }),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
+import { node, paramsOf, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeKernelsDiffer } from './node-kernels-differ.ts'
 
 const facts = (...kernels: (string | null)[]) => ({
-  nodes: read(kernels.map((kernel, index) => node(`node${index}`, { kernel }))),
+  nodes: testReading(kernels.map((kernel, index) => node(`node${index}`, { kernel }))),
 })
 
 test('accepts the same kernel everywhere, and single nodes', () => {
@@ -20,5 +20,5 @@ test('reports different kernels', () => {
 test('handles unknown kernels and offline nodes', () => {
   expect(subjectsOf(nodeKernelsDiffer, facts('7.0.14-1-pve', null))).toEqual([])
   const away = node('birch', { kernel: '6.8.12-4-pve', state: 'offline' })
-  expect(subjectsOf(nodeKernelsDiffer, { nodes: read([node('alder'), away]) })).toEqual([])
+  expect(subjectsOf(nodeKernelsDiffer, { nodes: testReading([node('alder'), away]) })).toEqual([])
 })

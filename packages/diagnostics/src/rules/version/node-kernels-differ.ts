@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 export const nodeKernelsDiffer = defineRule({
   id: 'node-kernels-differ',
@@ -11,14 +11,14 @@ export const nodeKernelsDiffer = defineRule({
   confirmSec: 3600,
   fix: 'update-nodes',
   check: ({ nodes }) => {
-    const known = onlineOf(nodes).flatMap(({ name, kernel }) => (kernel === null ? [] : [{ name, kernel }]))
+    const known = onlineNodesOf(nodes).flatMap(({ name, kernel }) => (kernel === null ? [] : [{ name, kernel }]))
     if (new Set(known.map((node) => node.kernel)).size < 2) return []
     return [
       {
         subject: { kind: 'cluster', id: 'kernels' },
-        params: { kernels: listed(known.map((node) => `${node.name}: ${node.kernel}`)) },
+        params: { kernels: joinSorted(known.map((node) => `${node.name}: ${node.kernel}`)) },
         evidence: known.map((node) =>
-          seen({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'current-kernel', node.kernel),
+          evidenceFrom({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'current-kernel', node.kernel),
         ),
       },
     ]

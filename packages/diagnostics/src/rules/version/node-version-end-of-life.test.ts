@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { runRule } from '../../engine/run-rules.ts'
-import { inputsOf, findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { inputsOf, findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeVersionEndOfLife } from './node-version-end-of-life.ts'
 
 const nodes = (...versions: (string | null)[]) =>
-  read(versions.map((version, index) => node(`node${index}`, { version })))
+  testReading(versions.map((version, index) => node(`node${index}`, { version })))
 const at = (now: number) =>
   runRule(nodeVersionEndOfLife, inputsOf({ nodes: nodes('8.4.21') }), {
     profile: 'home',

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 import { pveReleases } from '../../helpers/pve-releases.ts'
 
 /** Reports one problem per PVE release rather than per node, because all nodes are upgraded together. */
@@ -17,16 +17,16 @@ export const nodeVersionEndOfLife = defineRule({
   learnMore: 'https://pve.proxmox.com/pve-docs/chapter-pve-faq.html',
   check: ({ nodes }, { now, settings }) =>
     pveReleases.flatMap(({ major, endsAt, ends }) => {
-      const on = onlineOf(nodes).filter((node) => node.version?.split('.')[0] === String(major))
+      const on = onlineNodesOf(nodes).filter((node) => node.version?.split('.')[0] === String(major))
       const days = Math.floor((endsAt - now) / 86_400)
       if (on.length === 0 || days > settings.ahead) return []
       return [
         {
           subject: { kind: 'cluster' as const, id: `release-${major}` },
           severity: now >= endsAt ? ('warning' as const) : ('notice' as const),
-          params: { release: major, ends, nodes: listed(on.map((node) => node.name)) },
+          params: { release: major, ends, nodes: joinSorted(on.map((node) => node.name)) },
           evidence: on.map((node) =>
-            seen({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'pveversion', node.version),
+            evidenceFrom({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'pveversion', node.version),
           ),
         },
       ]

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
+import { findingsOf, node, testReading, subjectsOf } from '../../testing/inputs.ts'
 import { nodeVersionsDiffer } from './node-versions-differ.ts'
 
 const facts = (...versions: (string | null)[]) => ({
-  nodes: read(versions.map((version, index) => node(`node${index}`, { version }))),
+  nodes: testReading(versions.map((version, index) => node(`node${index}`, { version }))),
 })
 
 test('accepts the same version everywhere', () => {
@@ -23,5 +23,5 @@ test('is a notice for a different last number, and a warning for others', () => 
 test('handles unknown versions and offline nodes', () => {
   expect(subjectsOf(nodeVersionsDiffer, facts('9.2.11', null))).toEqual([])
   const away = node('birch', { version: '8.4.1', state: 'offline' })
-  expect(subjectsOf(nodeVersionsDiffer, { nodes: read([node('alder'), away]) })).toEqual([])
+  expect(subjectsOf(nodeVersionsDiffer, { nodes: testReading([node('alder'), away]) })).toEqual([])
 })

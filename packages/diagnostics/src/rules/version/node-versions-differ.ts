@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
-import { seen } from '../../engine/evidence.ts'
-import { onlineOf } from '../../helpers/nodes.ts'
-import { listed } from '../../helpers/numbers.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { onlineNodesOf } from '../../helpers/nodes.ts'
+import { joinSorted } from '../../helpers/numbers.ts'
 
 /**
  * During an update of one node after another, versions differ for a while; different minor releases for a long time are
@@ -16,16 +16,16 @@ export const nodeVersionsDiffer = defineRule({
   confirmSec: 3600,
   fix: 'update-nodes',
   check: ({ nodes }) => {
-    const known = onlineOf(nodes).flatMap(({ name, version }) => (version === null ? [] : [{ name, version }]))
+    const known = onlineNodesOf(nodes).flatMap(({ name, version }) => (version === null ? [] : [{ name, version }]))
     if (new Set(known.map((node) => node.version)).size < 2) return []
     const minors = new Set(known.map((node) => node.version.split('.').slice(0, 2).join('.')))
     return [
       {
         subject: { kind: 'cluster', id: 'versions' },
         severity: minors.size > 1 ? ('warning' as const) : ('notice' as const),
-        params: { versions: listed(known.map((node) => `${node.name}: ${node.version}`)) },
+        params: { versions: joinSorted(known.map((node) => `${node.name}: ${node.version}`)) },
         evidence: known.map((node) =>
-          seen({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'pveversion', node.version),
+          evidenceFrom({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'pveversion', node.version),
         ),
         explains: [{ kind: 'cluster', id: 'kernels' }],
       },

@@ -1,7 +1,7 @@
-import { runInside } from '../../guests/inside.ts'
-import { agentAnswers } from '../../guests/power.ts'
-import type { Call, Handler, Handlers } from '../../protocol/context.ts'
-import { failure } from '../../protocol/errors.ts'
+import { runScriptInGuest } from '../../guests/inside.ts'
+import { isAgentResponsive } from '../../guests/power.ts'
+import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
+import { serverError } from '../../protocol/errors.ts'
 import { drivesOf, isAgentEnabled, isRunning, nameOf, type Guest } from '../../world/guest.ts'
 
 type Row = Record<string, unknown>
@@ -10,17 +10,17 @@ type Row = Record<string, unknown>
  * Every agent call begins with a ping, which fails after three seconds without an agent (qemu-server:
  * src/PVE/QemuServer/Agent.pm).
  */
-async function living(call: Call): Promise<Guest> {
+async function living(call: ApiCall): Promise<Guest> {
   const guest = call.qemu()
-  if (!isAgentEnabled(guest.config)) throw failure('No QEMU guest agent configured')
-  if (!isRunning(guest)) throw failure(`VM ${guest.vmid} is not running`)
-  if (agentAnswers(call.world, guest)) return guest
+  if (!isAgentEnabled(guest.config)) throw serverError('No QEMU guest agent configured')
+  if (!isRunning(guest)) throw serverError(`VM ${guest.vmid} is not running`)
+  if (isAgentResponsive(call.world, guest)) return guest
   await call.world.scheduler.sleep(3)
-  throw failure('QEMU guest agent is not running')
+  throw serverError('QEMU guest agent is not running')
 }
 
 const asks =
-  (result: (guest: Guest, call: Call) => unknown): Handler =>
+  (result: (guest: Guest, call: ApiCall) => unknown): Handler =>
   async (call) => ({ result: result(await living(call), call) })
 
 const macOf = (guest: Guest): string =>
@@ -102,10 +102,10 @@ const osinfo = (guest: Guest): Row =>
 /** Red Hat's agent runs no commands by default. */
 const refuses = (guest: Guest) => guest.agent === 'refuses'
 
-async function exec(call: Call): Promise<Row> {
+async function exec(call: ApiCall): Promise<Row> {
   const guest = await living(call)
-  if (refuses(guest)) throw failure('Agent error: Command guest-exec has been disabled')
-  runInside(call.world, guest, call.text('input-data') ?? '')
+  if (refuses(guest)) throw serverError('Agent error: Command guest-exec has been disabled')
+  runScriptInGuest(call.world, guest, call.text('input-data') ?? '')
   const pid = 2000 + guest.execs.size
   guest.execs.set(pid, {
     until: call.world.now() + call.world.scheduler.span(1),
@@ -114,10 +114,10 @@ async function exec(call: Call): Promise<Row> {
   return { pid }
 }
 
-async function execStatus(call: Call): Promise<Row> {
+async function execStatus(call: ApiCall): Promise<Row> {
   const guest = await living(call)
   const job = guest.execs.get(call.number('pid') ?? 0)
-  if (!job) throw failure(`Agent error: Invalid parameter 'pid'`)
+  if (!job) throw serverError(`Agent error: Invalid parameter 'pid'`)
   return call.world.now() < job.until ? { exited: 0 } : { exited: 1, exitcode: 0, 'out-data': job.output }
 }
 
@@ -163,11 +163,11 @@ export const agentHandlers: Handlers = {
   [`GET ${at}/exec-status`]: execStatus,
   [`GET ${at}/file-read`]: async (call) => {
     const guest = await living(call)
-    if (refuses(guest)) throw failure('Agent error: Command guest-file-open has been disabled')
+    if (refuses(guest)) throw serverError('Agent error: Command guest-file-open has been disabled')
     const file = call.needed('file')
     const content = guest.files.get(file)
     if (content === undefined)
-      throw failure(`Agent error: failed to open file '${file}' (mode: 'r'): No such file or directory`)
+      throw serverError(`Agent error: failed to open file '${file}' (mode: 'r'): No such file or directory`)
     return { content }
   },
 }

@@ -1,14 +1,14 @@
-import { startAllBody } from '../../cluster/boot.ts'
+import { runStartAllTask } from '../../cluster/boot.ts'
 import { takeFlock } from '../../guests/files.ts'
-import { migrateBody } from '../../guests/migrate.ts'
+import { runMigrationTask } from '../../guests/migrate.ts'
 import { shutDownContainer } from '../../guests/power.ts'
-import { start } from '../../guests/start.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { failure } from '../../protocol/errors.ts'
-import type { Task, TaskBody, Worker } from '../../tasks/task.ts'
+import { startGuest } from '../../guests/start.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { serverError } from '../../protocol/errors.ts'
+import type { Task, TaskBody, TaskWorker } from '../../tasks/task.ts'
 import { isRunning, isTemplate, type Guest } from '../../world/guest.ts'
 import type { World } from '../../world/world.ts'
-import { shutdownBody } from './power-qemu.ts'
+import { runShutdownTask } from './power-qemu.ts'
 
 const kindOf = (guest: Guest): string => (guest.type === 'lxc' ? 'CT' : 'VM')
 
@@ -26,7 +26,7 @@ async function each(
   world: World,
   guest: Guest,
   given: { verb: string; authid: string; body: TaskBody },
-  worker: Worker,
+  worker: TaskWorker,
 ): Promise<void> {
   const task = begin(world, guest, given)
   await worker.until(() => task?.endtime !== undefined, 24 * 3600)
@@ -35,32 +35,32 @@ async function each(
 const stopper =
   (world: World, guest: Guest, wish: { seconds: number; force: boolean }): TaskBody =>
   async (worker) => {
-    if (guest.type === 'qemu') return shutdownBody(world, guest, worker, wish)
+    if (guest.type === 'qemu') return runShutdownTask(world, guest, worker, wish)
     await takeFlock(worker, guest)
     await shutDownContainer(world, guest, worker, wish)
   }
 
-function chosen(call: Call): Guest[] {
+function chosen(call: ApiCall): Guest[] {
   const wanted = call.list('vms').map(Number)
   return call.world
     .guestsOn(call.node.name)
     .filter((guest) => (wanted.length === 0 || wanted.includes(guest.vmid)) && !isTemplate(guest))
 }
 
-function nodeTask(call: Call, type: string, body: TaskBody): string {
+function nodeTask(call: ApiCall, type: string, body: TaskBody): string {
   return call.world.tasks.start({ node: call.node.name, type, id: '', authid: call.authid }, body)
 }
 
-function needRights(call: Call): void {
+function needRights(call: ApiCall): void {
   const vms = call.list('vms')
   if (vms.length === 0) call.need('/', 'VM.PowerMgmt')
   for (const vmid of vms) call.need(`/vms/${vmid}`, 'VM.PowerMgmt')
 }
 
-function startAll(call: Call): string {
+function startAll(call: ApiCall): string {
   needRights(call)
   return nodeTask(call, 'startall', (worker) =>
-    startAllBody(call.world, call.node, worker, {
+    runStartAllTask(call.world, call.node, worker, {
       force: call.flag('force'),
       vmids: call.list('vms').map(Number),
       authid: call.authid,
@@ -68,7 +68,7 @@ function startAll(call: Call): string {
   )
 }
 
-function stopAll(call: Call): string {
+function stopAll(call: ApiCall): string {
   needRights(call)
   const seconds = call.number('timeout') ?? 180
   return nodeTask(call, 'stopall', async (worker) => {
@@ -82,7 +82,7 @@ function stopAll(call: Call): string {
   })
 }
 
-const launch = (call: Call, guest: Guest, verb: string, body: TaskBody): void => {
+const launch = (call: ApiCall, guest: Guest, verb: string, body: TaskBody): void => {
   call.world.tasks.start(
     {
       node: guest.node,
@@ -101,7 +101,7 @@ const pauser =
     if (guest.state === 'running') guest.state = 'paused'
   }
 
-function suspendAll(call: Call): string {
+function suspendAll(call: ApiCall): string {
   needRights(call)
   return nodeTask(call, 'suspendall', async (worker) => {
     for (const guest of chosen(call).filter((one) => isRunning(one) && one.type === 'qemu')) {
@@ -111,9 +111,9 @@ function suspendAll(call: Call): string {
   })
 }
 
-function migrateAll(call: Call): string {
+function migrateAll(call: ApiCall): string {
   const target = call.needed('target')
-  if (target === call.node.name) throw failure('target is local node.')
+  if (target === call.node.name) throw serverError('target is local node.')
   call.world.node(target)
   call.needQuorum()
   return nodeTask(call, 'migrateall', async (worker) => {
@@ -125,9 +125,9 @@ function migrateAll(call: Call): string {
 }
 
 const mover =
-  (call: Call, guest: Guest, target: string): TaskBody =>
+  (call: ApiCall, guest: Guest, target: string): TaskBody =>
   (worker) =>
-    migrateBody(call.world, guest, worker, { target, online: true, withLocalDisks: call.flag('with-local-disks') })
+    runMigrationTask(call.world, guest, worker, { target, online: true, withLocalDisks: call.flag('with-local-disks') })
 
 interface Bulk {
   readonly type: string
@@ -143,7 +143,7 @@ interface Bulk {
  * The cluster-wide actions of PVE 9: one task on the requested node, and one for each guest on its own node. Unknown
  * ids are ignored.
  */
-function bulk(call: Call, how: Bulk): string {
+function bulk(call: ApiCall, how: Bulk): string {
   const { world } = call
   const ids = call.list('vms').map(Number)
   const all = [...world.guests.values()]
@@ -181,17 +181,17 @@ function bulk(call: Call, how: Bulk): string {
   })
 }
 
-const bulkStart = (call: Call): string =>
+const bulkStart = (call: ApiCall): string =>
   bulk(call, {
     type: 'bulk-start',
     verb: 'start',
     title: (ids: string) => `Starting guests: ${ids}`,
     skip: (guest) => (isRunning(guest) ? 'already running.' : undefined),
     line: (guest) => `Starting ${kindOf(guest)} ${guest.vmid}`,
-    body: (guest) => (worker) => start(call.world, guest, worker),
+    body: (guest) => (worker) => startGuest(call.world, guest, worker),
   })
 
-function bulkShutdown(call: Call): string {
+function bulkShutdown(call: ApiCall): string {
   const seconds = call.number('timeout') ?? 180
   const wish = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
   return bulk(call, {
@@ -204,7 +204,7 @@ function bulkShutdown(call: Call): string {
   })
 }
 
-const bulkSuspend = (call: Call): string =>
+const bulkSuspend = (call: ApiCall): string =>
   bulk(call, {
     type: 'bulk-suspend',
     verb: 'pause',
@@ -214,7 +214,7 @@ const bulkSuspend = (call: Call): string =>
     body: pauser,
   })
 
-function bulkMigrate(call: Call): string {
+function bulkMigrate(call: ApiCall): string {
   const target = call.text('target') ?? call.needed('target-node')
   return bulk(call, {
     type: 'bulk-migrate',

@@ -1,84 +1,92 @@
-import { checkContainer, checkMachine, checkPlace, copiedDrives, type CloneWish } from '../../guests/clone-checks.ts'
-import { human } from '../../guests/drives.ts'
+import {
+  checkContainerClone,
+  checkVmClone,
+  checkCloneTarget,
+  drivesToClone,
+  type CloneOptions,
+} from '../../guests/clone-checks.ts'
+import { formatBytes } from '../../guests/drives.ts'
 import {
   formatOfFile,
-  formatted,
-  isFull,
-  lockedText,
-  needUnlocked,
-  needWritable,
-  newVolume,
+  qemuImgCreateOutput,
+  isStorageFull,
+  lockedErrorMessage,
+  requireUnlocked,
+  requireWritableConfig,
+  nextVolumeName,
   takeFlock,
   volumePath,
 } from '../../guests/files.ts'
 import { clearLock } from '../../guests/start.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { failure, noQuorum } from '../../protocol/errors.ts'
-import { hash, uuid } from '../../sim/random.ts'
-import type { Worker } from '../../tasks/task.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { serverError, noQuorumError } from '../../protocol/errors.ts'
+import { hash, seededUuid } from '../../sim/random.ts'
+import type { TaskWorker } from '../../tasks/task.ts'
 import {
   isCloudInitVolume,
   isRunning,
   isTemplate,
   lockOf,
   parseDrive,
-  sizeText,
+  formatPveSize,
   type Config,
   type Drive,
   type Guest,
 } from '../../world/guest.ts'
 import { makeGuest } from '../../world/guest.ts'
-import { addUsed, isFileBased, pathOf, type Storage } from '../../world/storage.ts'
-import { guestTask } from './power-qemu.ts'
+import { addUsedBytes, isFileBased, pathOf, type Storage } from '../../world/storage.ts'
+import { startGuestTask } from './power-qemu.ts'
 
-interface Plan extends CloneWish {
+interface Plan extends CloneOptions {
   readonly newid: number
   /** Whether the source is running, and so changes its disks while they are copied. */
   readonly running?: boolean
 }
 
-function plan(call: Call, guest: Guest): Plan {
+function plan(call: ApiCall, guest: Guest): Plan {
   const { world } = call
   const pool = call.text('pool')
-  if (pool !== undefined && !world.access.pools.has(pool)) throw failure(`pool '${pool}' does not exist`)
+  if (pool !== undefined && !world.access.pools.has(pool)) throw serverError(`pool '${pool}' does not exist`)
   const target = call.text('target') ?? guest.node
   const node = world.nodes.get(target)
-  if (!node || (world.cluster && !node.member)) throw failure(`no such cluster node '${target}'`)
+  if (!node || (world.cluster && !node.member)) throw serverError(`no such cluster node '${target}'`)
   const storageId = call.text('storage')
   const full = call.params.full === undefined ? !isTemplate(guest) : call.flag('full')
   const storage = storageId === undefined ? undefined : world.storage(storageId)
   const wish = { full, target, storage, newid: call.number('newid') ?? 0 }
-  checkPlace(call, guest, wish)
-  if (!world.isWritable(call.node)) throw noQuorum()
+  checkCloneTarget(call, guest, wish)
+  if (!world.isWritable(call.node)) throw noQuorumError()
   needUnlockedNow(guest)
-  if (storageId !== undefined && !full) throw failure("parameter 'storage' not allowed for linked clones")
-  if (call.text('format') !== undefined && !full) throw failure("parameter 'format' not allowed for linked clones")
-  if (guest.type === 'lxc') checkContainer(call, guest, wish)
-  else checkMachine(call, guest, wish)
+  if (storageId !== undefined && !full) throw serverError("parameter 'storage' not allowed for linked clones")
+  if (call.text('format') !== undefined && !full) throw serverError("parameter 'format' not allowed for linked clones")
+  if (guest.type === 'lxc') checkContainerClone(call, guest, wish)
+  else checkVmClone(call, guest, wish)
   if (world.guests.has(wish.newid))
-    throw failure(`unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${wish.newid}: config file already exists`)
+    throw serverError(
+      `unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${wish.newid}: config file already exists`,
+    )
   return wish
 }
 
 const needUnlockedNow = (guest: Guest): void => {
-  if (lockOf(guest) !== undefined) throw failure(lockedText(guest))
+  if (lockOf(guest) !== undefined) throw serverError(lockedErrorMessage(guest))
 }
 
-function clone(call: Call, guest: Guest): string {
+function clone(call: ApiCall, guest: Guest): string {
   const wish = plan(call, guest)
   const type = guest.type === 'lxc' ? 'vzclone' : 'qmclone'
-  return guestTask(call, type, (worker, source) => cloneBody(call, source, worker, wish))
+  return startGuestTask(call, type, (worker, source) => cloneBody(call, source, worker, wish))
 }
 
 /**
  * The clone task. The new guest exists immediately and is locked. The source's lock is only tried for one second, and
  * is shared with other clones if the source is a stopped VM (qemu-server: src/PVE/API2/Qemu.pm, clone_vm).
  */
-async function cloneBody(call: Call, source: Guest, worker: Worker, wish: Plan): Promise<void> {
+async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, wish: Plan): Promise<void> {
   const { world } = call
   await takeFlock(worker, source, 1, source.type === 'qemu' && !isRunning(source) ? 'shared' : 'alone')
-  needUnlocked(source)
-  needWritable(world, source)
+  requireUnlocked(source)
+  requireWritableConfig(world, source)
   worker.log(`creating a clone of ${source.type === 'lxc' ? 'CT' : 'VM'} ${source.vmid} with ID ${wish.newid}`)
   const made = stub(call, source, wish)
   world.guests.set(made.vmid, made)
@@ -88,7 +96,7 @@ async function cloneBody(call: Call, source: Guest, worker: Worker, wish: Plan):
   world.touch()
   try {
     const running = isRunning(source) && source.type === 'qemu'
-    for (const drive of copiedDrives(source).toSorted((a, b) => (a.key < b.key ? -1 : 1)))
+    for (const drive of drivesToClone(source).toSorted((a, b) => (a.key < b.key ? -1 : 1)))
       made.config[drive.key] = await cloneDisk(call, made, drive, { worker, wish: { ...wish, running } })
   } catch (error) {
     world.guests.delete(made.vmid)
@@ -101,14 +109,15 @@ async function cloneBody(call: Call, source: Guest, worker: Worker, wish: Plan):
   clearLock(world, made)
 }
 
-function stub(call: Call, source: Guest, wish: Plan): Guest {
+function stub(call: ApiCall, source: Guest, wish: Plan): Guest {
   const { world } = call
   const config: Config = {}
   for (const [key, value] of Object.entries(source.config)) {
     if (!['lock', 'template', 'parent', 'vmstate'].includes(key) && !key.startsWith('unused')) config[key] = value
   }
   const seed = hash(`${wish.newid} ${world.seconds()}`)
-  if (source.type === 'qemu') Object.assign(config, { smbios1: `uuid=${uuid(seed)}`, vmgenid: uuid(seed + 1) })
+  if (source.type === 'qemu')
+    Object.assign(config, { smbios1: `uuid=${seededUuid(seed)}`, vmgenid: seededUuid(seed + 1) })
   const key = source.type === 'lxc' ? 'hostname' : 'name'
   config[key] =
     call.text('name') ??
@@ -138,12 +147,17 @@ function stub(call: Call, source: Guest, wish: Plan): Guest {
 }
 
 function freshMac(value: string, seed: number): string {
-  const tail = uuid(seed).replaceAll('-', '').slice(0, 6).toUpperCase()
+  const tail = seededUuid(seed).replaceAll('-', '').slice(0, 6).toUpperCase()
   const mac = `BC:24:11:${tail.slice(0, 2)}:${tail.slice(2, 4)}:${tail.slice(4, 6)}`
   return value.replace(/[0-9A-F]{2}(?::[0-9A-F]{2}){5}/i, mac)
 }
 
-async function cloneDisk(call: Call, made: Guest, drive: Drive, how: { worker: Worker; wish: Plan }): Promise<string> {
+async function cloneDisk(
+  call: ApiCall,
+  made: Guest,
+  drive: Drive,
+  how: { worker: TaskWorker; wish: Plan },
+): Promise<string> {
   const { worker, wish } = how
   const from = call.world.storages.get(drive.storage ?? '')
   const storage = wish.storage ?? from
@@ -158,38 +172,38 @@ async function cloneDisk(call: Call, made: Guest, drive: Drive, how: { worker: W
   }
   worker.log(`create full clone of drive ${drive.key} (${drive.volid})`)
   const volid = cloudInit
-    ? newVolume(storage, made, isFileBased(storage) ? 'raw' : undefined).replace(/disk-\d+/, 'cloudinit')
-    : newVolume(storage, made, call.text('format') ?? formatOfFile(drive.volid))
+    ? nextVolumeName(storage, made, isFileBased(storage) ? 'raw' : undefined).replace(/disk-\d+/, 'cloudinit')
+    : nextVolumeName(storage, made, call.text('format') ?? formatOfFile(drive.volid))
   const path = volumePath(storage, volid)
-  worker.log(formatted(path, volid.endsWith('.raw') ? 'raw' : 'qcow2', drive.size))
-  if (isFull(storage, made.node))
+  worker.log(qemuImgCreateOutput(path, volid.endsWith('.raw') ? 'raw' : 'qcow2', drive.size))
+  if (isStorageFull(storage, made.node))
     throw new Error(`unable to create image: qemu-img: ${path}: Could not write qcow2 header: No space left on device`)
   worker.log(`allocated target volume '${volid}'`)
   if (cloudInit) return [volid, ...drive.options.split(',').filter((part) => part !== '')].join(',')
   if (wish.running === true) {
     await mirror(worker, drive)
-    addUsed(storage, made.node, drive.size * 0.3)
-    return [volid, `size=${sizeText(drive.size)}`].join(',')
+    addUsedBytes(storage, made.node, drive.size * 0.3)
+    return [volid, `size=${formatPveSize(drive.size)}`].join(',')
   }
   const steps = cloudInit ? 1 : Math.min(20, Math.max(2, Math.ceil(drive.size / 4 / 1024 ** 3)))
   for (let step = 0; step <= steps; step += 1) {
     worker.log(
-      `transferred ${human((drive.size * step) / steps)} of ${human(drive.size)} (${((100 * step) / steps).toFixed(2)}%)`,
+      `transferred ${formatBytes((drive.size * step) / steps)} of ${formatBytes(drive.size)} (${((100 * step) / steps).toFixed(2)}%)`,
     )
     if (step < steps) await worker.sleep(1)
   }
-  addUsed(storage, made.node, drive.size * 0.3)
+  addUsedBytes(storage, made.node, drive.size * 0.3)
   const rest = drive.options.split(',').filter((part) => part !== '' && !part.startsWith('size='))
-  return [volid, ...rest, `size=${sizeText(drive.size)}`].join(',')
+  return [volid, ...rest, `size=${formatPveSize(drive.size)}`].join(',')
 }
 
 /** The source keeps writing, so PVE mirrors its disk until both are equal, and then pauses the source for a moment. */
-async function mirror(worker: Worker, drive: Drive): Promise<void> {
+async function mirror(worker: TaskWorker, drive: Drive): Promise<void> {
   worker.log(`drive mirror is starting for drive-${drive.key}`)
   const seconds = Math.min(20, Math.max(1, Math.ceil(drive.size / 4 / 1024 ** 3)))
   for (let second = 0; second <= seconds; second += 1) {
     worker.log(
-      `mirror-${drive.key}: transferred ${human((drive.size * second) / seconds)} of ${human(drive.size)} (${((100 * second) / seconds).toFixed(2)}%) in ${second}s${second === seconds ? ', ready' : ''}`,
+      `mirror-${drive.key}: transferred ${formatBytes((drive.size * second) / seconds)} of ${formatBytes(drive.size)} (${((100 * second) / seconds).toFixed(2)}%) in ${second}s${second === seconds ? ', ready' : ''}`,
     )
     if (second < seconds) await worker.sleep(1)
   }
@@ -201,30 +215,30 @@ async function mirror(worker: Worker, drive: Drive): Promise<void> {
   worker.log('resume vm')
 }
 
-function describeLinked(storage: Storage, made: Guest, drive: Drive, how: { text: string; worker: Worker }): void {
+function describeLinked(storage: Storage, made: Guest, drive: Drive, how: { text: string; worker: TaskWorker }): void {
   if (!isFileBased(storage)) return
   const base = drive.volid.slice(drive.volid.indexOf(':') + 1)
   const file = parseDrive(drive.key, how.text).volid.split('/').at(-1) ?? ''
   how.worker.log(`clone ${base}: images, ${file}, ${made.vmid} to ${file} (base=../${base})`)
   const path = `${pathOf(storage)}/images/${made.vmid}/${file}`
-  how.worker.log(formatted(path, 'qcow2', drive.size, base))
+  how.worker.log(qemuImgCreateOutput(path, 'qcow2', drive.size, base))
 }
 
 function linked(storage: Storage, made: Guest, drive: Drive): string {
-  const fresh = newVolume(storage, made, 'qcow2')
+  const fresh = nextVolumeName(storage, made, 'qcow2')
   const base = drive.volid.slice(drive.volid.indexOf(':') + 1)
   const own = fresh.slice(fresh.indexOf(':') + 1)
   const volid = storage.type === 'lvmthin' ? fresh : `${storage.id}:${base}/${own}`
   return [volid, ...drive.options.split(',').filter((part) => part !== '')].join(',')
 }
 
-function template(call: Call, guest: Guest): string | null {
+function template(call: ApiCall, guest: Guest): string | null {
   const kind = guest.type === 'lxc' ? 'CT' : 'VM'
   needUnlockedNow(guest)
-  if (guest.snapshots.length > 0) throw failure(`unable to create template, because ${kind} contains snapshots`)
-  if (isTemplate(guest)) throw failure("you can't convert a template to a template")
+  if (guest.snapshots.length > 0) throw serverError(`unable to create template, because ${kind} contains snapshots`)
+  if (isTemplate(guest)) throw serverError("you can't convert a template to a template")
   if (isRunning(guest))
-    throw failure(
+    throw serverError(
       guest.type === 'lxc'
         ? "you can't convert a CT to template if the CT is running"
         : "you can't convert a VM to template if VM is running",
@@ -233,18 +247,18 @@ function template(call: Call, guest: Guest): string | null {
     convert(call, guest)
     return null
   }
-  return guestTask(call, 'qmtemplate', async (worker, one) => {
+  return startGuestTask(call, 'qmtemplate', async (worker, one) => {
     await takeFlock(worker, one)
-    needWritable(call.world, one)
+    requireWritableConfig(call.world, one)
     await worker.sleep(0.5)
     convert(call, one)
   })
 }
 
-function convert(call: Call, guest: Guest): void {
-  needWritable(call.world, guest)
+function convert(call: ApiCall, guest: Guest): void {
+  requireWritableConfig(call.world, guest)
   guest.config.template = 1
-  for (const drive of copiedDrives(guest)) {
+  for (const drive of drivesToClone(guest)) {
     if (!drive.cdrom)
       guest.config[drive.key] = String(guest.config[drive.key]).replace(
         `vm-${guest.vmid}-disk`,

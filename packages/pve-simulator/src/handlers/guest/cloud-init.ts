@@ -1,22 +1,22 @@
-import { needWritable, withFlock } from '../../guests/files.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { hash, hex } from '../../sim/random.ts'
+import { requireWritableConfig, withFlock } from '../../guests/files.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { hash, seededHex } from '../../sim/random.ts'
 import type { Guest } from '../../world/guest.ts'
 import { pendingRows } from './config-qemu.ts'
 
 const cloudKeys = /^(?:ciuser|cipassword|citype|ciupgrade|cicustom|sshkeys|nameserver|searchdomain|ipconfig\d+)$/
 
-function cloudInit(call: Call): Record<string, unknown>[] {
+function cloudInit(call: ApiCall): Record<string, unknown>[] {
   // Addresses are listed only if they are pending.
   const isListed = (row: Record<string, unknown>): boolean =>
     !String(row.key).startsWith('ipconfig') || row.pending !== undefined
   return pendingRows(call.qemu()).filter((row) => cloudKeys.test(String(row.key)) && isListed(row))
 }
 
-async function regenerate(call: Call): Promise<null> {
+async function regenerate(call: ApiCall): Promise<null> {
   const guest = call.qemu()
   await withFlock(call.world, guest, () => {
-    needWritable(call.world, guest)
+    requireWritableConfig(call.world, guest)
     // Pending changes are now on the drive.
     for (const [key, value] of Object.entries(guest.pending)) {
       if (!cloudKeys.test(key)) continue
@@ -28,21 +28,21 @@ async function regenerate(call: Call): Promise<null> {
   return null
 }
 
-function dump(call: Call): string {
+function dump(call: ApiCall): string {
   const guest = call.qemu()
   const kind = call.needed('type')
   if (kind === 'user') return userData(call, guest)
-  if (kind === 'meta') return `instance-id: ${hex(hash(userData(call, guest) + networkData(guest)), 40)}\n`
+  if (kind === 'meta') return `instance-id: ${seededHex(hash(userData(call, guest) + networkData(guest)), 40)}\n`
   return networkData(guest)
 }
 
 /** The password's hash is shown only to users who may change it (qemu-server: src/PVE/QemuServer/Cloudinit.pm). */
-function userData(call: Call, guest: Guest): string {
+function userData(call: ApiCall, guest: Guest): string {
   const { ciuser, cipassword, sshkeys, ciupgrade, searchdomain } = guest.config
   const name = String(guest.config.name ?? `VM${guest.vmid}`)
   const fqdn = name.includes('.') || searchdomain === undefined ? name : `${name}.${searchdomain}`
   const shown = call.may(`/vms/${guest.vmid}`, 'VM.Config.Cloudinit')
-    ? `$5$${hex(guest.seed, 8)}$${hex(guest.seed + 3, 43)}`
+    ? `$5$${seededHex(guest.seed, 8)}$${seededHex(guest.seed + 3, 43)}`
     : '**********'
   const keys =
     sshkeys === undefined

@@ -1,14 +1,14 @@
 import ssh2 from 'ssh2'
-import { needMachineRights } from '../../access/guest-rights.ts'
+import { requireVmConfigPrivileges } from '../../access/guest-rights.ts'
 import { changeConfig, type ConfigChange } from '../../guests/change-config.ts'
-import { digestOf, needDigest } from '../../guests/digest.ts'
+import { configDigestOf, requireMatchingDigest } from '../../guests/digest.ts'
 import { checkDrives } from '../../guests/drives.ts'
-import { needUnlocked, needWritable, takeFlock, withFlock } from '../../guests/files.ts'
-import { storedTags } from '../../guests/tags.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { ApiError, badParams, failure } from '../../protocol/errors.ts'
-import { bytesOf, isRunning, parseDrive, sizeText, type Config, type Guest } from '../../world/guest.ts'
-import { guestTask, refuseRootOnly } from './power-qemu.ts'
+import { requireUnlocked, requireWritableConfig, takeFlock, withFlock } from '../../guests/files.ts'
+import { normalizeTags } from '../../guests/tags.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { ApiError, badParamsError, serverError } from '../../protocol/errors.ts'
+import { parsePveSize, isRunning, parseDrive, formatPveSize, type Config, type Guest } from '../../world/guest.ts'
+import { startGuestTask, rejectRootOnlyParams } from './power-qemu.ts'
 
 type Row = Record<string, unknown>
 
@@ -26,7 +26,7 @@ const notConfig = new Set([
   'snapshot',
 ])
 
-export const configOf = (call: Call): Config => {
+export const configOf = (call: ApiCall): Config => {
   const result: Config = {}
   for (const [key, value] of Object.entries(call.params)) {
     if (!notConfig.has(key))
@@ -41,18 +41,18 @@ export const configOf = (call: Call): Config => {
               ? value.join(',')
               : String(value)
   }
-  if (result.tags !== undefined) result.tags = storedTags(String(result.tags), call.world.options['tag-style'] ?? '')
+  if (result.tags !== undefined) result.tags = normalizeTags(String(result.tags), call.world.options['tag-style'] ?? '')
   return result
 }
 
 const masked = (key: string, value: unknown): unknown => (key === 'cipassword' ? '**********' : value)
 
 /** Pending changes are shown as if they were applied, unless `current` is set. */
-function config(call: Call): Row {
+function config(call: ApiCall): Row {
   const guest = call.qemu()
   const name = call.text('snapshot')
   const snapshot = name === undefined ? undefined : guest.snapshots.find((one) => one.name === name)
-  if (name !== undefined && !snapshot) throw failure(`snapshot '${name}' does not exist`)
+  if (name !== undefined && !snapshot) throw serverError(`snapshot '${name}' does not exist`)
   const merged: Row = { ...(snapshot?.config ?? guest.config) }
   if (!call.flag('current') && !snapshot) {
     Object.assign(merged, guest.pending)
@@ -60,7 +60,7 @@ function config(call: Call): Row {
   }
   if (guest.parent !== undefined && !snapshot) merged.parent = guest.parent
   for (const key of Object.keys(merged)) merged[key] = masked(key, merged[key])
-  return { ...merged, digest: digestOf(guest) }
+  return { ...merged, digest: configDigestOf(guest) }
 }
 
 export function pendingRows(guest: Guest): Row[] {
@@ -73,13 +73,13 @@ export function pendingRows(guest: Guest): Row[] {
   }))
 }
 
-function prepare(call: Call): ConfigChange {
-  refuseRootOnly(call, ['skiplock'])
+function prepare(call: ApiCall): ConfigChange {
+  rejectRootOnlyParams(call, ['skiplock'])
   const change = { set: configOf(call), remove: call.list('delete'), revert: call.list('revert') }
   if (Object.keys(change.set).length + change.remove.length + change.revert.length === 0)
-    throw failure('no options specified')
+    throw serverError('no options specified')
   checkValues(call, change.set)
-  needMachineRights(call, change.set, change.remove, call.world.guests.get(call.vmid)?.config)
+  requireVmConfigPrivileges(call, change.set, change.remove, call.world.guests.get(call.vmid)?.config)
   checkDrives(call, change.set)
   return change
 }
@@ -90,20 +90,20 @@ function isKey(line: string): boolean {
   return key.startsWith('sk-') || !(ssh2.utils.parseKey(key) instanceof Error)
 }
 
-function checkValues(call: Call, set: Config): void {
+function checkValues(call: ApiCall, set: Config): void {
   const keys = set.sshkeys === undefined ? '' : decodeURIComponent(String(set.sshkeys))
   const strange = keys.split('\n').find((line) => line.trim() !== '' && !isKey(line))
-  if (strange !== undefined) throw failure('SSH public key validation error')
+  if (strange !== undefined) throw serverError('SSH public key validation error')
   for (const key of call.list('delete'))
     if (set[key] !== undefined)
-      throw badParams({ delete: `Cannot use '-${key}' and '-delete ${key}' at the same time` })
+      throw badParamsError({ delete: `Cannot use '-${key}' and '-delete ${key}' at the same time` })
 }
 
 /**
  * PVE logs a configuration change in the cluster log even without a task, with the password hidden (qemu-server:
  * src/PVE/API2/Qemu.pm).
  */
-function logged(call: Call, vmid: number, wish: ReturnType<typeof prepare>): string {
+function logged(call: ApiCall, vmid: number, wish: ReturnType<typeof prepare>): string {
   const options = [
     ...Object.entries(wish.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
     ...(wish.remove.length > 0 ? [`-delete ${wish.remove.join(',')}`] : []),
@@ -113,7 +113,7 @@ function logged(call: Call, vmid: number, wish: ReturnType<typeof prepare>): str
   return msg
 }
 
-async function put(call: Call): Promise<null> {
+async function put(call: ApiCall): Promise<null> {
   const wish = prepare(call)
   const guest = call.qemu()
   await withFlock(call.world, guest, () => {
@@ -123,11 +123,11 @@ async function put(call: Call): Promise<null> {
   return null
 }
 
-function post(call: Call): string {
+function post(call: ApiCall): string {
   const wish = prepare(call)
   const guest = call.qemu()
-  if (!call.flag('skiplock')) needUnlocked(guest)
-  return guestTask(call, 'qmconfig', async (worker, one) => {
+  if (!call.flag('skiplock')) requireUnlocked(guest)
+  return startGuestTask(call, 'qmconfig', async (worker, one) => {
     await takeFlock(worker, one)
     worker.log(logged(call, one.vmid, wish))
     try {
@@ -145,14 +145,14 @@ function asWords(error: unknown): unknown {
   return new Error([`${error.status} ${error.message}`, ...lines].join('\n'))
 }
 
-function resize(call: Call): string {
+function resize(call: ApiCall): string {
   const disk = call.needed('disk')
-  refuseRootOnly(call, ['skiplock'])
+  rejectRootOnlyParams(call, ['skiplock'])
   call.qemu()
-  return guestTask(call, 'resize', async (worker, guest) => {
+  return startGuestTask(call, 'resize', async (worker, guest) => {
     await takeFlock(worker, guest)
-    needDigest(call, guest)
-    if (!call.flag('skiplock')) needUnlocked(guest)
+    requireMatchingDigest(call, guest)
+    if (!call.flag('skiplock')) requireUnlocked(guest)
     const value = guest.config[disk]
     if (value === undefined) throw new Error(`disk '${disk}' does not exist`)
     const drive = parseDrive(disk, value)
@@ -160,20 +160,20 @@ function resize(call: Call): string {
     if (!call.may(`/storage/${drive.storage}`, 'Datastore.AllocateSpace'))
       throw new Error(`Permission check failed (/storage/${drive.storage}, Datastore.AllocateSpace)`)
     if (drive.volid.endsWith('.vmdk')) throw new Error("can't resize this image format")
-    const size = newSize(call.needed('size'), drive.size)
+    const size = resizedDiskBytes(call.needed('size'), drive.size)
     if (size < drive.size) throw new Error('shrinking disks is not supported')
-    needWritable(call.world, guest)
+    requireWritableConfig(call.world, guest)
     await worker.sleep(0.5)
     if (size > drive.size && isRunning(guest) && !guest.smaller.has(disk)) guest.smaller.set(disk, drive.size)
     if (size > drive.size && !isRunning(guest)) worker.log('Image resized.')
     guest.config[disk] =
-      `${drive.volid},${[...drive.options.split(',').filter((part) => part !== '' && !part.startsWith('size=')), `size=${sizeText(size)}`].join(',')}`
+      `${drive.volid},${[...drive.options.split(',').filter((part) => part !== '' && !part.startsWith('size=')), `size=${formatPveSize(size)}`].join(',')}`
     call.world.touch()
   })
 }
 
-export const newSize = (text: string, before: number): number =>
-  text.startsWith('+') ? before + bytesOf(text.slice(1)) : bytesOf(text)
+export const resizedDiskBytes = (text: string, before: number): number =>
+  text.startsWith('+') ? before + parsePveSize(text.slice(1)) : parsePveSize(text)
 
 export const qemuConfigHandlers: Handlers = {
   'GET /nodes/{node}/qemu/{vmid}/config': config,
@@ -181,7 +181,7 @@ export const qemuConfigHandlers: Handlers = {
   'POST /nodes/{node}/qemu/{vmid}/config': post,
   'GET /nodes/{node}/qemu/{vmid}/pending': (call) => [
     ...pendingRows(call.qemu()),
-    { key: 'digest', value: digestOf(call.qemu()) },
+    { key: 'digest', value: configDigestOf(call.qemu()) },
   ],
   'PUT /nodes/{node}/qemu/{vmid}/resize': resize,
 }

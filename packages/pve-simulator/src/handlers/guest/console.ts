@@ -1,23 +1,23 @@
 import { randomBytes } from 'node:crypto'
-import type { Call, Handlers } from '../../protocol/context.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { ApiError } from '../../protocol/errors.ts'
-import { guestMachine, nodeMachine } from '../../screen/machines.ts'
-import { isOffered, offer, withdraw, type Screen } from '../../screen/offers.ts'
-import { heardOf, nodeFigures } from '../../stats/publish.ts'
+import { guestShellHost, nodeShellHost } from '../../screen/machines.ts'
+import { isConsoleWaiting, registerConsole, claimConsole, type ConsoleScreen } from '../../screen/offers.ts'
+import { metricsReceivedFrom, nodeMetricsOf } from '../../stats/publish.ts'
 import { isRunning, type Guest } from '../../world/guest.ts'
 
 type Row = Record<string, unknown>
 
 /** Opens a console. It is available for ten seconds, on the requested node, to the holder of its ticket. */
-function vncProxy(call: Call, screen: Screen): Row {
+function vncProxy(call: ApiCall, screen: ConsoleScreen): Row {
   const password = randomBytes(6).toString('base64').slice(0, 8)
   const ticket = `${screen.terminal ? '' : `${password}:`}PVEVNC:${call.world.seconds().toString(16).toUpperCase()}::${randomBytes(48).toString('base64')}`
-  const port = offer(call.world, { ticket, screen })
+  const port = registerConsole(call.world, { ticket, screen })
   const id = screen.vmid === undefined ? '' : String(screen.vmid)
   const type = screen.vmid === undefined ? 'vncshell' : 'vncproxy'
   const upid = call.world.tasks.start({ node: call.node.name, type, id, authid: call.authid }, async (worker) => {
     await worker.sleep(10)
-    if (withdraw(call.world, port)) throw new Error('connection timed out')
+    if (claimConsole(call.world, port)) throw new Error('connection timed out')
   })
   const reply = { upid, user: call.authid, port: String(port), ticket }
   if (screen.terminal) return reply
@@ -29,7 +29,7 @@ function vncProxy(call: Call, screen: Screen): Row {
 }
 
 /** The node that receives the request responds, and connects to the guest's node over SSH. */
-function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
+function ofGuest(call: ApiCall, type: Guest['type'], isText = false): Row {
   const node = call.needed('node')
   const guest = call.world.guests.get(call.vmid)
   if (guest?.node !== node || guest.type !== type)
@@ -39,12 +39,12 @@ function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
   const name = String(guest.config.name ?? guest.config.hostname ?? guest.vmid)
   const screen = { vmid: guest.vmid, name, isOn: () => isRunning(guest) }
   if (!isText) return vncProxy(call, screen)
-  const machine = guestMachine(call.world, guest)
+  const machine = guestShellHost(call.world, guest)
   return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })
 }
 
 /** PVE always opens the terminal. On a failure, the program behind it prints the error and exits. */
-function refusalOf(call: Call, guest: Guest): string | undefined {
+function refusalOf(call: ApiCall, guest: Guest): string | undefined {
   const { config, vmid } = guest
   if (guest.type === 'lxc') return isRunning(guest) ? undefined : `lxc-console: ${vmid}: ${vmid} is not running`
   const serial = call.text('serial')
@@ -53,32 +53,32 @@ function refusalOf(call: Call, guest: Guest): string | undefined {
   return isRunning(guest) ? undefined : `VM ${vmid} not running`
 }
 
-function nodeTerminal(call: Call): Row {
+function nodeTerminal(call: ApiCall): Row {
   const node = call.world.node(call.needed('node'))
-  const terminal = { user: call.authid, machine: nodeMachine(call.world, node), refusal: undefined }
+  const terminal = { user: call.authid, machine: nodeShellHost(call.world, node), refusal: undefined }
   return vncProxy(call, { name: node.name, isOn: () => node.power === 'on', terminal })
 }
 
 /** Checks the ticket before the connection becomes a websocket. */
-function vncWebsocket(call: Call): Row {
+function vncWebsocket(call: ApiCall): Row {
   const port = Number(call.needed('port'))
-  if (!isOffered(call.world, port, call.needed('vncticket')))
+  if (!isConsoleWaiting(call.world, port, call.needed('vncticket')))
     throw new ApiError(401, 'permission denied - invalid PVEVNC ticket')
   return { port: String(port) }
 }
 
-function metrics(call: Call): Row {
+function metrics(call: ApiCall): Row {
   const rows: Row[] = []
   const timestamp = call.world.seconds()
   for (const node of call.world.members()) {
-    const figures = nodeFigures(call.world, node, call.world.now())
+    const figures = nodeMetricsOf(call.world, node, call.world.now())
     const id = `node/${node.name}`
     rows.push(
       { id, timestamp, metric: 'uptime', type: 'gauge', value: figures.uptime },
       { id, timestamp, metric: 'cpu_current', type: 'gauge', value: figures.cpu },
       { id, timestamp, metric: 'mem_used', type: 'gauge', value: figures.mem },
     )
-    for (const [vmid, one] of heardOf(call.world, call.node, node.name)?.guests ?? []) {
+    for (const [vmid, one] of metricsReceivedFrom(call.world, call.node, node.name)?.guests ?? []) {
       const guest = `${call.world.guests.get(vmid)?.type ?? 'qemu'}/${vmid}`
       rows.push(
         { id: guest, timestamp, metric: 'uptime', type: 'gauge', value: one.uptime },

@@ -1,27 +1,27 @@
 import {
-  needBridge,
-  needContainerRights,
-  needDevice,
-  needMachineRights,
-  needOnGuest,
-  needVolume,
+  requireBridgeAccess,
+  requireContainerConfigPrivileges,
+  requireDeviceAccess,
+  requireVmConfigPrivileges,
+  requireGuestPrivileges,
+  requireVolumeAccess,
 } from '../../access/guest-rights.ts'
-import { archivedIn } from '../../guests/archived.ts'
-import { agentInside, allocateDrives, checkDrives, driveKey } from '../../guests/drives.ts'
-import { needUnlocked, needWritable, takeFlock } from '../../guests/files.ts'
-import { withMacs, withNewIdentity } from '../../guests/macs.ts'
-import { start } from '../../guests/start.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { badParams, denied, failure, noQuorum } from '../../protocol/errors.ts'
-import { hash, uuid } from '../../sim/random.ts'
-import type { Worker } from '../../tasks/task.ts'
+import { configInBackup } from '../../guests/archived.ts'
+import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
+import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
+import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
+import { startGuest } from '../../guests/start.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { badParamsError, permissionError, serverError, noQuorumError } from '../../protocol/errors.ts'
+import { hash, seededUuid } from '../../sim/random.ts'
+import type { TaskWorker } from '../../tasks/task.ts'
 import { isCloudInitVolume, drivesOf, isRunning, makeGuest, type Config, type Guest } from '../../world/guest.ts'
-import { addUsed, isOnNode, pathOf, volumesOn } from '../../world/storage.ts'
+import { addUsedBytes, isOnNode, pathOf, volumesOn } from '../../world/storage.ts'
 import type { World } from '../../world/world.ts'
-import { leaveRules } from '../ha-resources.ts'
+import { removeFromHaRules } from '../ha-resources.ts'
 import { configOf } from './config-qemu.ts'
-import { checkCards } from './lxc.ts'
-import { refuseRootOnly } from './power-qemu.ts'
+import { checkContainerNetworkCards } from './lxc.ts'
+import { rejectRootOnlyParams } from './power-qemu.ts'
 
 const notStored = new Set([
   'archive',
@@ -40,39 +40,43 @@ const notStored = new Set([
   'ha-managed',
 ])
 
-function create(call: Call, type: Guest['type']): string {
+function create(call: ApiCall, type: Guest['type']): string {
   const { world, vmid } = call
   const kind = type === 'lxc' ? 'CT' : 'VM'
   const pool = call.text('pool')
   const mayAllocate =
     call.may(`/vms/${vmid}`, 'VM.Allocate') || (pool !== undefined && call.may(`/pool/${pool}`, 'VM.Allocate'))
-  if (!mayAllocate) throw denied()
+  if (!mayAllocate) throw permissionError()
   const config = Object.fromEntries(Object.entries(configOf(call)).filter(([key]) => !notStored.has(key)))
   needSources(call)
   const unprivileged = call.params.unprivileged === undefined || call.flag('unprivileged')
   if (type === 'lxc') {
-    checkCards(config)
-    needContainerRights(call, config, [], { unprivileged })
+    checkContainerNetworkCards(config)
+    requireContainerConfigPrivileges(call, config, [], { unprivileged })
   }
   // PVE checks only the storages of a new VM's drives.
-  else needMachineRights(call, Object.fromEntries(Object.entries(config).filter(([key]) => !driveKey.test(key))))
+  else
+    requireVmConfigPrivileges(
+      call,
+      Object.fromEntries(Object.entries(config).filter(([key]) => !driveKeyPattern.test(key))),
+    )
   checkDrives(call, config)
   if (type === 'lxc') needRootStorage(call, config)
   const isPrivileged = type === 'lxc' && call.params.unprivileged !== undefined && !call.flag('unprivileged')
   if (isPrivileged && !call.flag('restore')) call.need('/', 'Sys.Modify')
   // PVE stores this option only if it is on (pve-container: src/PVE/API2/LXC.pm, create_vm).
   if (isPrivileged) delete config.unprivileged
-  if (!world.isWritable(call.node)) throw noQuorum()
+  if (!world.isWritable(call.node)) throw noQuorumError()
   const there = world.guests.get(vmid)
   if (there && !call.flag('force')) {
     const text = `${kind} ${vmid} already exists on node '${there.node}'`
-    throw failure(type === 'lxc' ? text : `unable to create VM ${vmid} - ${text}`)
+    throw serverError(type === 'lxc' ? text : `unable to create VM ${vmid} - ${text}`)
   }
-  if (pool !== undefined && !world.access.pools.has(pool)) throw failure(`no such pool '${pool}'`)
-  if (there && isRunning(there)) throw failure(`unable to restore ${kind} ${vmid} - vm is running`)
+  if (pool !== undefined && !world.access.pools.has(pool)) throw serverError(`no such pool '${pool}'`)
+  if (there && isRunning(there)) throw serverError(`unable to restore ${kind} ${vmid} - vm is running`)
   if (there && String(there.config.protection ?? 0) === '1')
-    throw failure(`unable to restore ${kind} ${vmid} - can't remove ${kind} ${vmid} - protection mode enabled`)
-  const body = (worker: Worker): Promise<void> => createBody(call, type, config, worker)
+    throw serverError(`unable to restore ${kind} ${vmid} - can't remove ${kind} ${vmid} - protection mode enabled`)
+  const body = (worker: TaskWorker): Promise<void> => createBody(call, type, config, worker)
   const restores = call.params.archive !== undefined || call.flag('restore')
   const names =
     type === 'lxc' ? { create: 'vzcreate', restore: 'vzrestore' } : { create: 'qmcreate', restore: 'qmrestore' }
@@ -86,13 +90,13 @@ function create(call: Call, type: Guest['type']): string {
  * Without `rootfs`, the root disk of a new or restored container is on `storage`, or else on `local` (pve-container:
  * src/PVE/API2/LXC.pm).
  */
-function needRootStorage(call: Call, { rootfs }: Config): void {
+function needRootStorage(call: ApiCall, { rootfs }: Config): void {
   if (rootfs !== undefined) return
   const storage = call.world.storage(call.text('storage') ?? 'local')
   if (!isOnNode(storage, call.node.name))
-    throw failure(`storage '${storage.id}' is not available on node '${call.node.name}'`)
+    throw serverError(`storage '${storage.id}' is not available on node '${call.node.name}'`)
   if (!storage.content.split(',').includes('rootdir'))
-    throw badParams({ storage: `storage '${storage.id}' does not support container directories` })
+    throw badParamsError({ storage: `storage '${storage.id}' does not support container directories` })
   if (!call.may(`/storage/${storage.id}`, 'Datastore.AllocateSpace'))
     call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
 }
@@ -101,34 +105,34 @@ function needRootStorage(call: Call, { rootfs }: Config): void {
  * Checks the permissions for the source, the target and the actions that follow immediately (qemu-server:
  * src/PVE/API2/Qemu.pm, create_vm; pve-container: src/PVE/API2/LXC.pm, create_vm).
  */
-function needSources(call: Call): void {
+function needSources(call: ApiCall): void {
   const storage = call.text('storage')
   if (storage !== undefined) call.need(`/storage/${storage}`, 'Datastore.AllocateSpace')
   if (call.flag('ha-managed')) call.need('/', 'Sys.Console')
-  if (call.flag('start')) needOnGuest(call, 'VM.PowerMgmt')
+  if (call.flag('start')) requireGuestPrivileges(call, 'VM.PowerMgmt')
   for (const source of [call.text('archive'), call.text('ostemplate')])
-    if (source !== undefined) needVolume(call, source)
+    if (source !== undefined) requireVolumeAccess(call, source)
 }
 
-async function createBody(call: Call, type: Guest['type'], config: Config, worker: Worker): Promise<void> {
+async function createBody(call: ApiCall, type: Guest['type'], config: Config, worker: TaskWorker): Promise<void> {
   const { world, node, vmid } = call
   const kind = type === 'lxc' ? 'CT' : 'VM'
   const backup = backupOf(call)
   // The backup may belong to the guest that is being replaced.
-  const saved = backup && archivedIn(world, backup)
+  const saved = backup && configInBackup(world, backup)
   const held = saved && allowedOf(call, type === 'qemu' ? withoutHostDisks(saved) : saved, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
-  guest.config = { ...base(vmid, type, world.seconds()), ...withMacs(config, vmid) }
+  guest.config = { ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) }
   guest.config.lock = 'create'
-  if (agentInside(call, config) === false) guest.agent = 'dead'
-  needWritable(world, guest)
+  if (sourceImageHasAgent(call, config) === false) guest.agent = 'dead'
+  requireWritableConfig(world, guest)
   world.guests.set(vmid, guest)
   world.touch()
   try {
     needMedia(call, config)
     await unpack(call, worker)
     const { lock: _lock, ...own } = guest.config
-    const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withMacs(config, vmid) }
+    const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withGeneratedMacs(config, vmid) }
     guest.config = {
       ...allocateDrives(call, { ...guest, config: {} }, drives, (line) => worker.log(line)),
       lock: 'create',
@@ -150,7 +154,7 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
   if (call.flag('start'))
     world.tasks.start(
       { node: node.name, type: type === 'lxc' ? 'vzstart' : 'qmstart', id: String(vmid), authid: call.authid },
-      (starter) => start(world, guest, starter),
+      (starter) => startGuest(world, guest, starter),
     )
 }
 
@@ -158,7 +162,7 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
  * If enrolling EFI keys fails, PVE removes the guest but leaves its EFI disk on the storage (seen with qemu-server
  * 9.2.6).
  */
-function enrolKeys({ node, world, vmid }: Call, { efidisk0 }: Config): void {
+function enrolKeys({ node, world, vmid }: ApiCall, { efidisk0 }: Config): void {
   if (!node.lacksFirmwareTool || !String(efidisk0 ?? '').includes('pre-enrolled-keys=1')) return
   const [volid = ''] = String(efidisk0).split(',')
   const storage = world.storage(volid.split(':')[0] ?? '')
@@ -176,10 +180,14 @@ function enrolKeys({ node, world, vmid }: Call, { efidisk0 }: Config): void {
 function base(vmid: number, type: Guest['type'], seconds: number): Config {
   const seed = hash(`${vmid} ${seconds}`)
   if (type === 'lxc') return { arch: 'amd64', ostype: 'debian', memory: 512, swap: 512, hostname: `CT${vmid}` }
-  return { smbios1: `uuid=${uuid(seed)}`, vmgenid: uuid(seed + 1), meta: `creation-qemu=10.0.13,ctime=${seconds}` }
+  return {
+    smbios1: `uuid=${seededUuid(seed)}`,
+    vmgenid: seededUuid(seed + 1),
+    meta: `creation-qemu=10.0.13,ctime=${seconds}`,
+  }
 }
 
-function needMedia(call: Call, config: Config): void {
+function needMedia(call: ApiCall, config: Config): void {
   const asked = [
     call.text('ostemplate'),
     call.text('archive'),
@@ -195,10 +203,10 @@ function needMedia(call: Call, config: Config): void {
   }
 }
 
-function backupOf(call: Call) {
+function backupOf(call: ApiCall) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(/:(.*)/) ?? []
-  if (call.world.storages.get(storage)?.disabled) throw failure(`storage '${storage}' is disabled`)
+  if (call.world.storages.get(storage)?.disabled) throw serverError(`storage '${storage}' is disabled`)
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
 }
 
@@ -210,11 +218,11 @@ const withoutHostDisks = (saved: Config): Config =>
   Object.fromEntries(Object.entries(saved).filter(([, line]) => !/^\/dev\/.*\bbackup=0/.test(String(line))))
 
 /** Devices and raw LXC lines in a backup are only restored for root@pam (seen on 9.2). */
-function allowedOf(call: Call, saved: Config, worker: Worker): Config {
+function allowedOf(call: ApiCall, saved: Config, worker: TaskWorker): Config {
   if (call.authid === 'root@pam') return saved
   for (const [key, value] of Object.entries(saved)) {
-    if (/^(?:usb|hostpci)\d+$/.test(key)) needDevice(call, key, String(value))
-    if (/^net\d+$/.test(key)) needBridge(call, String(value))
+    if (/^(?:usb|hostpci)\d+$/.test(key)) requireDeviceAccess(call, key, String(value))
+    if (/^net\d+$/.test(key)) requireBridgeAccess(call, String(value))
   }
   const { lxc, ...others } = saved
   if (lxc !== undefined) worker.warn('skipping custom lxc options')
@@ -223,7 +231,7 @@ function allowedOf(call: Call, saved: Config, worker: Worker): Config {
 
 /** The configuration of a backup, with disks that are to be created. */
 type Restored = { config: Config; held: Config | undefined }
-function archivedConfig(call: Call, type: Guest['type'], { config, held }: Restored): Config {
+function archivedConfig(call: ApiCall, type: Guest['type'], { config, held }: Restored): Config {
   if (!held) return {}
   const { lock: _lock, parent: _parent, ...kept } = call.flag('unique') ? withNewIdentity(held, call.vmid) : held
   const drives = drivesOf(kept).filter((drive) => !drive.cdrom && !drive.key.startsWith('unused'))
@@ -258,12 +266,12 @@ const placeOf = (type: Guest['type'], storage: string | undefined): string =>
  * Throws unless the storage accepts disk images. PVE only checks this in the task (qemu-server: src/PVE/QemuServer.pm,
  * parse_backup_hints).
  */
-function needImages(call: Call, id: string): void {
+function needImages(call: ApiCall, id: string): void {
   if (!call.world.storage(id).content.split(',').includes('images'))
     throw new Error(`Content type 'images' is not available on storage '${id}'`)
 }
 
-async function unpack(call: Call, worker: Worker): Promise<void> {
+async function unpack(call: ApiCall, worker: TaskWorker): Promise<void> {
   const template = call.text('ostemplate')
   const archive = call.text('archive')
   if (archive !== undefined) {
@@ -283,23 +291,23 @@ async function unpack(call: Call, worker: Worker): Promise<void> {
   }
 }
 
-function destroy(call: Call, guest: Guest): string {
-  refuseRootOnly(call, ['skiplock'])
+function destroy(call: ApiCall, guest: Guest): string {
+  rejectRootOnlyParams(call, ['skiplock'])
   const { world } = call
   const lxc = guest.type === 'lxc'
   if (Number(guest.config.protection ?? 0) === 1)
-    throw failure(`can't remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - protection mode enabled`)
-  if (lxc) needUnlocked(guest)
+    throw serverError(`can't remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - protection mode enabled`)
+  if (lxc) requireUnlocked(guest)
   const service = world.haManaged(guest)
   if (service && !call.flag('purge'))
-    throw failure(
+    throw serverError(
       `unable to remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - used in HA resources and purge parameter not set.`,
     )
   const job = world.replications.find((one) => one.guest === guest.vmid)
   if (job && !call.flag('purge'))
-    throw failure(`There is a replication job '${job.id}' for guest '${guest.vmid}' - Please remove that first.`)
+    throw serverError(`There is a replication job '${job.id}' for guest '${guest.vmid}' - Please remove that first.`)
   if (isRunning(guest))
-    throw failure(
+    throw serverError(
       lxc
         ? `unable to destroy CT ${guest.vmid} - container is running`
         : `VM ${guest.vmid} is running - destroy failed`,
@@ -320,14 +328,14 @@ function keepInBackups(world: World, { vmid, config }: Guest): void {
 }
 
 /** PVE deletes the disks first. Without quorum it then cannot delete the configuration, which stays without disks. */
-async function destroyBody(call: Call, guest: Guest, worker: Worker): Promise<void> {
+async function destroyBody(call: ApiCall, guest: Guest, worker: TaskWorker): Promise<void> {
   const { world } = call
   await takeFlock(worker, guest)
-  if (!call.flag('skiplock')) needUnlocked(guest)
+  if (!call.flag('skiplock')) requireUnlocked(guest)
   for (const drive of drivesOf(guest.config)) removeVolume(call, guest, drive.volid, worker)
   await worker.sleep(0.8)
   guest.disksOn = ''
-  needWritable(world, guest)
+  requireWritableConfig(world, guest)
   if (call.flag('purge')) purge(call, guest, worker)
   keepInBackups(world, guest)
   world.guests.delete(guest.vmid)
@@ -337,7 +345,7 @@ async function destroyBody(call: Call, guest: Guest, worker: Worker): Promise<vo
   world.touch()
 }
 
-function removeVolume(call: Call, guest: Guest, volid: string, worker: Worker): void {
+function removeVolume(call: ApiCall, guest: Guest, volid: string, worker: TaskWorker): void {
   const user = [...call.world.guests.values()].find(
     (one) =>
       one !== guest &&
@@ -355,10 +363,10 @@ function removeVolume(call: Call, guest: Guest, volid: string, worker: Worker): 
     worker.log(`disk image '${pathOf(storage)}/images/${volid.split(':')[1] ?? ''}' does not exist`)
     return
   }
-  addUsed(storage, guest.node, -(1024 ** 3))
+  addUsedBytes(storage, guest.node, -(1024 ** 3))
 }
 
-function purge(call: Call, guest: Guest, worker: Worker): void {
+function purge(call: ApiCall, guest: Guest, worker: TaskWorker): void {
   const { world } = call
   const lxc = guest.type === 'lxc'
   worker.log(`purging ${lxc ? 'CT' : 'VM'} ${guest.vmid} from related configurations..`)
@@ -366,7 +374,7 @@ function purge(call: Call, guest: Guest, worker: Worker): void {
   const service = world.services.get(sid)
   if (service) {
     service.deleted = true
-    leaveRules(world, sid)
+    removeFromHaRules(world, sid)
     worker.log(`NOTE: removed ${lxc ? 'CT' : 'VM'} ${guest.vmid} from HA resource configuration.`)
   }
   world.replications = world.replications.filter((one) => one.guest !== guest.vmid)

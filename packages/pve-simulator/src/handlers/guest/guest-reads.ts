@@ -1,7 +1,7 @@
 import { hastateOf } from '../../cluster/ha-view.ts'
-import { guestHas, type Feature } from '../../guests/volume-features.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { guestFigures, touchesHanging, count } from '../../stats/publish.ts'
+import { guestSupportsFeature, type VolumeFeature } from '../../guests/volume-features.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { guestMetricsOf, usesHangingStorage, advanceIoCounters } from '../../stats/publish.ts'
 import {
   drivesOf,
   isAgentEnabled,
@@ -9,7 +9,7 @@ import {
   isTemplate,
   lockOf,
   maxCpu,
-  maxDisk,
+  bootDiskBytes,
   maxMemory,
   nameOf,
   type Guest,
@@ -18,15 +18,15 @@ import type { World } from '../../world/world.ts'
 
 type Row = Record<string, unknown>
 
-function common(call: Call, guest: Guest): Row {
+function common(call: ApiCall, guest: Guest): Row {
   const { world } = call
-  const { memhost, diskread, diskwrite, ...figures } = guestFigures(world, guest, world.now())
+  const { memhost, diskread, diskwrite, ...figures } = guestMetricsOf(world, guest, world.now())
   const row: Row = {
     vmid: guest.vmid,
     name: nameOf(guest),
     cpus: maxCpu(guest),
     maxmem: maxMemory(guest),
-    maxdisk: maxDisk(guest),
+    maxdisk: bootDiskBytes(guest),
     ...figures,
     status: isRunning(guest) ? 'running' : 'stopped',
   }
@@ -52,7 +52,7 @@ const pressures = [
 /**
  * A guest's pressure metrics: numbers for VMs, and strings from the kernel's file for containers. PVE 8 has neither.
  */
-function pressureOf(call: Call, guest: Guest): Row {
+function pressureOf(call: ApiCall, guest: Guest): Row {
   if (!isRunning(guest) || call.world.pve === '8.4') return {}
   return Object.fromEntries(pressures.map((name) => [name, guest.type === 'lxc' ? '0.00' : 0]))
 }
@@ -76,9 +76,9 @@ const support = {
 }
 
 /** Values that come from QMP. They are missing if QEMU's process does not answer. */
-function monitorFields(call: Call, guest: Guest): Row {
+function monitorFields(call: ApiCall, guest: Guest): Row {
   const { world } = call
-  const counters = count(guest, world.now(), touchesHanging(world, guest))
+  const counters = advanceIoCounters(guest, world.now(), usesHangingStorage(world, guest))
   const disks = drivesOf(guest.config).filter((drive) => !/^(?:unused|efidisk|tpmstate)/.test(drive.key))
   return {
     diskread: counters.diskread,
@@ -157,7 +157,7 @@ function blockStat(guest: Guest, counters: Guest['counters'] | undefined): Row {
   }
 }
 
-async function qemuCurrent(call: Call): Promise<Row> {
+async function qemuCurrent(call: ApiCall): Promise<Row> {
   const { world } = call
   const guest = call.qemu()
   const running = isRunning(guest)
@@ -180,7 +180,7 @@ const serialOf = (guest: Guest): Row =>
   Object.keys(guest.config).some((key) => /^serial\d+$/.test(key)) ? { serial: 1 } : {}
 
 /** Lists a node's VMs. The QEMU processes are only queried with `full`. */
-function qemuList(call: Call): Row[] {
+function qemuList(call: ApiCall): Row[] {
   return visible(call, 'qemu').map((guest) => {
     const row = { ...common(call, guest), ...pressureOf(call, guest), ...serialOf(guest) }
     if (!call.flag('full')) return row
@@ -193,7 +193,7 @@ function qemuList(call: Call): Row[] {
   })
 }
 
-const visible = (call: Call, type: Guest['type']): Guest[] =>
+const visible = (call: ApiCall, type: Guest['type']): Guest[] =>
   call.world
     .guestsOn(call.node.name)
     .filter((guest) => guest.type === type && call.may(`/vms/${guest.vmid}`, 'VM.Audit'))
@@ -203,23 +203,23 @@ function lxcFields(guest: Guest): Row {
   return { type: 'lxc', swap: 0, maxswap: swap }
 }
 
-function lxcCurrent(call: Call): Row {
+function lxcCurrent(call: ApiCall): Row {
   const guest = call.lxc()
   return { ...common(call, guest), ...lxcFields(guest), ...pressureOf(call, guest), ha: haOf(call.world, guest) }
 }
 
-const lxcList = (call: Call): Row[] =>
+const lxcList = (call: ApiCall): Row[] =>
   visible(call, 'lxc').map((guest) => ({ ...common(call, guest), ...lxcFields(guest), ...pressureOf(call, guest) }))
 
-const features: readonly Feature[] = ['snapshot', 'clone', 'copy']
+const features: readonly VolumeFeature[] = ['snapshot', 'clone', 'copy']
 
-const feature = (call: Call, guest: Guest): Row => {
+const feature = (call: ApiCall, guest: Guest): Row => {
   const name = features.find((one) => one === call.needed('feature'))
-  const has = name !== undefined && guestHas(call.world, guest, name)
+  const has = name !== undefined && guestSupportsFeature(call.world, guest, name)
   return { hasFeature: has ? 1 : 0, ...(guest.type === 'qemu' ? { nodes: [guest.node] } : {}) }
 }
 
-const interfaces = (call: Call): Row[] => {
+const interfaces = (call: ApiCall): Row[] => {
   const guest = call.lxc()
   if (!isRunning(guest)) return []
   const loopback = { name: 'lo', hwaddr: '00:00:00:00:00:00', 'hardware-address': '00:00:00:00:00:00' }

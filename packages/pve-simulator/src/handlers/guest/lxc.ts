@@ -1,36 +1,44 @@
-import { needContainerRights } from '../../access/guest-rights.ts'
-import { cardFault, cardsOf } from '../../guests/cards.ts'
-import { keepUnused } from '../../guests/change-config.ts'
-import { digestOf, needDigest } from '../../guests/digest.ts'
+import { requireContainerConfigPrivileges } from '../../access/guest-rights.ts'
+import { findNetworkCardFault, networkCardsOf } from '../../guests/cards.ts'
+import { keepAsUnusedDisk } from '../../guests/change-config.ts'
+import { configDigestOf, requireMatchingDigest } from '../../guests/digest.ts'
 import { allocateDrives, checkDrives } from '../../guests/drives.ts'
-import { lockedText, needUnlocked, needWritable, takeFlock, withFlock } from '../../guests/files.ts'
-import { takesAtOnce } from '../../guests/hotplug.ts'
-import { withMacs } from '../../guests/macs.ts'
-import { processEnds, shutDownContainer } from '../../guests/power.ts'
+import { lockedErrorMessage, requireUnlocked, requireWritableConfig, takeFlock, withFlock } from '../../guests/files.ts'
+import { canHotplugChange } from '../../guests/hotplug.ts'
+import { withGeneratedMacs } from '../../guests/macs.ts'
+import { handleGuestExit, shutDownContainer } from '../../guests/power.ts'
 import { startContainer } from '../../guests/start.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { badParams, failure } from '../../protocol/errors.ts'
-import { addressProblem } from '../../protocol/formats.ts'
-import { isRunning, isTemplate, lockOf, parseDrive, sizeText, withRawPairs, type Guest } from '../../world/guest.ts'
-import { haRequest } from '../ha-requests.ts'
-import { configOf, newSize, pendingRows } from './config-qemu.ts'
-import { guestTask, overrule, refuseRootOnly, shutdownSeconds } from './power-qemu.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { badParamsError, serverError } from '../../protocol/errors.ts'
+import { addressFormatError } from '../../protocol/formats.ts'
+import {
+  isRunning,
+  isTemplate,
+  lockOf,
+  parseDrive,
+  formatPveSize,
+  withRawLxcPairs,
+  type Guest,
+} from '../../world/guest.ts'
+import { requestHaPowerAction } from '../ha-requests.ts'
+import { configOf, resizedDiskBytes, pendingRows } from './config-qemu.ts'
+import { startGuestTask, abortPendingShutdowns, rejectRootOnlyParams, shutdownTimeoutSec } from './power-qemu.ts'
 
 type Row = Record<string, unknown>
 
 /** For a stopped container the call fails immediately, whereas for a VM it starts a task. */
 const needProcess = (guest: Guest, kind = 'CT'): void => {
-  if (!isRunning(guest)) throw failure(`${kind} ${guest.vmid} not running`)
+  if (!isRunning(guest)) throw serverError(`${kind} ${guest.vmid} not running`)
 }
 
-function start(call: Call): string {
-  refuseRootOnly(call, ['skiplock'])
+function start(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock'])
   call.needQuorum()
   const guest = call.world.guests.get(call.vmid)
   if (guest?.node === call.node.name) {
-    if (isRunning(guest)) throw failure(`CT ${guest.vmid} already running`)
-    if (isTemplate(guest)) throw failure('got no worker upid - start worker failed')
-    const ha = haRequest(call, guest, 'start')
+    if (isRunning(guest)) throw serverError(`CT ${guest.vmid} already running`)
+    if (isTemplate(guest)) throw serverError('got no worker upid - start worker failed')
+    const ha = requestHaPowerAction(call, guest, 'start')
     if (ha !== undefined) return ha
   }
   const { world, node, vmid } = call
@@ -42,45 +50,45 @@ function start(call: Call): string {
   )
 }
 
-function shutdown(call: Call): string {
+function shutdown(call: ApiCall): string {
   const guest = call.lxc()
   needProcess(guest)
-  const ha = haRequest(call, guest, 'shutdown')
+  const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
-  const wish = { seconds: shutdownSeconds(call, guest), force: call.flag('forceStop') }
-  return guestTask(call, 'vzshutdown', async (worker, one) => {
+  const wish = { seconds: shutdownTimeoutSec(call, guest), force: call.flag('forceStop') }
+  return startGuestTask(call, 'vzshutdown', async (worker, one) => {
     await takeFlock(worker, one)
-    needUnlocked(one)
+    requireUnlocked(one)
     await shutDownContainer(call.world, one, worker, wish)
   })
 }
 
-function stop(call: Call): string {
-  refuseRootOnly(call, ['skiplock'])
+function stop(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock'])
   const guest = call.lxc()
   needProcess(guest)
-  const ha = haRequest(call, guest, 'stop')
+  const ha = requestHaPowerAction(call, guest, 'stop')
   if (ha !== undefined) return ha
-  return guestTask(call, 'vzstop', async (worker, one) => {
+  return startGuestTask(call, 'vzstop', async (worker, one) => {
     if (call.flag('overrule-shutdown')) {
-      const seconds = shutdownSeconds(call, one)
+      const seconds = shutdownTimeoutSec(call, one)
       const line = `command 'lxc-stop -n ${one.vmid} --nokill --timeout ${seconds}' failed: received interrupt`
-      overrule(call, worker, 'vzshutdown', line)
+      abortPendingShutdowns(call, worker, 'vzshutdown', line)
     }
     await takeFlock(worker, one)
     if (!call.flag('skiplock') && lockOf(one) !== undefined && lockOf(one) !== 'mounted')
-      throw new Error(lockedText(one))
+      throw new Error(lockedErrorMessage(one))
     await worker.sleep(1.2)
-    processEnds(call.world, one)
+    handleGuestExit(call.world, one)
   })
 }
 
 /** Unlike a VM, a container is killed after the timeout, and a lock only prevents the start that follows. */
-function reboot(call: Call): string {
+function reboot(call: ApiCall): string {
   const guest = call.lxc()
   needProcess(guest, 'VM')
-  const wish = { seconds: shutdownSeconds(call, guest), force: true }
-  return guestTask(call, 'vzreboot', async (worker, one) => {
+  const wish = { seconds: shutdownTimeoutSec(call, guest), force: true }
+  return startGuestTask(call, 'vzreboot', async (worker, one) => {
     await takeFlock(worker, one)
     await shutDownContainer(call.world, one, worker, wish)
     if (lockOf(one) !== undefined) {
@@ -94,31 +102,31 @@ function reboot(call: Call): string {
   })
 }
 
-function suspend(call: Call): string {
+function suspend(call: ApiCall): string {
   needProcess(call.lxc())
-  return guestTask(call, 'vzsuspend', async () => {
+  return startGuestTask(call, 'vzsuspend', async () => {
     throw new Error('lxc-checkpoint failed: CRIU is not available')
   })
 }
 
-function config(call: Call): Row {
+function config(call: ApiCall): Row {
   const guest = call.lxc()
   const name = call.text('snapshot')
   if (name !== undefined) {
     const snapshot = guest.snapshots.find((one) => one.name === name)
-    if (!snapshot) throw failure(`snapshot '${name}' does not exist`)
-    return { ...withRawPairs(snapshot.config), digest: digestOf(guest) }
+    if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
+    return { ...withRawLxcPairs(snapshot.config), digest: configDigestOf(guest) }
   }
-  const merged: Row = { ...withRawPairs(guest.config), ...(call.flag('current') ? {} : guest.pending) }
+  const merged: Row = { ...withRawLxcPairs(guest.config), ...(call.flag('current') ? {} : guest.pending) }
   if (guest.parent !== undefined) merged.parent = guest.parent
-  return { ...merged, digest: digestOf(guest) }
+  return { ...merged, digest: configDigestOf(guest) }
 }
 
 /** Validates a container's network card settings (pve-container: src/PVE/LXC/Config.pm, netconf_desc). */
-export function checkCards(set: Row): void {
+export function checkContainerNetworkCards(set: Row): void {
   for (const [key, value] of Object.entries(set)) {
-    const problem = /^net\d+$/.test(key) ? addressProblem(String(value)) : undefined
-    if (problem !== undefined) throw badParams({ [key]: problem.replaceAll('@', key) })
+    const problem = /^net\d+$/.test(key) ? addressFormatError(String(value)) : undefined
+    if (problem !== undefined) throw badParamsError({ [key]: problem.replaceAll('@', key) })
   }
 }
 
@@ -126,28 +134,30 @@ const needed = ['memory', 'rootfs', 'ostype']
 /** Validates a change to a container's configuration (pve-container: src/PVE/LXC/Config.pm, update_pct_config). */
 function checkChange(guest: Guest, set: Row, remove: readonly string[]): void {
   const required = remove.find((key) => guest.config[key] !== undefined && needed.includes(key))
-  if (required !== undefined) throw failure(`unable to delete required option '${required}'`)
-  if (remove.includes('unprivileged')) throw failure("unable to delete read-only option: 'unprivileged'")
-  if ('unprivileged' in set) throw failure("unable to modify read-only option: 'unprivileged'")
+  if (required !== undefined) throw serverError(`unable to delete required option '${required}'`)
+  if (remove.includes('unprivileged')) throw serverError("unable to delete read-only option: 'unprivileged'")
+  if ('unprivileged' in set) throw serverError("unable to modify read-only option: 'unprivileged'")
   if (Number(guest.config.protection ?? 0) !== 1) return
   const removed = remove.find((key) => guest.config[key] !== undefined && /^(?:mp|unused)\d+$/.test(key))
-  if (removed !== undefined) throw failure(`can't remove CT ${guest.vmid} drive '${removed}' - protection mode enabled`)
+  if (removed !== undefined)
+    throw serverError(`can't remove CT ${guest.vmid} drive '${removed}' - protection mode enabled`)
   const changed = Object.keys(set).find((key) => /^(?:mp\d+|rootfs)$/.test(key))
-  if (changed !== undefined) throw failure(`can't update CT ${guest.vmid} drive '${changed}' - protection mode enabled`)
+  if (changed !== undefined)
+    throw serverError(`can't update CT ${guest.vmid} drive '${changed}' - protection mode enabled`)
 }
 
 /**
  * A lock blocks every change and cannot be skipped; only `pct unlock` in a shell removes it. Setting a lock is allowed.
  */
-async function put(call: Call): Promise<null> {
+async function put(call: ApiCall): Promise<null> {
   const set = configOf(call)
   const remove = call.list('delete')
-  if (Object.keys(set).length + remove.length === 0) throw failure('no options specified')
-  checkCards(set)
+  if (Object.keys(set).length + remove.length === 0) throw serverError('no options specified')
+  checkContainerNetworkCards(set)
   const { lock: _lock, ...judged } = set
   const guest = call.lxc()
   const how = { before: guest.config, unprivileged: Number(guest.config.unprivileged ?? 0) === 1 }
-  needContainerRights(
+  requireContainerConfigPrivileges(
     call,
     judged,
     remove.filter((key) => key !== 'lock'),
@@ -155,31 +165,33 @@ async function put(call: Call): Promise<null> {
   )
   checkDrives(call, set)
   await withFlock(call.world, guest, () => {
-    needUnlocked(guest)
-    needDigest(call, guest)
-    needWritable(call.world, guest)
+    requireUnlocked(guest)
+    requireMatchingDigest(call, guest)
+    requireWritableConfig(call.world, guest)
     checkChange(guest, set, remove)
     // Unlike for a VM, the whole change is discarded if a container's network card cannot be connected.
-    for (const [key, value] of isRunning(guest) ? cardsOf(set) : []) {
-      const fault = /link_down=1/.test(String(value)) ? undefined : cardFault(call.world.node(guest.node), value)
-      if (fault) throw badParams({ [key]: `unable to hotplug ${key}: ${fault.text}` })
+    for (const [key, value] of isRunning(guest) ? networkCardsOf(set) : []) {
+      const fault = /link_down=1/.test(String(value))
+        ? undefined
+        : findNetworkCardFault(call.world.node(guest.node), value)
+      if (fault) throw badParamsError({ [key]: `unable to hotplug ${key}: ${fault.text}` })
     }
     for (const key of remove) {
-      if (guest.config[key] !== undefined && !takesAtOnce(guest, key, null)) guest.pendingDelete.add(key)
+      if (guest.config[key] !== undefined && !canHotplugChange(guest, key, null)) guest.pendingDelete.add(key)
       else {
         const value = guest.config[key]
         delete guest.config[key]
-        if (/^mp\d+$/.test(key) && value !== undefined) keepUnused(guest, String(value))
+        if (/^mp\d+$/.test(key) && value !== undefined) keepAsUnusedDisk(guest, String(value))
       }
     }
-    const made = withMacs(
+    const made = withGeneratedMacs(
       allocateDrives(call, guest, set, () => {}),
       guest.vmid,
     )
     for (const [key, value] of Object.entries(made)) {
       // New devices are hot-plugged since pve-container 6.0.4.
       const isPlugged = /^dev\d+$/.test(key) && guest.config[key] === undefined && call.world.pve !== '8.4'
-      if (!isPlugged && !takesAtOnce(guest, key, value)) guest.pending[key] = value
+      if (!isPlugged && !canHotplugChange(guest, key, value)) guest.pending[key] = value
       else guest.config[key] = value
     }
     call.world.touch()
@@ -187,12 +199,12 @@ async function put(call: Call): Promise<null> {
   return null
 }
 
-function resize(call: Call): string {
+function resize(call: ApiCall): string {
   const disk = call.needed('disk')
   call.lxc()
-  return guestTask(call, 'resize', async (worker, guest) => {
+  return startGuestTask(call, 'resize', async (worker, guest) => {
     await takeFlock(worker, guest)
-    needUnlocked(guest)
+    requireUnlocked(guest)
     const value = guest.config[disk]
     if (value === undefined) throw new Error(`disk '${disk}' does not exist`)
     const drive = parseDrive(disk, value)
@@ -201,12 +213,12 @@ function resize(call: Call): string {
       throw new Error(`Permission check failed (/storage/${drive.storage}, Datastore.AllocateSpace)`)
     // A plain directory has no size to grow, whereas a ZFS dataset does.
     if (drive.volid.endsWith('.subvol')) throw new Error("can't resize this image format")
-    const size = newSize(call.needed('size'), drive.size)
+    const size = resizedDiskBytes(call.needed('size'), drive.size)
     if (size < drive.size) throw new Error('unable to shrink disk size')
     if (size === drive.size) throw new Error('disk is already at specified size')
-    needWritable(call.world, guest)
+    requireWritableConfig(call.world, guest)
     await worker.sleep(1)
-    guest.config[disk] = `${drive.volid},size=${sizeText(size)}`
+    guest.config[disk] = `${drive.volid},size=${formatPveSize(size)}`
     call.world.touch()
   })
 }
@@ -223,7 +235,7 @@ export const lxcHandlers: Handlers = {
   'PUT /nodes/{node}/lxc/{vmid}/config': put,
   'GET /nodes/{node}/lxc/{vmid}/pending': (call) => [
     ...pendingRows(call.lxc()).filter(({ key }) => key !== 'lxc'),
-    { key: 'digest', value: digestOf(call.lxc()) },
+    { key: 'digest', value: configDigestOf(call.lxc()) },
   ],
   'PUT /nodes/{node}/lxc/{vmid}/resize': resize,
 }

@@ -1,17 +1,17 @@
-import { lockedText } from '../../guests/files.ts'
-import { migrateBody } from '../../guests/migrate.ts'
+import { lockedErrorMessage } from '../../guests/files.ts'
+import { runMigrationTask } from '../../guests/migrate.ts'
 import { localDevices, localVolumes } from '../../guests/migrate-scan.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { badParams, failure } from '../../protocol/errors.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { badParamsError, serverError } from '../../protocol/errors.ts'
 import { shuffled } from '../../sim/random.ts'
 import { isCloudInitVolume, drivesOf, isRunning, lockOf, type Guest } from '../../world/guest.ts'
 import { isOnNode } from '../../world/storage.ts'
-import { haMigrate } from '../ha-requests.ts'
-import { guestTask, refuseRootOnly } from './power-qemu.ts'
+import { requestHaMigration } from '../ha-requests.ts'
+import { startGuestTask, rejectRootOnlyParams } from './power-qemu.ts'
 
 type Row = Record<string, unknown>
 
-function preconditions(call: Call): Row {
+function preconditions(call: ApiCall): Row {
   const { world } = call
   const guest = call.qemu()
   const others = shuffled(
@@ -73,12 +73,12 @@ interface Places {
  * Checks the target storages, and whether the target node has everything that a VM needs (qemu-server:
  * src/PVE/API2/Qemu.pm, migrate_vm; pve-container: src/PVE/API2/LXC.pm, migrate_vm).
  */
-function checkStorages(call: Call, guest: Guest, { target, given }: Places): void {
+function checkStorages(call: ApiCall, guest: Guest, { target, given }: Places): void {
   const { world } = call
   const needEnabled = (id: string, node: string) => {
     const storage = world.storage(id)
-    if (storage.disabled) throw failure(`storage '${id}' is disabled`)
-    if (!isOnNode(storage, node)) throw failure(`storage '${id}' is not available on node '${node}'`)
+    if (storage.disabled) throw serverError(`storage '${id}' is disabled`)
+    if (!isOnNode(storage, node)) throw serverError(`storage '${id}' is not available on node '${node}'`)
     return storage
   }
   if (given !== undefined) {
@@ -88,33 +88,33 @@ function checkStorages(call: Call, guest: Guest, { target, given }: Places): voi
       call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
       const [content, name] = guest.type === 'lxc' ? ['rootdir', 'container directories'] : ['images', 'vm images']
       if (!storage.content.split(',').includes(content))
-        throw failure(`storage '${storage.id}' does not support ${name}`)
+        throw serverError(`storage '${storage.id}' does not support ${name}`)
     }
   } else if (guest.type === 'qemu')
     for (const { key, storage } of drivesOf(guest.config))
       if (storage !== undefined && !key.startsWith('unused')) needEnabled(storage, target)
 }
 
-function migrate(call: Call, guest: Guest): string {
-  refuseRootOnly(call, ['force', 'migration_type', 'migration_network'])
+function migrate(call: ApiCall, guest: Guest): string {
+  rejectRootOnlyParams(call, ['force', 'migration_type', 'migration_network'])
   const { world } = call
   const target = call.needed('target')
-  if (target === guest.node) throw badParams({ target: 'target is local node.' })
+  if (target === guest.node) throw badParamsError({ target: 'target is local node.' })
   const node = world.nodes.get(target)
-  if (!node?.member) throw failure(`no such cluster node '${target}'`)
+  if (!node?.member) throw serverError(`no such cluster node '${target}'`)
   call.needQuorum()
   const storage = call.text('targetstorage') ?? call.text('target-storage')
   const lxc = guest.type === 'lxc'
   const online = lxc ? call.flag('restart') || call.flag('online') : call.flag('online')
   if (isRunning(guest) && !online && !world.haManaged(guest))
-    throw failure(
+    throw serverError(
       lxc
         ? "can't migrate running container without --online or --restart"
         : "can't migrate running VM without --online",
     )
-  if (lockOf(guest) !== undefined) throw failure(lockedText(guest))
+  if (lockOf(guest) !== undefined) throw serverError(lockedErrorMessage(guest))
   checkStorages(call, guest, { target, given: storage })
-  const ha = haMigrate(call, guest, target)
+  const ha = requestHaMigration(call, guest, target)
   if (ha !== undefined) return ha
   const wish = {
     target,
@@ -123,7 +123,9 @@ function migrate(call: Call, guest: Guest): string {
     storage: storage?.split(',').map((part) => part.split(':').at(-1))[0],
     bwlimit: call.number('bwlimit'),
   }
-  return guestTask(call, lxc ? 'vzmigrate' : 'qmigrate', (worker, one) => migrateBody(world, one, worker, wish))
+  return startGuestTask(call, lxc ? 'vzmigrate' : 'qmigrate', (worker, one) =>
+    runMigrationTask(world, one, worker, wish),
+  )
 }
 
 export const migrateHandlers: Handlers = {

@@ -1,27 +1,27 @@
-import { keepUnused } from '../../guests/change-config.ts'
-import { needDigest } from '../../guests/digest.ts'
+import { keepAsUnusedDisk } from '../../guests/change-config.ts'
+import { requireMatchingDigest } from '../../guests/digest.ts'
 import { allocateDrives, checkDrives } from '../../guests/drives.ts'
-import { formatOfFile, needUnlocked, needWritable, takeFlock } from '../../guests/files.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { badParams, failure } from '../../protocol/errors.ts'
-import { isRunning, parseDrive, sizeText, type Guest } from '../../world/guest.ts'
-import { guestTask } from './power-qemu.ts'
+import { formatOfFile, requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { badParamsError, serverError } from '../../protocol/errors.ts'
+import { isRunning, parseDrive, formatPveSize, type Guest } from '../../world/guest.ts'
+import { startGuestTask } from './power-qemu.ts'
 
 /** Moves a disk to another storage; for a VM, also while it runs (qemu-server: src/PVE/API2/Qemu.pm, move_vm_disk). */
-function move(call: Call, kind: Guest['type']): string {
+function move(call: ApiCall, kind: Guest['type']): string {
   const [key, storage] = [call.needed(kind === 'lxc' ? 'volume' : 'disk'), call.needed('storage')]
   const guest = kind === 'lxc' ? call.lxc() : call.qemu()
   checkDrives(call, { [key]: `${storage}:1` })
   if (kind === 'qemu') {
-    needDigest(call, guest)
+    requireMatchingDigest(call, guest)
     check(call, guest, key, storage)
   }
-  return guestTask(call, kind === 'lxc' ? 'move_volume' : 'qmmove', async (worker, one) => {
+  return startGuestTask(call, kind === 'lxc' ? 'move_volume' : 'qmmove', async (worker, one) => {
     await takeFlock(worker, one)
-    needUnlocked(one)
+    requireUnlocked(one)
     if (kind === 'lxc' && isRunning(one)) throw new Error('cannot move volumes of a running container')
     const before = check(call, one, key, storage)
-    needWritable(call.world, one)
+    requireWritableConfig(call.world, one)
     const gib = before.size / 1024 ** 3
     for (let percent = 0; percent <= 100; percent += 25) {
       worker.log(`transferred ${((gib * percent) / 100).toFixed(1)} GiB of ${gib.toFixed(1)} GiB (${percent}.00%)`)
@@ -31,27 +31,29 @@ function move(call: Call, kind: Guest['type']): string {
     const format = guest.type === 'lxc' ? 'raw' : (call.text('format') ?? formatOfFile(before.volid) ?? 'raw')
     const wish = { [key]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
     const made = allocateDrives(call, one, wish, (line) => worker.log(line))[key]
-    one.config[key] = String(made).replace(/size=[^,]*/, `size=${sizeText(before.size)}`)
-    if (!call.flag('delete')) keepUnused(one, before.volid)
+    one.config[key] = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
+    if (!call.flag('delete')) keepAsUnusedDisk(one, before.volid)
     call.world.touch()
   })
 }
 
-function check(call: Call, guest: Guest, key: string, storage: string) {
+function check(call: ApiCall, guest: Guest, key: string, storage: string) {
   const value = guest.config[key]
-  if (value === undefined) throw failure(`disk '${key}' does not exist`)
+  if (value === undefined) throw serverError(`disk '${key}' does not exist`)
   const drive = parseDrive(key, value)
-  if (drive.cdrom) throw failure("you can't move a cdrom")
-  if (drive.storage === undefined) throw failure(`unable to parse volume ID '${drive.volid}'`)
+  if (drive.cdrom) throw serverError("you can't move a cdrom")
+  if (drive.storage === undefined) throw serverError(`unable to parse volume ID '${drive.volid}'`)
   const format = call.text('format')
   const isSame = format === undefined || format === formatOfFile(drive.volid)
   if (drive.storage === storage && isSame && guest.type === 'qemu')
-    throw failure("you can't move to the same storage with same format")
+    throw serverError("you can't move to the same storage with same format")
   const kept = guest.snapshots.some(({ config }) => String(config[key] ?? '').startsWith(drive.volid))
   if (kept && call.flag('delete'))
-    throw failure(`you can't move a ${guest.type === 'lxc' ? 'volume' : 'disk'} with snapshots and delete the source`)
+    throw serverError(
+      `you can't move a ${guest.type === 'lxc' ? 'volume' : 'disk'} with snapshots and delete the source`,
+    )
   if (!call.world.storage(storage).content.includes(guest.type === 'lxc' ? 'rootdir' : 'images'))
-    throw badParams({
+    throw badParamsError({
       storage: `storage '${storage}' does not support ${guest.type === 'lxc' ? 'container' : 'vm'} images`,
     })
   return drive

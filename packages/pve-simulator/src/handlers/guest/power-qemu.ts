@@ -1,13 +1,20 @@
-import { ownerOf } from '../../access/store.ts'
-import { formatted, isFull, needUnlocked, needWritable, takeFlock, volumePath } from '../../guests/files.ts'
-import { quitMachine, shutDownMachine, type ShutdownWish } from '../../guests/power.ts'
-import { startMachine } from '../../guests/start.ts'
-import type { Call, Handlers } from '../../protocol/context.ts'
-import { badParams, failure } from '../../protocol/errors.ts'
-import type { Task, TaskBody, Worker } from '../../tasks/task.ts'
+import { tokenOwnerOf } from '../../access/store.ts'
+import {
+  qemuImgCreateOutput,
+  isStorageFull,
+  requireUnlocked,
+  requireWritableConfig,
+  takeFlock,
+  volumePath,
+} from '../../guests/files.ts'
+import { quitVm, shutDownVm, type ShutdownOptions } from '../../guests/power.ts'
+import { startVm } from '../../guests/start.ts'
+import type { ApiCall, Handlers } from '../../protocol/context.ts'
+import { badParamsError, serverError } from '../../protocol/errors.ts'
+import type { Task, TaskBody, TaskWorker } from '../../tasks/task.ts'
 import { drivesOf, isRunning, lockOf, type Guest } from '../../world/guest.ts'
 import type { World } from '../../world/world.ts'
-import { haRequest } from '../ha-requests.ts'
+import { requestHaPowerAction } from '../ha-requests.ts'
 
 const rootOnly = [
   'skiplock',
@@ -22,13 +29,18 @@ const rootOnly = [
 ]
 
 /** Throws if one of these parameters is used without a ticket of root. A token of root is not enough. */
-export function refuseRootOnly(call: Call, names: readonly string[]): void {
+export function rejectRootOnlyParams(call: ApiCall, names: readonly string[]): void {
   const given = names.find((name) => call.params[name] !== undefined)
-  if (given !== undefined && call.authid !== 'root@pam') throw badParams({ [given]: 'Only root may use this option.' })
+  if (given !== undefined && call.authid !== 'root@pam')
+    throw badParamsError({ [given]: 'Only root may use this option.' })
 }
 
 /** Starts a task for a guest. Most calls notice only in the task that the guest does not exist. */
-export function guestTask(call: Call, type: string, body: (worker: Worker, guest: Guest) => Promise<void>): string {
+export function startGuestTask(
+  call: ApiCall,
+  type: string,
+  body: (worker: TaskWorker, guest: Guest) => Promise<void>,
+): string {
   const { world, node, vmid } = call
   const run: TaskBody = async (worker) => {
     const guest = world.guests.get(vmid)
@@ -44,60 +56,65 @@ export function guestTask(call: Call, type: string, body: (worker: Worker, guest
   return world.tasks.start({ node: node.name, type, id: String(vmid), authid: call.authid }, run)
 }
 
-const found = (call: Call): Guest | undefined => {
+const found = (call: ApiCall): Guest | undefined => {
   const guest = call.world.guests.get(call.vmid)
   return guest?.node === call.node.name ? guest : undefined
 }
 
-function start(call: Call): string {
-  refuseRootOnly(call, rootOnly)
+function start(call: ApiCall): string {
+  rejectRootOnlyParams(call, rootOnly)
   call.needQuorum()
   const guest = found(call)
-  const ha = guest && haRequest(call, guest, 'start')
-  return ha ?? guestTask(call, 'qmstart', (worker, one) => startMachine(call.world, one, worker))
+  const ha = guest && requestHaPowerAction(call, guest, 'start')
+  return ha ?? startGuestTask(call, 'qmstart', (worker, one) => startVm(call.world, one, worker))
 }
 
 function needProcess(guest: Guest): void {
-  if (!isRunning(guest)) throw failure(`VM ${guest.vmid} not running`)
+  if (!isRunning(guest)) throw serverError(`VM ${guest.vmid} not running`)
 }
 
 /** Paused VMs do not react to the power button, so PVE refuses before it starts a task. */
-async function refusePaused(call: Call, guest: Guest): Promise<void> {
+async function refusePaused(call: ApiCall, guest: Guest): Promise<void> {
   if (guest.behaviour === 'frozen-qemu' && isRunning(guest)) await call.world.scheduler.sleep(5)
-  if (['paused', 'prelaunch', 'suspended'].includes(guest.state)) throw failure('VM is paused - cannot shutdown')
+  if (['paused', 'prelaunch', 'suspended'].includes(guest.state)) throw serverError('VM is paused - cannot shutdown')
 }
 
-export function shutdownSeconds(call: Call, guest: Guest): number {
+export function shutdownTimeoutSec(call: ApiCall, guest: Guest): number {
   const configured = /down=(\d+)/.exec(String(guest.config.startup ?? ''))?.[1]
   return call.number('timeout') ?? (configured === undefined ? 60 : Number(configured))
 }
 
-async function shutdown(call: Call): Promise<string> {
-  refuseRootOnly(call, ['skiplock', 'keepActive'])
+async function shutdown(call: ApiCall): Promise<string> {
+  rejectRootOnlyParams(call, ['skiplock', 'keepActive'])
   const guest = found(call)
-  if (!guest) return guestTask(call, 'qmshutdown', async () => {})
+  if (!guest) return startGuestTask(call, 'qmshutdown', async () => {})
   const force = call.flag('forceStop')
   if (guest.state === 'paused' && force) return stop(call)
   if (isRunning(guest)) await refusePaused(call, guest)
-  const ha = haRequest(call, guest, 'shutdown')
+  const ha = requestHaPowerAction(call, guest, 'shutdown')
   if (ha !== undefined) return ha
-  const wish: ShutdownWish = { seconds: shutdownSeconds(call, guest), force }
-  return guestTask(call, 'qmshutdown', (worker, one) => shutdownBody(call.world, one, worker, wish))
+  const wish: ShutdownOptions = { seconds: shutdownTimeoutSec(call, guest), force }
+  return startGuestTask(call, 'qmshutdown', (worker, one) => runShutdownTask(call.world, one, worker, wish))
 }
 
-export async function shutdownBody(world: World, guest: Guest, worker: Worker, wish: ShutdownWish): Promise<void> {
+export async function runShutdownTask(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  wish: ShutdownOptions,
+): Promise<void> {
   await takeFlock(worker, guest)
   if (!isRunning(guest)) return
-  needUnlocked(guest)
-  await shutDownMachine(world, guest, worker, wish)
+  requireUnlocked(guest)
+  await shutDownVm(world, guest, worker, wish)
 }
 
 /** Ends waiting shutdowns of the caller. Shutdowns that the caller may not end are ignored silently. */
-export function overrule(call: Call, worker: Worker, type: string, text?: string): void {
+export function abortPendingShutdowns(call: ApiCall, worker: TaskWorker, type: string, text?: string): void {
   const { world, node } = call
   const mayAll = call.may(`/nodes/${node.name}`, 'Sys.Modify')
   const own = (authid: string): boolean =>
-    call.authid.includes('!') ? authid === call.authid : ownerOf(authid) === call.authid
+    call.authid.includes('!') ? authid === call.authid : tokenOwnerOf(authid) === call.authid
   const ended = world.tasks
     .running(node.name)
     .filter((task) => task.type === type && task.id === String(call.vmid) && (mayAll || own(task.authid)))
@@ -114,34 +131,34 @@ function endHard(world: World, task: Task, line: string): void {
   world.tasks.stop(task, true)
 }
 
-function stop(call: Call): string {
-  refuseRootOnly(call, ['skiplock', 'keepActive', 'migratedfrom'])
+function stop(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock', 'keepActive', 'migratedfrom'])
   const guest = found(call)
   const overrules = call.flag('overrule-shutdown')
   const service = guest && call.world.haManaged(guest)
   if (service && service.request !== 'ignored' && overrules)
-    throw badParams({ 'overrule-shutdown': 'Not applicable for HA resources.' })
-  const ha = guest && haRequest(call, guest, 'stop')
+    throw badParamsError({ 'overrule-shutdown': 'Not applicable for HA resources.' })
+  const ha = guest && requestHaPowerAction(call, guest, 'stop')
   if (ha !== undefined) return ha
   const skip = call.flag('skiplock')
-  return guestTask(call, 'qmstop', async (worker, one) => {
+  return startGuestTask(call, 'qmstop', async (worker, one) => {
     if (overrules) {
-      overrule(call, worker, 'qmshutdown')
+      abortPendingShutdowns(call, worker, 'qmshutdown')
       await worker.sleep(0.5)
     }
     await takeFlock(worker, one)
     if (!isRunning(one)) return
-    if (!skip) needUnlocked(one)
-    await quitMachine(call.world, one, worker, call.number('timeout') ?? 60)
+    if (!skip) requireUnlocked(one)
+    await quitVm(call.world, one, worker, call.number('timeout') ?? 60)
   })
 }
 
-function reset(call: Call): string {
-  refuseRootOnly(call, ['skiplock'])
+function reset(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock'])
   needProcess(call.qemu())
-  return guestTask(call, 'qmreset', async (worker, guest) => {
+  return startGuestTask(call, 'qmreset', async (worker, guest) => {
     await takeFlock(worker, guest)
-    if (!call.flag('skiplock')) needUnlocked(guest)
+    if (!call.flag('skiplock')) requireUnlocked(guest)
     if (guest.behaviour === 'frozen-qemu') {
       await worker.sleep(5)
       throw new Error(
@@ -153,57 +170,57 @@ function reset(call: Call): string {
   })
 }
 
-async function reboot(call: Call): Promise<string> {
+async function reboot(call: ApiCall): Promise<string> {
   const guest = call.qemu()
   needProcess(guest)
   await refusePaused(call, guest)
-  return guestTask(call, 'qmreboot', async (worker, one) => {
+  return startGuestTask(call, 'qmreboot', async (worker, one) => {
     await takeFlock(worker, one)
-    needUnlocked(one)
-    await shutDownMachine(call.world, one, worker, { seconds: shutdownSeconds(call, one), force: false })
+    requireUnlocked(one)
+    await shutDownVm(call.world, one, worker, { seconds: shutdownTimeoutSec(call, one), force: false })
     // The task ends when the VM is off. qmeventd then starts it again as root.
     call.world.scheduler.after(0.8, () => {
       call.world.tasks.start({ node: one.node, type: 'qmstart', id: String(one.vmid), authid: 'root@pam' }, (starter) =>
-        startMachine(call.world, one, starter),
+        startVm(call.world, one, starter),
       )
     })
   })
 }
 
-function suspend(call: Call): string {
-  refuseRootOnly(call, ['skiplock'])
+function suspend(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock'])
   const guest = call.qemu()
   needProcess(guest)
-  if (!call.flag('todisk')) return guestTask(call, 'qmpause', (worker, one) => pause(one, worker))
+  if (!call.flag('todisk')) return startGuestTask(call, 'qmpause', (worker, one) => pause(one, worker))
   call.need(`/vms/${guest.vmid}`, 'VM.Config.Disk')
   const service = call.world.haManaged(guest)
-  if (service && service.request !== 'ignored') throw failure('Cannot suspend HA managed VM to disk')
+  if (service && service.request !== 'ignored') throw serverError('Cannot suspend HA managed VM to disk')
   if (Object.keys(guest.config).some((key) => /^hostpci\d+$/.test(key)))
-    throw failure(
+    throw serverError(
       'cannot suspend VM to disk due to passed-through PCI device(s), which lack the possibility to save/restore their internal state',
     )
   call.need(`/storage/${stateStorage(call, guest)}`, 'Datastore.AllocateSpace')
-  return guestTask(call, 'qmsuspend', (worker, one) => hibernate(call, one, worker))
+  return startGuestTask(call, 'qmsuspend', (worker, one) => hibernate(call, one, worker))
 }
 
 /** Chooses the storage for a VM's saved memory (qemu-server: src/PVE/QemuConfig.pm, find_vmstate_storage). */
-function stateStorage(call: Call, guest: Guest): string {
+function stateStorage(call: ApiCall, guest: Guest): string {
   const named = call.text('statestorage') ?? guest.config.vmstatestorage
   if (named !== undefined) return String(named)
   const used = drivesOf(guest.config).flatMap(({ cdrom, storage }) => (cdrom || storage === undefined ? [] : [storage]))
   return used.find((id) => call.world.storages.get(id)?.shared) ?? used[0] ?? 'local'
 }
 
-async function pause(guest: Guest, worker: Worker): Promise<void> {
+async function pause(guest: Guest, worker: TaskWorker): Promise<void> {
   await takeFlock(worker, guest)
   if (guest.state === 'running') guest.state = 'paused'
 }
 
-async function hibernate(call: Call, guest: Guest, worker: Worker): Promise<void> {
+async function hibernate(call: ApiCall, guest: Guest, worker: TaskWorker): Promise<void> {
   const { world } = call
   await takeFlock(worker, guest)
-  needUnlocked(guest)
-  needWritable(world, guest)
+  requireUnlocked(guest)
+  requireWritableConfig(world, guest)
   guest.config.lock = 'suspending'
   world.touch()
   const storage = world.storages.get(stateStorage(call, guest))
@@ -211,14 +228,14 @@ async function hibernate(call: Call, guest: Guest, worker: Worker): Promise<void
   const volid = `${storage?.id ?? 'local'}:${guest.vmid}/vm-${guest.vmid}-state-suspend-${day}.raw`
   worker.log(
     storage
-      ? formatted(volumePath(storage, volid), 'raw', 658505728)
+      ? qemuImgCreateOutput(volumePath(storage, volid), 'raw', 658505728)
       : `  Logical volume "vm-${guest.vmid}-state-suspend-${day}" created.`,
   )
   await worker.sleep(0.9)
   guest.busy = true
   await worker.sleep(0.8)
   guest.busy = false
-  if (storage && isFull(storage, guest.node)) {
+  if (storage && isStorageFull(storage, guest.node)) {
     const cause = 'savevm state setup failed: ram_save_setup failed: Input/output error: Input/output error'
     throw new Error(`VM ${guest.vmid} qmp command 'savevm-start' failed - ${cause}`)
   }
@@ -234,13 +251,13 @@ async function hibernate(call: Call, guest: Guest, worker: Worker): Promise<void
   world.touch()
 }
 
-function resume(call: Call): string {
-  refuseRootOnly(call, ['skiplock', 'nocheck'])
+function resume(call: ApiCall): string {
+  rejectRootOnlyParams(call, ['skiplock', 'nocheck'])
   const guest = call.qemu()
-  if (!isRunning(guest) && lockOf(guest) !== 'suspended') throw failure(`VM ${guest.vmid} not running`)
+  if (!isRunning(guest) && lockOf(guest) !== 'suspended') throw serverError(`VM ${guest.vmid} not running`)
   if (lockOf(guest) === 'suspended')
-    return guestTask(call, 'qmresume', (worker, one) => startMachine(call.world, one, worker))
-  return guestTask(call, 'qmresume', async (worker, one) => {
+    return startGuestTask(call, 'qmresume', (worker, one) => startVm(call.world, one, worker))
+  return startGuestTask(call, 'qmresume', async (worker, one) => {
     await takeFlock(worker, one)
     if (one.state === 'paused' || one.state === 'prelaunch') one.state = 'running'
     if (one.state === 'io-error') continueWriting(call.world, one)
@@ -252,7 +269,7 @@ function continueWriting(world: World, guest: Guest): void {
   guest.state = 'running'
   const full = drivesOf(guest.config).some((drive) => {
     const storage = world.storages.get(drive.storage ?? '')
-    return storage !== undefined && isFull(storage, guest.node)
+    return storage !== undefined && isStorageFull(storage, guest.node)
   })
   if (full)
     world.scheduler.after(0.7, () => {

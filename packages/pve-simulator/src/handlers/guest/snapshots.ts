@@ -1,20 +1,25 @@
-import { digestOf } from '../../guests/digest.ts'
-import { needDisks, needUnlocked, needWritable, takeFlock } from '../../guests/files.ts'
-import { holdFlock, processEnds, processStarts } from '../../guests/power.ts'
-import { agentAnswers } from '../../guests/power.ts'
-import { needNewest, needNotReplicationBase, needSnapshotPossible, noteRollback } from '../../guests/snapshot-limits.ts'
+import { configDigestOf } from '../../guests/digest.ts'
+import { requireDisksExist, requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
+import { holdFlock, handleGuestExit, handleGuestStart } from '../../guests/power.ts'
+import { isAgentResponsive } from '../../guests/power.ts'
+import {
+  requireNewestSnapshot,
+  requireNotReplicationBase,
+  requireSnapshotSupport,
+  recordRollback,
+} from '../../guests/snapshot-limits.ts'
 import { clearLock, setLock } from '../../guests/start.ts'
-import { guestHas } from '../../guests/volume-features.ts'
-import type { Call, Handler, Handlers } from '../../protocol/context.ts'
-import { failure } from '../../protocol/errors.ts'
-import type { Worker } from '../../tasks/task.ts'
+import { guestSupportsFeature } from '../../guests/volume-features.ts'
+import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
+import { serverError } from '../../protocol/errors.ts'
+import type { TaskWorker } from '../../tasks/task.ts'
 import { maxMemory, drivesOf, isAgentEnabled, isRunning, nameOf, type Guest, type Snapshot } from '../../world/guest.ts'
-import { guestTask } from './power-qemu.ts'
+import { startGuestTask } from './power-qemu.ts'
 
 type Row = Record<string, unknown>
 type Kind = Guest['type']
 
-const guestOf = (call: Call, kind: Kind): Guest => (kind === 'lxc' ? call.lxc() : call.qemu())
+const guestOf = (call: ApiCall, kind: Kind): Guest => (kind === 'lxc' ? call.lxc() : call.qemu())
 const prefix = (kind: Kind): string => (kind === 'lxc' ? 'vz' : 'qm')
 
 const list =
@@ -32,15 +37,15 @@ const list =
     const current: Row = {
       name: 'current',
       description: 'You are here!',
-      digest: digestOf(guest),
+      digest: configDigestOf(guest),
       running: isRunning(guest) ? 1 : 0,
     }
     if (guest.parent !== undefined) current.parent = guest.parent
     return [...rows, current]
   }
 
-function needFeature(call: Call, guest: Guest): void {
-  if (!guestHas(call.world, guest, 'snapshot')) throw new Error('snapshot feature is not available')
+function needFeature(call: ApiCall, guest: Guest): void {
+  if (!guestSupportsFeature(call.world, guest, 'snapshot')) throw new Error('snapshot feature is not available')
 }
 
 const create =
@@ -50,12 +55,12 @@ const create =
     const name = call.needed('snapname')
     const shared = Object.keys(config).some((key) => /^virtiofs\d+$/.test(key))
     if (call.flag('vmstate') && shared)
-      throw failure('Cannot live-migrate, snapshot (with RAM), or hibernate a VM with: virtiofs')
+      throw serverError('Cannot live-migrate, snapshot (with RAM), or hibernate a VM with: virtiofs')
     const reserved =
       kind === 'qemu' ? (name.toLowerCase() === 'pending' ? 'pending' : null) : name === 'vzdump' ? name : null
     if (name === 'current' || reserved !== null)
-      throw failure(`unable to use snapshot name '${reserved ?? name}' (reserved name)`)
-    return guestTask(call, `${prefix(kind)}snapshot`, (worker, guest) => makeSnapshot(call, guest, worker, name))
+      throw serverError(`unable to use snapshot name '${reserved ?? name}' (reserved name)`)
+    return startGuestTask(call, `${prefix(kind)}snapshot`, (worker, guest) => makeSnapshot(call, guest, worker, name))
   }
 
 /**
@@ -74,15 +79,15 @@ const runningState = {
   'running-nets-host-mtu': 'net0=1500',
 }
 
-async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: string): Promise<void> {
+async function makeSnapshot(call: ApiCall, guest: Guest, worker: TaskWorker, name: string): Promise<void> {
   const { world } = call
   await takeFlock(worker, guest)
-  needUnlocked(guest)
+  requireUnlocked(guest)
   if (Number(guest.config.template ?? 0) === 1) throw new Error("you can't take a snapshot if it's a template")
   if (guest.snapshots.some((one) => one.name === name)) throw new Error(`snapshot name '${name}' already used`)
   needFeature(call, guest)
-  needDisks(world, guest)
-  needSnapshotPossible(world, guest, name)
+  requireDisksExist(world, guest)
+  requireSnapshotSupport(world, guest, name)
   const withMemory = call.flag('vmstate') && isRunning(guest) && guest.type === 'qemu'
   const device = Object.keys(guest.config).find((key) => /^hostpci\d+$/.test(key))
   if (withMemory && device !== undefined)
@@ -122,7 +127,7 @@ async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: stri
   clearLock(world, guest)
 }
 
-async function describe(call: Call, guest: Guest, worker: Worker, made: Snapshot): Promise<void> {
+async function describe(call: ApiCall, guest: Guest, worker: TaskWorker, made: Snapshot): Promise<void> {
   if (made.vmstate) {
     worker.log(
       `Formatting '/var/lib/vz/images/${guest.vmid}/vm-${guest.vmid}-state-${made.name}.raw', fmt=raw size=591396864 preallocation=off`,
@@ -136,7 +141,7 @@ async function describe(call: Call, guest: Guest, worker: Worker, made: Snapshot
     worker.log(`completed saving the VM state in ${seconds}s, saved ${(seconds * 300).toFixed(2)} MiB`)
   } else if (guest.type === 'qemu' && isRunning(guest)) {
     const text = isAgentEnabled(guest.config)
-      ? agentAnswers(call.world, guest)
+      ? isAgentResponsive(call.world, guest)
         ? undefined
         : 'agent configured but not running?'
       : 'disabled in VM options'
@@ -154,13 +159,13 @@ const remove =
   (call) => {
     guestOf(call, kind)
     const name = call.needed('snapname')
-    return guestTask(call, `${prefix(kind)}delsnapshot`, async (worker, guest) => {
+    return startGuestTask(call, `${prefix(kind)}delsnapshot`, async (worker, guest) => {
       await takeFlock(worker, guest)
       const snapshot = guest.snapshots.find((one) => one.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
       if (!call.flag('force')) {
-        needUnlocked(guest)
-        needNotReplicationBase(call.world, guest, name)
+        requireUnlocked(guest)
+        requireNotReplicationBase(call.world, guest, name)
       }
       setLock(call.world, guest, 'snapshot-delete')
       snapshot.snapstate = 'delete'
@@ -178,19 +183,19 @@ const rollback =
   (call) => {
     guestOf(call, kind)
     const name = call.needed('snapname')
-    return guestTask(call, `${prefix(kind)}rollback`, async (worker, guest) => {
+    return startGuestTask(call, `${prefix(kind)}rollback`, async (worker, guest) => {
       await takeFlock(worker, guest)
       const snapshot = guest.snapshots.find((one) => one.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
-      needUnlocked(guest)
-      needNewest(call.world, guest, snapshot)
+      requireUnlocked(guest)
+      requireNewestSnapshot(call.world, guest, snapshot)
       if (snapshot.snapstate !== undefined)
         throw new Error(`unable to rollback to incomplete snapshot (snapstate = ${snapshot.snapstate})`)
-      noteRollback(call.world, guest, name)
+      recordRollback(call.world, guest, name)
       setLock(call.world, guest, 'rollback')
       guest.busy = isRunning(guest)
       await worker.sleep(0.4)
-      processEnds(call.world, guest)
+      handleGuestExit(call.world, guest)
       await worker.sleep(1)
       // A detached disk that the snapshot has is attached again, and no longer listed as unused.
       const attached = new Set(drivesOf(snapshot.config).map(({ volid }) => volid))
@@ -205,17 +210,17 @@ const rollback =
       clearLock(call.world, guest)
       if (!snapshot.vmstate && !call.flag('start')) return
       worker.log("netdev net0: using 'host_mtu=1500' for migration compat")
-      processStarts(call.world, guest)
+      handleGuestStart(call.world, guest)
       worker.unlock(guest.flock)
       // The old process's clean-up waits, because the new process is running.
       holdFlock(call.world, guest, 30)
     })
   }
 
-function snapshotOf(call: Call, kind: Kind): Snapshot {
+function snapshotOf(call: ApiCall, kind: Kind): Snapshot {
   const name = call.needed('snapname')
   const snapshot = guestOf(call, kind).snapshots.find((one) => one.name === name)
-  if (!snapshot) throw failure(`snapshot '${name}' does not exist`)
+  if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
   return snapshot
 }
 
@@ -224,7 +229,7 @@ const describeAgain =
   (call) => {
     const guest = guestOf(call, kind)
     const snapshot = snapshotOf(call, kind)
-    needWritable(call.world, guest)
+    requireWritableConfig(call.world, guest)
     snapshot.description = call.text('description') ?? ''
     return null
   }

@@ -55,7 +55,7 @@ export function homeNode(name: string, more: Partial<NodeDescription> = {}): Nod
 }
 
 /** The pending updates of each node at home, with a security fix and a new kernel. */
-export const updates: NonNullable<NodeDescription['updates']> = [
+export const pendingUpdates: NonNullable<NodeDescription['updates']> = [
   {
     Package: 'pve-manager',
     Version: '9.2.12',
@@ -80,7 +80,7 @@ export const updates: NonNullable<NodeDescription['updates']> = [
   },
 ]
 
-export const local = (more: Partial<StorageDescription> = {}): StorageDescription => ({
+export const localStorageDescription = (more: Partial<StorageDescription> = {}): StorageDescription => ({
   id: 'local',
   type: 'dir',
   path: '/var/lib/vz',
@@ -90,7 +90,7 @@ export const local = (more: Partial<StorageDescription> = {}): StorageDescriptio
   ...more,
 })
 
-export const localLvm = (more: Partial<StorageDescription> = {}): StorageDescription => ({
+export const localLvmStorage = (more: Partial<StorageDescription> = {}): StorageDescription => ({
   id: 'local-lvm',
   type: 'lvmthin',
   content: 'rootdir,images',
@@ -103,7 +103,7 @@ export const localLvm = (more: Partial<StorageDescription> = {}): StorageDescrip
   ...more,
 })
 
-export const nas = (more: Partial<StorageDescription> = {}): StorageDescription => ({
+export const nasStorage = (more: Partial<StorageDescription> = {}): StorageDescription => ({
   id: 'nas',
   type: 'nfs',
   content: 'images,iso,backup,vztmpl,import',
@@ -138,7 +138,7 @@ function diskOf(vmid: number, { storage, file, isTemplate }: DiskPlace): string 
 }
 
 /** A well-configured VM: with guest agent, start at boot, and virtio devices. */
-export function machine(
+export function describeVm(
   place: [vmid: number, name: string, node: string],
   size: Sized = {},
   more: Partial<GuestDescription> = {},
@@ -163,7 +163,7 @@ export function machine(
   }
 }
 
-export function container(
+export function describeContainer(
   place: [vmid: number, name: string, node: string],
   size: Sized = {},
   more: Partial<GuestDescription> = {},
@@ -191,7 +191,7 @@ export function container(
 }
 
 /** Nightly backups of the last days, with their archives on the storage. */
-export function backupsOf(
+export function nightlyBackupsOf(
   guests: readonly GuestDescription[],
   storage: string,
   days: number,

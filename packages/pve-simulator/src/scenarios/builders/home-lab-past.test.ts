@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { homeLab } from '../home-lab.ts'
-import { withPast } from './home-lab-past.ts'
+import { withDemoHistory } from './home-lab-past.ts'
 
 test.each([
   [16, 22],
@@ -8,7 +8,7 @@ test.each([
   [0, 5],
 ])('at %i:%i, the home lab has 14 nights of finished backups at the hour of its job', (hours, minutes) => {
   const now = new Date(2026, 11, 26, hours, minutes).getTime() / 1000
-  const backups = (withPast(homeLab({ pve: '9.2' }), now).tasks ?? []).filter(
+  const backups = (withDemoHistory(homeLab({ pve: '9.2' }), now).tasks ?? []).filter(
     ({ type, node }) => type === 'vzdump' && node === 'birch',
   )
   expect(backups.map(({ age }) => new Date((now - age) * 1000).toTimeString().slice(0, 5))).toEqual(
@@ -18,7 +18,7 @@ test.each([
 })
 
 test('no guest is up for longer than its node, or than since its last reboot', () => {
-  const { guests = [], nodes, tasks = [] } = withPast(homeLab({ pve: '9.2' }), Date.now() / 1000)
+  const { guests = [], nodes, tasks = [] } = withDemoHistory(homeLab({ pve: '9.2' }), Date.now() / 1000)
   for (const { vmid, node, uptime } of guests) {
     const reboots = tasks.filter(({ id, type }) => id === String(vmid) && type.endsWith('reboot')).map(({ age }) => age)
     expect(uptime, String(vmid)).toBeLessThan(

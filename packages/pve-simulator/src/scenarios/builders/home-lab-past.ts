@@ -1,6 +1,6 @@
 import { nextRun } from '../../sim/calendar.ts'
 import type { TaskDescription, WorldDescription } from '../../world/description.ts'
-import { backupsOf, day, hour, minute } from './common.ts'
+import { nightlyBackupsOf, day, hour, minute } from './common.ts'
 
 const nights = 14
 const keptDaily = 7
@@ -35,12 +35,12 @@ const usableTemplate = {
  * Adds the history that the demo shows to the home lab. Its backups depend on the time of day, so tests use the plain
  * lab.
  */
-export function withPast(lab: WorldDescription, now: number): WorldDescription {
+export function withDemoHistory(lab: WorldDescription, now: number): WorldDescription {
   const [job] = lab.jobs ?? []
   const excluded = new Set(job?.exclude?.split(','))
   const guests = lab.guests ?? []
   const newestAge = Math.floor(now - nextRun(job?.schedule ?? '', now - day - backupSec))
-  const backups = backupsOf(
+  const backups = nightlyBackupsOf(
     guests.filter(({ vmid }) => !excluded.has(String(vmid))),
     'nas',
     nights,

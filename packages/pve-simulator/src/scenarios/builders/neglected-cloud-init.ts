@@ -1,5 +1,5 @@
 import type { GuestDescription } from '../../world/description.ts'
-import { machine } from './common.ts'
+import { describeVm } from './common.ts'
 
 type Config = NonNullable<GuestDescription['config']>
 
@@ -10,7 +10,7 @@ function cloud(
   more: Partial<GuestDescription> & { disk?: number } = {},
 ): GuestDescription {
   const { disk = 20, ...rest } = more
-  return machine(
+  return describeVm(
     [vmid, name, 'rusty'],
     { memory: 1024, disk },
     {

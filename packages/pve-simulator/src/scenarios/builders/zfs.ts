@@ -1,5 +1,5 @@
 import type { GuestDescription, NodeDescription, StorageDescription } from '../../world/description.ts'
-import { container, gib, homeNode } from './common.ts'
+import { describeContainer, gib, homeNode } from './common.ts'
 
 /** A node that was installed on a ZFS mirror: no thin pool and no swap. */
 export const zfsNode = (name: string, more: Partial<NodeDescription> = {}): NodeDescription =>
@@ -7,7 +7,7 @@ export const zfsNode = (name: string, more: Partial<NodeDescription> = {}): Node
 
 export const rootPool = { name: 'rpool', size: 928 * gib, alloc: 310 * gib }
 
-export const localZfs = (more: Partial<StorageDescription> = {}): StorageDescription => ({
+export const localZfsStorage = (more: Partial<StorageDescription> = {}): StorageDescription => ({
   id: 'local-zfs',
   type: 'zfspool',
   content: 'rootdir,images',
@@ -19,7 +19,11 @@ export const localZfs = (more: Partial<StorageDescription> = {}): StorageDescrip
 
 /** On ZFS, a container's disks are datasets. */
 export const zfsContainer = (
-  place: Parameters<typeof container>[0],
+  place: Parameters<typeof describeContainer>[0],
   more: Partial<GuestDescription> = {},
 ): GuestDescription =>
-  container(place, {}, { ...more, config: { rootfs: `local-zfs:subvol-${place[0]}-disk-0,size=8G`, ...more.config } })
+  describeContainer(
+    place,
+    {},
+    { ...more, config: { rootfs: `local-zfs:subvol-${place[0]}-disk-0,size=8G`, ...more.config } },
+  )

@@ -1,16 +1,16 @@
 import { Agent, request } from 'node:https'
-import { ownerOf, tokenIdOf } from '../../access/store.ts'
-import { makeCsrf, makeTicket } from '../../access/tickets.ts'
-import type { Fields } from '../../control/input.ts'
-import { nodeSeconds } from '../../protocol/authenticate.ts'
+import { tokenOwnerOf, tokenIdOf } from '../../access/store.ts'
+import { makeCsrfToken, makeTicket } from '../../access/tickets.ts'
+import type { JsonFields } from '../../control/input.ts'
+import { nodeClockSeconds } from '../../protocol/authenticate.ts'
 import type { Simulator } from '../../simulator.ts'
 import type { Reply } from './compare.ts'
 
-export interface Asking {
+export interface ReplayRequest {
   readonly node: string
   readonly method: string
   readonly path: string
-  readonly params: Fields
+  readonly params: JsonFields
   /**
    * The caller, in the format of `auth` in the recordings: `root@pam (ticket)`, `root@pam!full (API token) via pve2` or
    * `anonymous`.
@@ -30,7 +30,7 @@ const json = (text: string): unknown => {
 }
 
 /** Sends requests to a simulator as the recorded clients did to PVE. */
-export class Client {
+export class ReplayClient {
   readonly #simulator: Simulator
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 40, rejectUnauthorized: false })
 
@@ -42,7 +42,7 @@ export class Client {
     this.#agent.destroy()
   }
 
-  ask(asking: Asking): Promise<Reply> {
+  ask(asking: ReplayRequest): Promise<Reply> {
     const { method } = asking
     const text = encoded(asking.params)
     const inBody = method !== 'GET' && method !== 'DELETE'
@@ -71,7 +71,7 @@ export class Client {
     })
   }
 
-  #credentials(asking: Asking): Record<string, string> {
+  #credentials(asking: ReplayRequest): Record<string, string> {
     const { world } = this.#simulator
     const who = asking.as.replace(/ \(.*$/, '')
     const node = world.nodes.get(asking.node)
@@ -79,12 +79,12 @@ export class Client {
     if (who === 'bad ticket') return { Cookie: 'PVEAuthCookie=PVE%3Aroot%40pam%3A65000000%3A%3Anothing' }
     if (who === 'garbage') return { Authorization: 'PVEAPIToken=garbage' }
     if (who.includes('!')) {
-      const token = world.access.users.get(ownerOf(who))?.tokens.get(tokenIdOf(who) ?? '')
+      const token = world.access.users.get(tokenOwnerOf(who))?.tokens.get(tokenIdOf(who) ?? '')
       const value = asking.without === 'value' ? undefined : token?.value
       return { Authorization: `PVEAPIToken=${who}=${value ?? '00000000-0000-0000-0000-000000000000'}` }
     }
-    const now = nodeSeconds(world, node)
-    const csrf = asking.without === 'good csrf' ? 'wrong' : makeCsrf(who, now, node.keys)
+    const now = nodeClockSeconds(world, node)
+    const csrf = asking.without === 'good csrf' ? 'wrong' : makeCsrfToken(who, now, node.keys)
     return {
       Cookie: `PVEAuthCookie=${encodeURIComponent(makeTicket(who, now, node.keys))}`,
       ...(asking.without === 'csrf' ? {} : { CSRFPreventionToken: csrf }),
@@ -92,7 +92,7 @@ export class Client {
   }
 }
 
-function encoded(params: Fields): string {
+function encoded(params: JsonFields): string {
   const pairs = Object.entries(params).flatMap(([key, value]): [string, string][] =>
     (Array.isArray(value) ? value : [value]).map((one) => [key, String(one)]),
   )

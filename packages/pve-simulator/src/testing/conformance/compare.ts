@@ -9,13 +9,13 @@
  * nodes and storages must be the same. Values such as loads, sizes, names and digests may differ, and so may the order
  * of keys and rows, which is random in Perl.
  */
-import { fieldsOf, type Fields } from '../../control/input.ts'
+import { jsonFieldsOf, type JsonFields } from '../../control/input.ts'
 
 export interface Reply {
   /** Undefined if the client got no answer in time. */
   readonly status: number | undefined
   readonly reason: string
-  readonly headers: Fields
+  readonly headers: JsonFields
   readonly body: unknown
 }
 
@@ -97,18 +97,18 @@ function headerDifference(recorded: Reply, replayed: Reply): string | undefined 
 }
 
 function bodyDifference(subject: Subject, recorded: unknown, replayed: unknown): string | undefined {
-  const [a, b] = [fieldsOf(recorded), fieldsOf(replayed)]
+  const [a, b] = [jsonFieldsOf(recorded), jsonFieldsOf(replayed)]
   const beside = keyDifference('body', a, b)
   if (beside !== undefined) return beside
   if (typeof a.message === 'string') {
     const message = textDifference('message', a.message, String(b.message))
     if (message !== undefined) return message
   }
-  for (const [name, text] of Object.entries(fieldsOf(a.errors))) {
-    const difference = textDifference(`errors.${name}`, String(text), String(fieldsOf(b.errors)[name]))
+  for (const [name, text] of Object.entries(jsonFieldsOf(a.errors))) {
+    const difference = textDifference(`errors.${name}`, String(text), String(jsonFieldsOf(b.errors)[name]))
     if (difference !== undefined) return difference
   }
-  const surplus = Object.keys(fieldsOf(b.errors)).find((name) => !(name in fieldsOf(a.errors)))
+  const surplus = Object.keys(jsonFieldsOf(b.errors)).find((name) => !(name in jsonFieldsOf(a.errors)))
   if (surplus !== undefined) return `errors.${surplus} not recorded`
   return dataDifference(subject, a.data, b.data)
 }
@@ -118,7 +118,7 @@ function dataDifference(subject: Subject, recorded: unknown, replayed: unknown):
   const difference = shapeDifference('data', recorded, replayed)
   if (difference !== undefined) return difference
   if (subject.template.endsWith('/tasks/{upid}/status')) {
-    const [a, b] = [fieldsOf(recorded), fieldsOf(replayed)]
+    const [a, b] = [jsonFieldsOf(recorded), jsonFieldsOf(replayed)]
     if (a.status !== b.status) return `task ${show(a.status)} ≠ ${show(b.status)}`
     return textDifference('exitstatus', plain(a.exitstatus), plain(b.exitstatus))
   }
@@ -135,7 +135,7 @@ function taskDifference(recorded: string, replayed: string): string | undefined 
   return parts(recorded) === parts(replayed) ? undefined : `task ${parts(recorded)} ≠ ${parts(replayed)}`
 }
 
-const lineText = (line: unknown): string => plain(fieldsOf(line).t)
+const lineText = (line: unknown): string => plain(jsonFieldsOf(line).t)
 
 /** Progress may be reported more or less often, so repeated lines count once. */
 function logDifference(recorded: unknown, replayed: unknown): string | undefined {
@@ -156,7 +156,7 @@ const distinct = (lines: readonly string[]): string[] => lines.filter((line, ind
 const typeOf = (value: unknown): string =>
   value === null ? 'null' : value === undefined ? 'absent' : Array.isArray(value) ? 'list' : typeof value
 
-function keyDifference(where: string, a: Fields, b: Fields): string | undefined {
+function keyDifference(where: string, a: JsonFields, b: JsonFields): string | undefined {
   const missing = Object.keys(a).filter((key) => !(key in b))
   const surplus = Object.keys(b).filter((key) => !(key in a))
   if (missing.length === 0 && surplus.length === 0) return undefined
@@ -167,10 +167,10 @@ function shapeDifference(where: string, recorded: unknown, replayed: unknown): s
   if (typeOf(recorded) !== typeOf(replayed)) return `${where} type ${typeOf(recorded)} ≠ ${typeOf(replayed)}`
   if (Array.isArray(recorded) && Array.isArray(replayed)) return listDifference(where, recorded, replayed)
   if (typeof recorded !== 'object' || recorded === null) return undefined
-  const [a, b] = [fieldsOf(recorded), fieldsOf(replayed)]
+  const [a, b] = [jsonFieldsOf(recorded), jsonFieldsOf(replayed)]
   if (isRandomlyKeyed(b) && Object.keys(a).length === 0) return undefined
   if (isRandomlyKeyed(a)) {
-    const [results, others] = [Object.values(a).map(fieldsOf), Object.values(b).map(fieldsOf)]
+    const [results, others] = [Object.values(a).map(jsonFieldsOf), Object.values(b).map(jsonFieldsOf)]
     return kindDifference(where, results, others) ?? likeDifference(where, results, others)
   }
   const keys = keyDifference(where, a, b)
@@ -183,7 +183,7 @@ function shapeDifference(where: string, recorded: unknown, replayed: unknown): s
 }
 
 /** Results of HA's agents have random keys. */
-const isRandomlyKeyed = (value: Fields): boolean =>
+const isRandomlyKeyed = (value: JsonFields): boolean =>
   Object.keys(value).length > 0 && Object.keys(value).every((key) => /^[\w+/]{22}$/.test(key))
 
 /** The fields that identify rows on both sides, and whether both sides must have the same rows. */
@@ -205,7 +205,7 @@ const ids: readonly (readonly [key: string, complete: boolean])[] = [
   ['snapname', true],
 ]
 
-type Row = Fields
+type Row = JsonFields
 
 const isTask = (row: Row): boolean => typeof row.upid === 'string'
 
@@ -227,7 +227,7 @@ function listDifference(where: string, recorded: readonly unknown[], replayed: r
   if (recorded.length === 0 && replayed.length === 0) return undefined
   if (!recorded.every((one) => typeof one === 'object' && one !== null))
     return scalarDifference(where, recorded, replayed)
-  const [a, b] = [recorded.map(fieldsOf), replayed.map(fieldsOf)]
+  const [a, b] = [recorded.map(jsonFieldsOf), replayed.map(jsonFieldsOf)]
   const kinds = kindDifference(where, a, b)
   if (kinds !== undefined) return kinds
   const id = idKey(a)

@@ -1,9 +1,9 @@
-import { readStory, stories } from '@steward/pve-recordings'
+import { readStoryRecordings, recordedStoryNames } from '@steward/pve-recordings'
 import { afterAll, describe, expect, it } from 'vitest'
-import { isInTable } from './recordings.ts'
-import { replay } from './replay.ts'
+import { isInCallTable } from './recordings.ts'
+import { replayStory } from './replay.ts'
 import type { Outcome } from './requests.ts'
-import { floors, settingOf } from './story.ts'
+import { minimumMatchRates, storySetupOf } from './story.ts'
 
 /**
  * Replays the recorded requests of a real PVE 9.2 against the simulator, in order, and compares the responses.
@@ -41,19 +41,19 @@ function count(inTable: number, outcomes: readonly Outcome[]): typeof total {
 }
 
 describe('the simulator responds as PVE did', () => {
-  it.each(stories)('in the story %s', async (story) => {
-    const recordings = readStory(story).filter(isInTable)
-    const { outcomes, factsSet } = await replay(settingOf(story), recordings)
+  it.each(recordedStoryNames)('in the story %s', async (story) => {
+    const recordings = readStoryRecordings(story).filter(isInCallTable)
+    const { outcomes, factsSet } = await replayStory(storySetupOf(story), recordings)
     const counts = count(recordings.length, outcomes)
     print(`${summary(story, counts)} (${factsSet} facts set on the way)`)
     if (verbose)
       for (const one of outcomes)
         if (one.difference !== undefined) print(`  ${one.name} | ${one.call} | ${one.difference}`)
-    expect(counts.agreeing / counts.inTable).toBeGreaterThanOrEqual(floors[story] ?? 1)
+    expect(counts.agreeing / counts.inTable).toBeGreaterThanOrEqual(minimumMatchRates[story] ?? 1)
   })
 
   it('as a whole', () => {
-    expect(total.agreeing / total.inTable).toBeGreaterThanOrEqual(floors.total ?? 1)
+    expect(total.agreeing / total.inTable).toBeGreaterThanOrEqual(minimumMatchRates.total ?? 1)
   })
 
   afterAll(() => print(summary('conformance', total)))

@@ -1,11 +1,11 @@
 import type { Recording } from '@steward/pve-recordings'
 import { applyEvent } from '../../control/events.ts'
-import { fieldsOf, textOf } from '../../control/input.ts'
+import { jsonFieldsOf, stringField } from '../../control/input.ts'
 import type { Simulator } from '../../simulator.ts'
 import type { GuestDescription } from '../../world/description.ts'
 import { addKnownGuest } from './apply.ts'
 import { recordedStateOf, type GuestFact } from './recorded-state.ts'
-import type { Setting } from './story.ts'
+import type { StorySetup } from './story.ts'
 import type { SeenTask } from './unrecorded.ts'
 
 type Config = Record<string, string | number>
@@ -13,13 +13,13 @@ type Config = Record<string, string | number>
 /** The guests of a story, as far as its recordings and its setting describe them. */
 export class StoryGuests {
   readonly #simulator: Simulator
-  readonly #setting: Setting
+  readonly #setting: StorySetup
   readonly #recordings: readonly Recording[]
   readonly #known: ReadonlyMap<number, GuestFact>
   /** Guests that a recorded request creates, so the simulator creates them itself. */
   readonly #created: ReadonlySet<number>
 
-  constructor(simulator: Simulator, setting: Setting, recordings: readonly Recording[]) {
+  constructor(simulator: Simulator, setting: StorySetup, recordings: readonly Recording[]) {
     this.#simulator = simulator
     this.#setting = setting
     this.#recordings = recordings
@@ -53,7 +53,7 @@ export class StoryGuests {
   async trim(guests: readonly GuestFact[]): Promise<void> {
     for (const fact of guests) {
       const guest = this.#simulator.world.guests.get(fact.vmid)
-      const wanted = { ...descriptionOf(fact).config, name: 0, hostname: 0, lock: 0 }
+      const wanted = { ...guestDescriptionOf(fact).config, name: 0, hostname: 0, lock: 0 }
       for (const key of Object.keys(guest?.config ?? {})) if (!(key in wanted)) delete guest?.config[key]
       await this.#behave(fact.vmid)
     }
@@ -73,7 +73,7 @@ export class StoryGuests {
   }
 
   async #behave(vmid: number): Promise<void> {
-    const behaviour = textOf(this.#setting.behaviours, String(vmid))
+    const behaviour = stringField(this.#setting.behaviours, String(vmid))
     if (behaviour !== undefined && this.#simulator.world.guests.has(vmid))
       await applyEvent(this.#simulator, { type: 'guest-set', vmid, behaviour })
   }
@@ -91,11 +91,11 @@ export class StoryGuests {
 
   /** Where no recording shows a configuration, the usual one applies: all guests were made by the same command. */
   #configOf(fact: GuestFact): Config {
-    const usual = Object.entries(fieldsOf(this.#setting.usualConfig[fact.type ?? 'qemu'])).map(([key, value]) => [
+    const usual = Object.entries(jsonFieldsOf(this.#setting.usualConfig[fact.type ?? 'qemu'])).map(([key, value]) => [
       key,
       typeof value === 'number' ? value : String(value).replaceAll('{vmid}', String(fact.vmid)),
     ])
-    const own = Object.entries(fieldsOf(this.#setting.configs[String(fact.vmid)]))
+    const own = Object.entries(jsonFieldsOf(this.#setting.configs[String(fact.vmid)]))
     const config: Config = {
       ...Object.fromEntries(usual),
       ...(fact.memory === undefined ? {} : { memory: fact.memory }),
@@ -108,7 +108,7 @@ export class StoryGuests {
   }
 }
 
-export const descriptionOf = (fact: GuestFact): GuestDescription => ({
+export const guestDescriptionOf = (fact: GuestFact): GuestDescription => ({
   vmid: fact.vmid,
   node: fact.node ?? '',
   type: fact.type ?? 'qemu',

@@ -3,9 +3,9 @@
  * only infers what a scenario could also describe; error messages are read, but never copied.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, textOf } from '../../control/input.ts'
-import type { Behaviour, RunState } from '../../world/description.ts'
-import { askedAbout, dataOf, startedBy } from './recordings.ts'
+import { jsonFieldsOf, stringField } from '../../control/input.ts'
+import type { GuestPowerBehaviour, RunState } from '../../world/description.ts'
+import { taskQueriedBy, dataOf, taskStartedBy } from './recordings.ts'
 
 export interface ImpliedFact {
   readonly vmid: number
@@ -13,7 +13,7 @@ export interface ImpliedFact {
   readonly state?: RunState
   /** null if the guest is not locked. */
   readonly lock?: string | null
-  readonly behaviour?: Behaviour
+  readonly behaviour?: GuestPowerBehaviour
   readonly disksMissing?: boolean
   /** Whether HA manages the guest. */
   readonly managed?: boolean
@@ -26,16 +26,16 @@ export interface TaskEnd {
 }
 
 /** The result of each task that a request was about. */
-export function taskEnds(recordings: readonly Recording[]): Map<string, TaskEnd> {
+export function recordedTaskResults(recordings: readonly Recording[]): Map<string, TaskEnd> {
   const ends = new Map<string, TaskEnd>()
   for (const recording of recordings) {
-    const upid = askedAbout(recording)
+    const upid = taskQueriedBy(recording)
     if (upid === undefined || recording.status !== 200) continue
     const data = dataOf(recording)
     const before = ends.get(upid)
-    const lines = Array.isArray(data) ? data.map((line) => textOf(fieldsOf(line), 't') ?? '') : []
+    const lines = Array.isArray(data) ? data.map((line) => stringField(jsonFieldsOf(line), 't') ?? '') : []
     const last = /^TASK (?:(OK)|ERROR: (.*))$/.exec(lines.at(-1) ?? '')
-    const status = textOf(fieldsOf(data), 'exitstatus') ?? last?.[1] ?? last?.[2] ?? before?.status
+    const status = stringField(jsonFieldsOf(data), 'exitstatus') ?? last?.[1] ?? last?.[2] ?? before?.status
     const log = lines.length > 0 ? lines.join('\n') : (before?.log ?? '')
     if (status !== undefined) ends.set(upid, { status, log })
   }
@@ -44,11 +44,14 @@ export function taskEnds(recordings: readonly Recording[]): Map<string, TaskEnd>
 
 const actions = /^\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)(?:\/(?:status\/)?(\w+))?/
 
-export function impliedBy(recording: Recording, ends: ReadonlyMap<string, TaskEnd>): ImpliedFact | undefined {
+export function stateImpliedByRecording(
+  recording: Recording,
+  ends: ReadonlyMap<string, TaskEnd>,
+): ImpliedFact | undefined {
   const [, id, action = ''] = actions.exec(recording.path) ?? []
   if (id === undefined) return undefined
   const vmid = Number(id)
-  const upid = startedBy(recording)
+  const upid = taskStartedBy(recording)
   if (recording.method === 'PUT' && action === 'config' && recording.status === 200)
     return recording.params.skiplock === undefined ? { vmid, lock: null } : undefined
   if (action === 'template' && recording.status === 200) return { vmid, state: 'stopped', lock: null }
@@ -64,7 +67,7 @@ export function impliedBy(recording: Recording, ends: ReadonlyMap<string, TaskEn
 }
 
 /** Infers a guest's state from a task whose start was not recorded. */
-export function impliedByTask(upid: string, ends: ReadonlyMap<string, TaskEnd>): ImpliedFact | undefined {
+export function stateImpliedByTask(upid: string, ends: ReadonlyMap<string, TaskEnd>): ImpliedFact | undefined {
   const [, , , , , type = '', id] = upid.split(':')
   const implied = type.startsWith('ha') ? { managed: true } : outcome(type, ends.get(upid), true)
   return implied ? { vmid: Number(id), ...implied } : undefined

@@ -7,9 +7,9 @@
  * "status/current has these keys". The simulator has to produce that shape itself, and the test compares it.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, textOf, type Fields } from '../../control/input.ts'
+import { jsonFieldsOf, stringField, type JsonFields } from '../../control/input.ts'
 import type { RunState, VolumeDescription } from '../../world/description.ts'
-import { askedAbout, dataOf } from './recordings.ts'
+import { taskQueriedBy, dataOf } from './recordings.ts'
 
 export interface GuestFact {
   readonly vmid: number
@@ -77,7 +77,7 @@ export interface RecordedState {
   readonly pools?: readonly string[]
 }
 
-const rowsOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : [])
+const rowsOf = (value: unknown): JsonFields[] => (Array.isArray(value) ? value.map(jsonFieldsOf) : [])
 
 const states: readonly RunState[] = [
   'stopped',
@@ -98,7 +98,7 @@ const seesAll = (recording: Recording): boolean =>
   /^(?:root@pam(?: \(ticket\)|!full|!w2)|dash@pve(?:!ro)? \()/.test(recording.auth)
 
 export function recordedStateOf(recording: Recording): RecordedState {
-  if (recording.method !== 'GET' || recording.status !== 200 || askedAbout(recording) !== undefined)
+  if (recording.method !== 'GET' || recording.status !== 200 || taskQueriedBy(recording) !== undefined)
     return { guests: [] }
   const data = dataOf(recording)
   if (recording.path === '/cluster/resources') return resources(recording, rowsOf(data))
@@ -109,12 +109,12 @@ export function recordedStateOf(recording: Recording): RecordedState {
       allKnown: true,
       deleted: rowsOf(data)
         .filter((row) => row.state === 'deleting')
-        .map((row) => textOf(row, 'sid') ?? ''),
+        .map((row) => stringField(row, 'sid') ?? ''),
     }
   if (recording.path === '/cluster/ha/resources')
     return { guests: [], services: resourceRows(rowsOf(data)), allServices: true }
   if (recording.path === '/cluster/ha/status/manager_status')
-    return { guests: [], services: managed(fieldsOf(data)), allManaged: true }
+    return { guests: [], services: managed(jsonFieldsOf(data)), allManaged: true }
   if (recording.path === '/storage') return { guests: [], storages: rowsOf(data).map(storageFact) }
   const content = /^\/nodes\/[^/]+\/storage\/([^/]+)\/content$/.exec(recording.path)?.[1]
   if (content !== undefined) return { guests: [], storages: [{ id: content, volumes: volumesOf(rowsOf(data)) }] }
@@ -122,11 +122,12 @@ export function recordedStateOf(recording: Recording): RecordedState {
     return {
       guests: [],
       storages: rowsOf(data).map((row) => ({
-        id: textOf(row, 'storage') ?? '',
-        content: textOf(row, 'content') ?? '',
+        id: stringField(row, 'storage') ?? '',
+        content: stringField(row, 'content') ?? '',
       })),
     }
-  if (recording.path === '/pools') return { guests: [], pools: rowsOf(data).map((row) => textOf(row, 'poolid') ?? '') }
+  if (recording.path === '/pools')
+    return { guests: [], pools: rowsOf(data).map((row) => stringField(row, 'poolid') ?? '') }
   const list = /^\/nodes\/([^/]+)\/(qemu|lxc)$/.exec(recording.path)
   if (list) return nodeList(recording, list[1] ?? '', list[2] === 'lxc' ? 'lxc' : 'qemu', rowsOf(data))
   const one = /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)\/(.*)$/.exec(recording.path)
@@ -136,15 +137,15 @@ export function recordedStateOf(recording: Recording): RecordedState {
   return { guests: fact ? [{ ...base, ...fact }] : [] }
 }
 
-function resources(recording: Recording, rows: readonly Fields[]): RecordedState {
+function resources(recording: Recording, rows: readonly JsonFields[]): RecordedState {
   const guests = rows.filter((row) => row.type === 'qemu' || row.type === 'lxc')
-  const asked = textOf(recording.params, 'type')
+  const asked = stringField(recording.params, 'type')
   const all = seesAll(recording) && (asked === undefined || asked === 'vm')
   return {
     guests: guests.map((row) => ({
       ...(row.status === 'unknown'
-        ? { vmid: Number(row.vmid), node: textOf(row, 'node') ?? '' }
-        : { ...rowFact(row), lock: textOf(row, 'lock') ?? null }),
+        ? { vmid: Number(row.vmid), node: stringField(row, 'node') ?? '' }
+        : { ...rowFact(row), lock: stringField(row, 'lock') ?? null }),
       type: row.type === 'lxc' ? 'lxc' : 'qemu',
       stale: true,
     })),
@@ -154,20 +155,25 @@ function resources(recording: Recording, rows: readonly Fields[]): RecordedState
   }
 }
 
-const sidOf = (row: Fields): string => `${row.type === 'lxc' ? 'ct' : 'vm'}:${textOf(row, 'vmid') ?? ''}`
+const sidOf = (row: JsonFields): string => `${row.type === 'lxc' ? 'ct' : 'vm'}:${stringField(row, 'vmid') ?? ''}`
 
-function nodeList(recording: Recording, node: string, type: 'qemu' | 'lxc', rows: readonly Fields[]): RecordedState {
+function nodeList(
+  recording: Recording,
+  node: string,
+  type: 'qemu' | 'lxc',
+  rows: readonly JsonFields[],
+): RecordedState {
   return {
-    guests: rows.map((row) => ({ ...rowFact(row), ...ioOf(row), type, node, lock: textOf(row, 'lock') ?? null })),
+    guests: rows.map((row) => ({ ...rowFact(row), ...ioOf(row), type, node, lock: stringField(row, 'lock') ?? null })),
     ...(seesAll(recording) ? { complete: { node, type } } : {}),
   }
 }
 
 const described = new Set(['storage', 'type', 'content', 'digest', 'shared', 'disable', 'nodes'])
 
-const storageFact = (row: Fields): StorageFact => ({
-  id: textOf(row, 'storage') ?? '',
-  content: textOf(row, 'content') ?? '',
+const storageFact = (row: JsonFields): StorageFact => ({
+  id: stringField(row, 'storage') ?? '',
+  content: stringField(row, 'content') ?? '',
   config: Object.fromEntries(
     Object.entries(row).flatMap(([key, value]) =>
       described.has(key) || (typeof value !== 'string' && typeof value !== 'number') ? [] : [[key, value]],
@@ -176,23 +182,23 @@ const storageFact = (row: Fields): StorageFact => ({
 })
 
 /** Extracts only the files on a storage, because guest images follow from the guests' configurations. */
-const volumesOf = (rows: readonly Fields[]): VolumeDescription[] =>
+const volumesOf = (rows: readonly JsonFields[]): VolumeDescription[] =>
   rows
     .filter((row) => row.content !== 'images' && row.content !== 'rootdir')
     .map((row) => ({
-      name: (textOf(row, 'volid') ?? '').replace(/^[^:]+:/, ''),
-      content: textOf(row, 'content') ?? '',
-      format: textOf(row, 'format') ?? '',
+      name: (stringField(row, 'volid') ?? '').replace(/^[^:]+:/, ''),
+      content: stringField(row, 'content') ?? '',
+      format: stringField(row, 'format') ?? '',
       size: Number(row.size),
       ...(row.vmid === undefined ? {} : { vmid: Number(row.vmid) }),
-      ...(textOf(row, 'notes') === undefined ? {} : { notes: textOf(row, 'notes') ?? '' }),
+      ...(stringField(row, 'notes') === undefined ? {} : { notes: stringField(row, 'notes') ?? '' }),
     }))
 
-function managed(data: Fields): ServiceFact[] {
-  const services = fieldsOf(fieldsOf(data.manager_status).service_status)
+function managed(data: JsonFields): ServiceFact[] {
+  const services = jsonFieldsOf(jsonFieldsOf(data.manager_status).service_status)
   return Object.entries(services).map(([sid, value]) => {
-    const row = fieldsOf(value)
-    const [crm, target] = [textOf(row, 'state'), textOf(row, 'target')]
+    const row = jsonFieldsOf(value)
+    const [crm, target] = [stringField(row, 'state'), stringField(row, 'target')]
     return {
       sid,
       ...(crm === undefined ? {} : { crm }),
@@ -203,17 +209,17 @@ function managed(data: Fields): ServiceFact[] {
   })
 }
 
-function rowFact(row: Fields): GuestFact {
-  const state = asState(textOf(row, 'qmpstatus')) ?? asState(textOf(row, 'status'))
-  const name = textOf(row, 'name')
-  const node = textOf(row, 'node')
+function rowFact(row: JsonFields): GuestFact {
+  const state = asState(stringField(row, 'qmpstatus')) ?? asState(stringField(row, 'status'))
+  const name = stringField(row, 'name')
+  const node = stringField(row, 'node')
   return {
     vmid: Number(row.vmid),
     ...(node === undefined ? {} : { node }),
     ...(name === undefined ? {} : { name }),
     ...(state === undefined ? {} : { state }),
     template: Number(row.template ?? 0) === 1,
-    tags: textOf(row, 'tags'),
+    tags: stringField(row, 'tags'),
     ...(typeof row.maxmem === 'number' ? { memory: Math.round(row.maxmem / 1024 ** 2) } : {}),
     ...(row.maxcpu === undefined && row.cpus === undefined ? {} : { cores: Number(row.maxcpu ?? row.cpus) }),
   }
@@ -221,23 +227,23 @@ function rowFact(row: Fields): GuestFact {
 
 function guestFact(what: string, data: unknown): Omit<GuestFact, 'vmid'> | undefined {
   if (what === 'status/current') {
-    const { vmid: _, ...fact } = rowFact(fieldsOf(data))
-    return { ...fact, ...ioOf(fieldsOf(data)), lock: textOf(fieldsOf(data), 'lock') ?? null }
+    const { vmid: _, ...fact } = rowFact(jsonFieldsOf(data))
+    return { ...fact, ...ioOf(jsonFieldsOf(data)), lock: stringField(jsonFieldsOf(data), 'lock') ?? null }
   }
   if (what === 'cloudinit') return { options: pendingFact(rowsOf(data)).config ?? {} }
-  if (what === 'config') return { config: configOf(fieldsOf(data)) }
+  if (what === 'config') return { config: configOf(jsonFieldsOf(data)) }
   if (what === 'pending') return pendingFact(rowsOf(data))
   if (what === 'snapshot') return { snapshots: snapshotsOf(rowsOf(data)) }
   return undefined
 }
 
-function ioOf(data: Fields): { io?: boolean } {
-  const drives = Object.values(fieldsOf(data.blockstat)).map(fieldsOf)
+function ioOf(data: JsonFields): { io?: boolean } {
+  const drives = Object.values(jsonFieldsOf(data.blockstat)).map(jsonFieldsOf)
   if (drives.length === 0) return {}
   return { io: drives.some((drive) => Number(drive.rd_operations) + Number(drive.wr_operations) > 0) }
 }
 
-function configOf(data: Fields): Record<string, string | number> {
+function configOf(data: JsonFields): Record<string, string | number> {
   const config: Record<string, string | number> = {}
   for (const [key, value] of Object.entries(data))
     if (key !== 'digest' && key !== 'parent' && (typeof value === 'string' || typeof value === 'number'))
@@ -245,11 +251,11 @@ function configOf(data: Fields): Record<string, string | number> {
   return config
 }
 
-function pendingFact(rows: readonly Fields[]): Omit<GuestFact, 'vmid'> {
+function pendingFact(rows: readonly JsonFields[]): Omit<GuestFact, 'vmid'> {
   const config: Record<string, string | number> = {}
   const pending: Record<string, string | number | null> = {}
   for (const row of rows) {
-    const key = textOf(row, 'key') ?? ''
+    const key = stringField(row, 'key') ?? ''
     if (key === 'digest') continue
     if (typeof row.value === 'string' || typeof row.value === 'number') config[key] = row.value
     if (row.delete !== undefined) pending[key] = null
@@ -258,37 +264,45 @@ function pendingFact(rows: readonly Fields[]): Omit<GuestFact, 'vmid'> {
   return { config, pending }
 }
 
-const snapshotsOf = (rows: readonly Fields[]): NonNullable<GuestFact['snapshots']> =>
+const snapshotsOf = (rows: readonly JsonFields[]): NonNullable<GuestFact['snapshots']> =>
   rows
     .filter((row) => row.name !== 'current')
     .map((row) => {
-      const parent = textOf(row, 'parent')
+      const parent = stringField(row, 'parent')
       return {
-        name: textOf(row, 'name') ?? '',
+        name: stringField(row, 'name') ?? '',
         vmstate: Number(row.vmstate ?? 0) === 1,
         ...(parent === undefined ? {} : { parent }),
       }
     })
 
 /** The requested state and the manager's state of each service. */
-const serviceRows = (rows: readonly Fields[]): ServiceFact[] =>
+const serviceRows = (rows: readonly JsonFields[]): ServiceFact[] =>
   rows
     .filter((row) => row.type === 'service' && row.state !== 'deleting')
     .map((row) => {
-      const [crm, request, state] = [textOf(row, 'crm_state'), textOf(row, 'request_state'), textOf(row, 'state')]
+      const [crm, request, state] = [
+        stringField(row, 'crm_state'),
+        stringField(row, 'request_state'),
+        stringField(row, 'state'),
+      ]
       return {
-        sid: textOf(row, 'sid') ?? '',
+        sid: stringField(row, 'sid') ?? '',
         ...(crm === undefined ? {} : { crm }),
         ...(request === undefined ? {} : { request }),
         ...(crm === 'started' ? { running: state !== 'starting' } : {}),
       }
     })
 
-const resourceRows = (rows: readonly Fields[]): ServiceFact[] =>
-  rows.map((row) => ({ sid: textOf(row, 'sid') ?? '', request: textOf(row, 'state') ?? 'started', ...configured(row) }))
+const resourceRows = (rows: readonly JsonFields[]): ServiceFact[] =>
+  rows.map((row) => ({
+    sid: stringField(row, 'sid') ?? '',
+    request: stringField(row, 'state') ?? 'started',
+    ...configured(row),
+  }))
 
-function configured(row: Fields): Omit<ServiceFact, 'sid'> {
-  const [comment, restart, relocate] = [textOf(row, 'comment'), row.max_restart, row.max_relocate]
+function configured(row: JsonFields): Omit<ServiceFact, 'sid'> {
+  const [comment, restart, relocate] = [stringField(row, 'comment'), row.max_restart, row.max_relocate]
   return {
     ...(comment === undefined ? {} : { comment }),
     ...(restart === undefined ? {} : { maxRestart: Number(restart) }),

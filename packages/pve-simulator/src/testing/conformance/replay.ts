@@ -1,24 +1,30 @@
 import type { Recording } from '@steward/pve-recordings'
 import { applyEvent } from '../../control/events.ts'
-import { fieldsOf, type Fields } from '../../control/input.ts'
+import { jsonFieldsOf, type JsonFields } from '../../control/input.ts'
 import { patchWorld } from '../../control/patch.ts'
 import { Simulator } from '../../simulator.ts'
-import { publish } from '../../stats/publish.ts'
+import { publishNodeMetrics } from '../../stats/publish.ts'
 import type { Node } from '../../world/node.ts'
 import type { World } from '../../world/world.ts'
 import { applyRecordedState } from './apply.ts'
-import { descriptionOf, StoryGuests } from './guests.ts'
-import { impliedBy, impliedByTask, taskEnds, type TaskEnd } from './implied.ts'
+import { guestDescriptionOf, StoryGuests } from './guests.ts'
+import { stateImpliedByRecording, stateImpliedByTask, recordedTaskResults, type TaskEnd } from './implied.ts'
 import { recordedStateOf, type GuestFact } from './recorded-state.ts'
-import { askedAbout, dataOf } from './recordings.ts'
-import { Requests, type Outcome } from './requests.ts'
-import type { Happening, Setting, StartedTask } from './story.ts'
-import { callFor, earlierTasks, missingTasks, seenTasks, type SeenTask } from './unrecorded.ts'
+import { taskQueriedBy, dataOf } from './recordings.ts'
+import { RequestReplayer, type Outcome } from './requests.ts'
+import type { UnrecordedEvent, StorySetup, StartedTask } from './story.ts'
+import {
+  requestThatStartsTask,
+  tasksBeforeRecording,
+  tasksWithUnrecordedStart,
+  tasksSeenInRecordings,
+  type SeenTask,
+} from './unrecorded.ts'
 
 type Result = { outcomes: readonly Outcome[]; factsSet: number }
 
 /** Plays one story to the end. Time passes only between the recordings. */
-export async function replay(setting: Setting, recordings: readonly Recording[]): Promise<Result> {
+export async function replayStory(setting: StorySetup, recordings: readonly Recording[]): Promise<Result> {
   const player = new Player(setting, recordings)
   try {
     return await player.play()
@@ -28,22 +34,22 @@ export async function replay(setting: Setting, recordings: readonly Recording[])
 }
 
 class Player {
-  readonly #setting: Setting
+  readonly #setting: StorySetup
   readonly #recordings: readonly Recording[]
   readonly #simulator = new Simulator({ scenario: 'single-node', pve: '9.2', speed: 1, port: 0, controlPort: 0 })
-  readonly #requests: Requests
+  readonly #requests: RequestReplayer
   readonly #guests: StoryGuests
   readonly #ends: ReadonlyMap<string, TaskEnd>
   #missing: SeenTask[] = []
-  #timed: Happening[] = []
+  #timed: UnrecordedEvent[] = []
   #factsSet = 0
 
-  constructor(setting: Setting, recordings: readonly Recording[]) {
+  constructor(setting: StorySetup, recordings: readonly Recording[]) {
     this.#setting = setting
     this.#recordings = recordings
-    this.#requests = new Requests(this.#simulator, setting)
+    this.#requests = new RequestReplayer(this.#simulator, setting)
     this.#guests = new StoryGuests(this.#simulator, setting, recordings)
-    this.#ends = taskEnds(recordings)
+    this.#ends = recordedTaskResults(recordings)
   }
 
   get #world(): World {
@@ -73,8 +79,8 @@ class Player {
     const begin = Math.floor((this.#recordings[0]?.at ?? 0) / 1000) - 1
     const { world, happenings } = this.#setting
     const names = new Set(world.nodes.map((node) => node.name))
-    const tasks = seenTasks(this.#recordings).filter((task) => names.has(task.node))
-    this.#missing = missingTasks(tasks, this.#recordings, begin, (upid) => this.#given(upid) !== undefined)
+    const tasks = tasksSeenInRecordings(this.#recordings).filter((task) => names.has(task.node))
+    this.#missing = tasksWithUnrecordedStart(tasks, this.#recordings, begin, (upid) => this.#given(upid) !== undefined)
     this.#timed = happenings
       .filter((one) => one.at !== undefined)
       .toSorted((a, b) => timeOf(a, begin) - timeOf(b, begin))
@@ -82,13 +88,13 @@ class Player {
     await this.#simulator.change('story', {
       description: {
         ...world,
-        guests: [...(world.guests ?? []), ...guests.map(descriptionOf)],
-        tasks: [...(world.tasks ?? []), ...earlierTasks(tasks, begin)],
+        guests: [...(world.guests ?? []), ...guests.map(guestDescriptionOf)],
+        tasks: [...(world.tasks ?? []), ...tasksBeforeRecording(tasks, begin)],
         beginsAt: begin * 1000,
       },
     })
     await this.#guests.trim(guests)
-    for (const node of this.#world.nodes.values()) publish(this.#world, node)
+    for (const node of this.#world.nodes.values()) publishNodeMetrics(this.#world, node)
   }
 
   /** Lets time pass, with the unrecorded events and requests on the way. */
@@ -112,7 +118,7 @@ class Player {
     await this.#requests.moveTo(at)
   }
 
-  async #happen({ event, patch, call }: Happening): Promise<void> {
+  async #happen({ event, patch, call }: UnrecordedEvent): Promise<void> {
     if (event?.vmid !== undefined) await this.#guests.need(Number(event.vmid))
     if (event && !this.#isGone(event)) await applyEvent(this.#simulator, event)
     if (patch) patchWorld(this.#world, patch)
@@ -123,7 +129,7 @@ class Player {
   }
 
   /** A guest that no longer exists cannot be changed. */
-  #isGone(event: Fields): boolean {
+  #isGone(event: JsonFields): boolean {
     return event.type === 'guest-set' && !this.#world.guests.has(Number(event.vmid))
   }
 
@@ -131,13 +137,13 @@ class Player {
   async #repeat(task: SeenTask): Promise<void> {
     // A recorded bulk task may have started this one.
     if (this.#requests.tasks.match(task.upid, 5)) return
-    const call = this.#given(task.upid) ?? callFor(task)
+    const call = this.#given(task.upid) ?? requestThatStartsTask(task)
     await this.#guests.need(Number(task.id))
-    await applyRecordedState(this.#simulator, { guests: [], implied: impliedByTask(task.upid, this.#ends) })
+    await applyRecordedState(this.#simulator, { guests: [], implied: stateImpliedByTask(task.upid, this.#ends) })
     if (call) {
       const { method, path, form } = call
       const reply = await this.#requests.call({ as: task.user, node: task.node, method, path, params: form })
-      const upid = fieldsOf(reply?.body).data
+      const upid = jsonFieldsOf(reply?.body).data
       if (typeof upid === 'string') this.#requests.tasks.set(task.upid, upid)
       return
     }
@@ -162,12 +168,12 @@ class Player {
     const makesGuest = method === 'POST' && path.endsWith('/qemu')
     if (!/does not exist|already exists/.test(reason) && !makesGuest)
       await this.#guests.need(Number(/\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1] ?? params.vmid ?? 0))
-    const facts = { ...recordedStateOf(recording), implied: impliedBy(recording, this.#ends) }
+    const facts = { ...recordedStateOf(recording), implied: stateImpliedByRecording(recording, this.#ends) }
     for (const fact of facts.guests) if (!this.#world.guests.has(fact.vmid)) await this.#guests.add(fact)
     this.#factsSet += await applyRecordedState(this.#simulator, facts)
     this.#applyFigures(this.#world.nodes.get(this.#requests.nodeOf(recording)), facts.guests)
     this.#silenceAgents()
-    const upid = askedAbout(recording)
+    const upid = taskQueriedBy(recording)
     if (upid !== undefined) await this.#awaitTask(recording, upid)
   }
 
@@ -185,7 +191,7 @@ class Player {
     )
     for (const name of late) {
       const node = this.#world.nodes.get(name)
-      if (node) publish(this.#world, node)
+      if (node) publishNodeMetrics(this.#world, node)
     }
   }
 
@@ -221,7 +227,7 @@ class Player {
 }
 
 /** Converts `HH:MM:SS` on the day of the story to Unix seconds. */
-function timeOf(one: Happening, sameDay: number): number {
+function timeOf(one: UnrecordedEvent, sameDay: number): number {
   const day = Math.floor(sameDay / 86_400) * 86_400
   const [hours = 0, minutes = 0, seconds = 0] = (one.at ?? '').split(':').map(Number)
   return day + hours * 3600 + minutes * 60 + seconds

@@ -1,14 +1,14 @@
 import type { Recording } from '@steward/pve-recordings'
 import { makeTicket } from '../../access/tickets.ts'
-import { fieldsOf, textOf, type Fields } from '../../control/input.ts'
+import { jsonFieldsOf, stringField, type JsonFields } from '../../control/input.ts'
 import { findRoute } from '../../protocol/route.ts'
 import type { Simulator } from '../../simulator.ts'
 import type { World } from '../../world/world.ts'
-import { Client, type Asking } from './client.ts'
+import { ReplayClient, type ReplayRequest } from './client.ts'
 import { firstDifference, type Reply } from './compare.ts'
-import { askedAbout, dataOf, startedBy } from './recordings.ts'
-import type { Setting } from './story.ts'
-import { TaskIds } from './task-ids.ts'
+import { taskQueriedBy, dataOf, taskStartedBy } from './recordings.ts'
+import type { StorySetup } from './story.ts'
+import { TaskIdMap } from './task-ids.ts'
 
 export interface Outcome {
   readonly name: string
@@ -31,19 +31,19 @@ const patience = 45
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
 /** Sends requests to the simulator and lets its time pass until they are answered. */
-export class Requests {
+export class RequestReplayer {
   readonly outcomes: Outcome[] = []
-  readonly tasks: TaskIds
+  readonly tasks: TaskIdMap
   readonly #simulator: Simulator
-  readonly #setting: Setting
-  readonly #client: Client
+  readonly #setting: StorySetup
+  readonly #client: ReplayClient
   #open: Open[] = []
 
-  constructor(simulator: Simulator, setting: Setting) {
+  constructor(simulator: Simulator, setting: StorySetup) {
     this.#simulator = simulator
     this.#setting = setting
-    this.#client = new Client(simulator)
-    this.tasks = new TaskIds(simulator)
+    this.#client = new ReplayClient(simulator)
+    this.tasks = new TaskIdMap(simulator)
   }
 
   get #world(): World {
@@ -75,7 +75,7 @@ export class Requests {
       as: recording.auth,
       path: this.#pathOf(recording),
       params: this.#paramsOf(recording),
-      without: textOf(this.#setting.without, recording.name),
+      without: stringField(this.#setting.without, recording.name),
     }
     this.#client.ask(asking).then(
       (reply) => {
@@ -89,7 +89,7 @@ export class Requests {
   }
 
   /** Sends a request that was not recorded. */
-  async call(asking: Asking): Promise<Reply | undefined> {
+  async call(asking: ReplayRequest): Promise<Reply | undefined> {
     const answer = this.#client.ask({ ...asking, params: this.#translated(asking.params) }).catch(() => undefined)
     let reply: Reply | undefined
     let over = false
@@ -116,19 +116,19 @@ export class Requests {
     const set = this.#setting.via.find(([names]) => names.test(recording.name))?.[1]
     if (set !== undefined) return set
     const rows = dataOf(recording)
-    const local = Array.isArray(rows) ? rows.map(fieldsOf).find((row) => row.local === 1) : undefined
-    return textOf(local ?? {}, 'name') ?? this.#setting.world.nodes[0]?.name ?? ''
+    const local = Array.isArray(rows) ? rows.map(jsonFieldsOf).find((row) => row.local === 1) : undefined
+    return stringField(local ?? {}, 'name') ?? this.#setting.world.nodes[0]?.name ?? ''
   }
 
   #pathOf(recording: Recording): string {
-    const id = this.tasks.idOf(askedAbout(recording) ?? '')
+    const id = this.tasks.idOf(taskQueriedBy(recording) ?? '')
     return id === undefined ? recording.path : recording.path.replace(/UPID[^/]+/, encodeURIComponent(id))
   }
 
   /** Passwords and tickets are masked in the recordings. */
-  #paramsOf(recording: Recording): Fields {
+  #paramsOf(recording: Recording): JsonFields {
     const params: Record<string, unknown> = { ...recording.params }
-    const wrong = textOf(this.#setting.passwords, recording.name)
+    const wrong = stringField(this.#setting.passwords, recording.name)
     for (const [key, value] of Object.entries(params)) {
       if (value === '<password>') params[key] = wrong ?? 'steward-demo'
       const user = /^PVE:(.+):[0-9A-F]{8}::<signature>$/.exec(String(value))?.[1]
@@ -138,7 +138,7 @@ export class Requests {
   }
 
   /** Replaces a correct recorded fingerprint with the simulator's, because its nodes have different certificates. */
-  #translated(params: Fields): Fields {
+  #translated(params: JsonFields): JsonFields {
     const peer = [...this.#world.nodes.values()].find((node) => node.ip === params.hostname)
     const fingerprint = peer && this.#world.fingerprints.get(peer.name)
     if (fingerprint === undefined || typeof params.fingerprint !== 'string' || params.fingerprint.length < 10)
@@ -173,8 +173,8 @@ export class Requests {
       this.outcomes.push({ name, call, difference: `not reached: ${failed}`, reached: false })
       return
     }
-    const task = startedBy(recording)
-    const data = fieldsOf(reply?.body).data
+    const task = taskStartedBy(recording)
+    const data = jsonFieldsOf(reply?.body).data
     if (task !== undefined && typeof data === 'string') this.tasks.set(task, data)
     const { status, reason, headers, body } = recording
     const difference = firstDifference({ method, template }, { status, reason, headers, body }, reply ?? none)

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs'
-import type { Fields } from '../../control/input.ts'
-import { fieldsOf, listOf, textOf } from '../../control/input.ts'
+import type { JsonFields } from '../../control/input.ts'
+import { jsonFieldsOf, arrayField, stringField } from '../../control/input.ts'
 import { World, type WorldDescription } from '../../world/description.ts'
 
 /** A change of the world without a recorded request: an event of the control port, or an unrecorded call. */
-export interface Happening {
+export interface UnrecordedEvent {
   /** The name of the recording just before which this happens. */
   readonly before?: string | undefined
   /** The time of day at which this happens, as an alternative to `before`. */
   readonly at?: string | undefined
-  readonly event?: Fields | undefined
+  readonly event?: JsonFields | undefined
   /** The body for the control port's `POST /world`. */
-  readonly patch?: Fields | undefined
+  readonly patch?: JsonFields | undefined
   readonly call?:
     | {
         readonly method: string
         readonly path: string
-        readonly form: Fields
+        readonly form: JsonFields
         readonly as: string
         readonly node: string | undefined
       }
@@ -29,77 +29,77 @@ export interface StartedTask {
   readonly task: string
   readonly method: string
   readonly path: string
-  readonly form: Fields
+  readonly form: JsonFields
 }
 
 /** The cluster of a recorded story before the first request, and what the recordings do not say. Read from `stories/`. */
-export interface Setting {
+export interface StorySetup {
   /** Maps recording names to the node that was queried. The first match wins. */
   readonly via: readonly (readonly [names: RegExp, node: string])[]
   readonly world: WorldDescription
-  readonly happenings: readonly Happening[]
+  readonly happenings: readonly UnrecordedEvent[]
   readonly calls: readonly StartedTask[]
   /** The default configuration per guest type, used if no recording shows one. `{vmid}` is replaced with the ID. */
-  readonly usualConfig: Fields
+  readonly usualConfig: JsonFields
   /** By guest id: the differences from the usual configuration; null for a missing option. */
-  readonly configs: Fields
+  readonly configs: JsonFields
   /** Guests that do not react as usual, by id. */
-  readonly behaviours: Fields
+  readonly behaviours: JsonFields
   /** The wrong passwords that were sent, by recording name. */
-  readonly passwords: Fields
+  readonly passwords: JsonFields
   /** The credentials that a request omitted, by recording name. */
-  readonly without: Fields
+  readonly without: JsonFields
 }
 
-const read = (name: string): Fields =>
-  fieldsOf(JSON.parse(readFileSync(new URL(`stories/${name}.json`, import.meta.url), 'utf8')))
+const read = (name: string): JsonFields =>
+  jsonFieldsOf(JSON.parse(readFileSync(new URL(`stories/${name}.json`, import.meta.url), 'utf8')))
 
-export function settingOf(story: string): Setting {
+export function storySetupOf(story: string): StorySetup {
   const given = read(story)
   return {
     world: World.parse(given.world),
-    via: listOf(given, 'via').map((one) => {
+    via: arrayField(given, 'via').map((one) => {
       const [names, node] = Array.isArray(one) ? one.map(String) : []
       return [new RegExp(names ?? ''), node ?? ''] as const
     }),
-    happenings: listOf(given, 'happenings').map((one) => happeningOf(fieldsOf(one))),
-    usualConfig: fieldsOf(given.usualConfig),
-    configs: fieldsOf(given.configs),
-    calls: listOf(given, 'calls')
-      .map(fieldsOf)
+    happenings: arrayField(given, 'happenings').map((one) => happeningOf(jsonFieldsOf(one))),
+    usualConfig: jsonFieldsOf(given.usualConfig),
+    configs: jsonFieldsOf(given.configs),
+    calls: arrayField(given, 'calls')
+      .map(jsonFieldsOf)
       .map((one) => ({
-        task: textOf(one, 'task') ?? '',
-        method: textOf(one, 'method') ?? 'POST',
-        path: textOf(one, 'path') ?? '',
-        form: fieldsOf(one.form),
+        task: stringField(one, 'task') ?? '',
+        method: stringField(one, 'method') ?? 'POST',
+        path: stringField(one, 'path') ?? '',
+        form: jsonFieldsOf(one.form),
       })),
-    behaviours: fieldsOf(given.behaviours),
-    passwords: fieldsOf(given.passwords),
-    without: fieldsOf(given.without),
+    behaviours: jsonFieldsOf(given.behaviours),
+    passwords: jsonFieldsOf(given.passwords),
+    without: jsonFieldsOf(given.without),
   }
 }
 
-function happeningOf(given: Fields): Happening {
-  const call = fieldsOf(given.call)
+function happeningOf(given: JsonFields): UnrecordedEvent {
+  const call = jsonFieldsOf(given.call)
   return {
-    before: textOf(given, 'before'),
-    at: textOf(given, 'at'),
-    event: given.event === undefined ? undefined : fieldsOf(given.event),
-    patch: given.patch === undefined ? undefined : fieldsOf(given.patch),
+    before: stringField(given, 'before'),
+    at: stringField(given, 'at'),
+    event: given.event === undefined ? undefined : jsonFieldsOf(given.event),
+    patch: given.patch === undefined ? undefined : jsonFieldsOf(given.patch),
     call:
       given.call === undefined
         ? undefined
         : {
-            method: textOf(call, 'method') ?? 'POST',
-            path: textOf(call, 'path') ?? '',
-            form: fieldsOf(call.form),
-            as: textOf(call, 'as') ?? 'root@pam!full',
-            node: textOf(call, 'node'),
+            method: stringField(call, 'method') ?? 'POST',
+            path: stringField(call, 'path') ?? '',
+            form: jsonFieldsOf(call.form),
+            as: stringField(call, 'as') ?? 'root@pam!full',
+            node: stringField(call, 'node'),
           },
   }
 }
 
 /** The minimum share of responses that must match, per story and overall. */
-export const floors: Readonly<Record<string, number>> = Object.fromEntries(
+export const minimumMatchRates: Readonly<Record<string, number>> = Object.fromEntries(
   Object.entries(read('floors')).map(([story, share]) => [story, Number(share)]),
 )

@@ -2,7 +2,7 @@ import type { Simulator } from '../../simulator.ts'
 import type { Task } from '../../tasks/task.ts'
 
 /** Maps each recorded task ID to the simulator's task. */
-export class TaskIds {
+export class TaskIdMap {
   readonly #simulator: Simulator
   readonly #ids = new Map<string, string>()
 

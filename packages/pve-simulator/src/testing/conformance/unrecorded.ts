@@ -3,9 +3,9 @@
  * user, so the request can be sent to the simulator again.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, numberOf, textOf, type Fields } from '../../control/input.ts'
+import { jsonFieldsOf, numberField, stringField, type JsonFields } from '../../control/input.ts'
 import type { TaskDescription } from '../../world/description.ts'
-import { askedAbout, dataOf, startedBy, upidsIn } from './recordings.ts'
+import { taskQueriedBy, dataOf, taskStartedBy, upidsIn } from './recordings.ts'
 
 export interface SeenTask {
   readonly upid: string
@@ -19,7 +19,7 @@ export interface SeenTask {
   readonly status: string | undefined
 }
 
-export function seenTasks(recordings: readonly Recording[]): SeenTask[] {
+export function tasksSeenInRecordings(recordings: readonly Recording[]): SeenTask[] {
   const ends = new Map<string, { ended: number; status: string | undefined }>()
   const upids = new Set<string>()
   for (const recording of recordings) {
@@ -32,9 +32,9 @@ export function seenTasks(recordings: readonly Recording[]): SeenTask[] {
       /"exitstatus":"([^"]*)"/.exec(text)?.[1] ?? (/TASK OK/.test(text) ? 'OK' : /TASK ERROR: ([^"]*)/.exec(text)?.[1])
     if (asked !== undefined && end !== undefined && !ends.has(asked))
       ends.set(asked, { ended: Math.floor(recording.at / 1000), status: end })
-    for (const row of Array.isArray(data) ? data.map(fieldsOf) : []) {
-      const [upid, ended] = [textOf(row, 'upid'), numberOf(row, 'endtime')]
-      if (upid !== undefined && ended !== undefined) ends.set(upid, { ended, status: textOf(row, 'status') })
+    for (const row of Array.isArray(data) ? data.map(jsonFieldsOf) : []) {
+      const [upid, ended] = [stringField(row, 'upid'), numberField(row, 'endtime')]
+      if (upid !== undefined && ended !== undefined) ends.set(upid, { ended, status: stringField(row, 'status') })
     }
   }
   return [...upids].map((upid) => {
@@ -45,7 +45,7 @@ export function seenTasks(recordings: readonly Recording[]): SeenTask[] {
 }
 
 /** The tasks that existed before the first request. */
-export function earlierTasks(tasks: readonly SeenTask[], begin: number): TaskDescription[] {
+export function tasksBeforeRecording(tasks: readonly SeenTask[], begin: number): TaskDescription[] {
   return tasks
     .filter((task) => task.began < begin)
     .toSorted((a, b) => a.began - b.began)
@@ -62,13 +62,13 @@ export function earlierTasks(tasks: readonly SeenTask[], begin: number): TaskDes
 }
 
 /** The later tasks whose start was not recorded. PVE started those of root@pam by itself. */
-export function missingTasks(
+export function tasksWithUnrecordedStart(
   tasks: readonly SeenTask[],
   recordings: readonly Recording[],
   begin: number,
   isGiven: (upid: string) => boolean,
 ): SeenTask[] {
-  const started = new Set(recordings.map(startedBy))
+  const started = new Set(recordings.map(taskStartedBy))
   return tasks
     .filter((task) => task.began >= begin && !started.has(task.upid) && (task.user.includes('!') || isGiven(task.upid)))
     .toSorted((a, b) => a.began - b.began)
@@ -77,17 +77,17 @@ export function missingTasks(
 /** The task that a request was about, if PVE knew it. */
 const knownTask = (recording: Recording): string | undefined =>
   recording.status === 200 && !JSON.stringify(dataOf(recording) ?? '').includes('unable to open file - No such file')
-    ? askedAbout(recording)
+    ? taskQueriedBy(recording)
     : undefined
 
 export interface Call {
   readonly method: string
   readonly path: string
-  readonly form: Fields
+  readonly form: JsonFields
 }
 
 /** The request that starts such a task, if the task's id is enough to find it. */
-export function callFor(task: SeenTask): Call | undefined {
+export function requestThatStartsTask(task: SeenTask): Call | undefined {
   const machine = /^(?:qm|ha)(start|stop|reset|reboot|shutdown|pause|resume|destroy|template)$/.exec(task.type)?.[1]
   const container = /^vz(start|stop|reboot|shutdown|destroy)$/.exec(task.type)?.[1]
   const action = machine ?? container
@@ -102,7 +102,7 @@ export function callFor(task: SeenTask): Call | undefined {
   }
 }
 
-function timeoutOf(task: SeenTask, action: string): Fields {
+function timeoutOf(task: SeenTask, action: string): JsonFields {
   if (action !== 'shutdown' && action !== 'reboot') return {}
   const took = task.ended === undefined ? undefined : task.ended - task.began
   if (took !== undefined && /got timeout|did not stop/.test(task.status ?? ''))

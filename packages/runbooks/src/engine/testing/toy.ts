@@ -4,10 +4,10 @@ import type { AutomaticRollback, Runbook } from '../../define-runbook.ts'
 import type { TaskEndNow } from '../../pve-reader.ts'
 import { readerWith } from '../../reader/testing.ts'
 import type { Step } from '../../step.ts'
-import type { Known, Json } from '../../text.ts'
-import { advance } from '../advance.ts'
-import type { Ports, Sent } from '../ports.ts'
-import { initialStatus, newStep, type RunRecord } from '../record.ts'
+import type { OutputLookup, Json } from '../../text.ts'
+import { advanceRun } from '../advance.ts'
+import type { EnginePorts, WriteResult } from '../ports.ts'
+import { initialStatus, newStepRecord, type RunRecord } from '../record.ts'
 
 /** A simulated system that consists of one number, which writes set and checks read. */
 export type Toy = {
@@ -19,7 +19,7 @@ export type Toy = {
   notes: string[]
   shut: PausedFor | null
   /** The results of the next writes, in order; later writes succeed. */
-  answers: ((act: Act) => Sent)[]
+  answers: ((act: Act) => WriteResult)[]
   found: string | null
   ends: TaskEndNow[]
   /** Called each time the engine waits. */
@@ -27,7 +27,7 @@ export type Toy = {
   onTask: () => void
   now: number
   rollback: AutomaticRollback | null
-  ports: Ports
+  ports: EnginePorts
   go(): Promise<RunRecord>
   /** Continues from the saved run. */
   restart(): Promise<RunRecord>
@@ -74,12 +74,12 @@ const noReader = readerWith({
 })
 
 /** `make` returns the same steps, with their outputs known. */
-export function openToy(steps: readonly Step[], make: (known: Known) => readonly Step[] = () => steps): Toy {
+export function openToy(steps: readonly Step[], make: (known: OutputLookup) => readonly Step[] = () => steps): Toy {
   // The engine only uses the steps of a runbook.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const book = {
     id: 'toy',
-    steps: (_input: unknown, _readings: unknown, known: Known) => make(known),
+    steps: (_input: unknown, _readings: unknown, known: OutputLookup) => make(known),
     automaticRollback: () => toy.rollback,
   } as unknown as Runbook
   let saved = ''
@@ -98,7 +98,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
     now: 1000,
     rollback: null,
     async go() {
-      await advance(toy.run, book, toy.ports)
+      await advanceRun(toy.run, book, toy.ports)
       return toy.run
     },
     async restart() {
@@ -151,5 +151,5 @@ const newRun = (steps: readonly Step[]): RunRecord => ({
   key: 'toy',
   startedAt: 1000,
   parent: null,
-  steps: steps.map((step) => newStep(step.id)),
+  steps: steps.map((step) => newStepRecord(step.id)),
 })

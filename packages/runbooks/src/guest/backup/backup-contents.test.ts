@@ -1,26 +1,35 @@
 import { expect, test } from 'vitest'
 import type { PveReader, StorageWithUsage } from '../../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
-import { contentNeeds, ownChecks, placesFor, readContents, replaceChecks, storageChecks } from './backup-contents.ts'
+import {
+  restorePermissions,
+  backupOwnerChecks,
+  restoreStorageParameters,
+  readBackupContents,
+  replaceGuestChecks,
+  restoreStorageChecks,
+} from './backup-contents.ts'
 
 const one = { rootfs: 'tank:vm-107-disk-0,size=8G', mp0: 'tank:vm-107-disk-1,mp=/data,size=512M,backup=1' }
 const two = { ...one, mp0: 'fast:vm-107-disk-1,mp=/data,size=512M,backup=1', mp1: '/srv/films,mp=/films' }
 
 test('a container’s disks are restored to their former storages, not to PVE’s default', () => {
-  expect(placesFor('lxc', one)).toEqual({ storage: 'tank' })
-  expect(placesFor('lxc', two)).toEqual({
+  expect(restoreStorageParameters('lxc', one)).toEqual({ storage: 'tank' })
+  expect(restoreStorageParameters('lxc', two)).toEqual({
     rootfs: 'tank:8',
     mp0: 'fast:0.5,mp=/data,backup=1',
     mp1: '/srv/films,mp=/films',
   })
   // Converting to PVE's units must not lose a KiB.
-  expect(placesFor('lxc', { ...two, rootfs: 'tank:vm-107-disk-0,size=102M' })['rootfs']).toBe('tank:0.099609375')
+  expect(restoreStorageParameters('lxc', { ...two, rootfs: 'tank:vm-107-disk-0,size=102M' })['rootfs']).toBe(
+    'tank:0.099609375',
+  )
 })
 
 test('a VM’s disks return without parameters, unless their storage has changed', () => {
   const vm = { scsi0: 'tank:vm-1-disk-0,size=8G', ide2: 'nas:iso/debian.iso,media=cdrom' }
-  expect(placesFor('qemu', vm)).toEqual({})
-  expect(placesFor('qemu', vm, ['fast'])).toEqual({ storage: 'fast' })
+  expect(restoreStorageParameters('qemu', vm)).toEqual({})
+  expect(restoreStorageParameters('qemu', vm, ['fast'])).toEqual({ storage: 'fast' })
 })
 
 const storage = (id: string, content: string[]): StorageWithUsage => ({
@@ -39,10 +48,10 @@ const look = (held: Held, own: Held, here: StorageWithUsage[], to?: string) => {
     storage: { backupConfig: () => Promise.resolve(held), on: () => Promise.resolve(here) },
   }
   const asked = { kind: 'lxc' as const, node: 'pve1', volid: 'nas:backup/vzdump-lxc-107-x.tar', own, to }
-  return readContents(readerWith(pve), asked)
+  return readBackupContents(readerWith(pve), asked)
 }
 const blocks = (contents: Awaited<ReturnType<typeof look>>) =>
-  storageChecks({ contents, kind: 'lxc', node: 'pve1' }).map(({ id, level }) => `${level} ${id}`)
+  restoreStorageChecks({ contents, kind: 'lxc', node: 'pve1' }).map(({ id, level }) => `${level} ${id}`)
 
 test('a storage that does not accept containers is reported before anything is sent', async () => {
   const local = storage('local', ['backup', 'images'])
@@ -73,10 +82,10 @@ test('the backup of another guest never replaces this one', async () => {
     { ...one, hostname: 'dns', net0: net0('02') },
     [storage('tank', ['rootdir'])],
   )
-  expect(ownChecks(contents, 'dns', { isOver: true })).toMatchObject([
+  expect(backupOwnerChecks(contents, 'dns', { isOver: true })).toMatchObject([
     { level: 'block', says: { params: { other: 'printer' } } },
   ])
-  expect(ownChecks(contents, 'dns', { isOver: false })).toMatchObject([{ level: 'warning' }])
+  expect(backupOwnerChecks(contents, 'dns', { isOver: false })).toMatchObject([{ level: 'warning' }])
 })
 
 test('disks that backups leave out are not deleted with the guest, and are not reported as saved', async () => {
@@ -85,7 +94,7 @@ test('disks that backups leave out are not deleted with the guest, and are not r
   const inPlace = { name: 'media', kind: 'lxc' as const, snapshots: 2, snapshotNames: ['before-update', 'clean'] }
   const contents = await look(films, films, here)
   expect(contents.unsaved).toEqual(['/films', 'unused0'])
-  expect(replaceChecks(contents, inPlace).map(({ id, level }) => `${level} ${id}`)).toEqual([
+  expect(replaceGuestChecks(contents, inPlace).map(({ id, level }) => `${level} ${id}`)).toEqual([
     'block unsaved',
     'warning snapshots',
   ])
@@ -99,7 +108,7 @@ test('it needs the permissions that PVE requires in addition to those for creati
   const contents = await look({ ...one, unprivileged: '1' }, null, [storage('tank', ['rootdir'])])
   const archive = 'nas:backup/vzdump-lxc-107-x.tar'
   const needs = (vmid: number) =>
-    contentNeeds(contents, { archive, owner: 107, vmid }).map(({ path, privilege }) => `${path} ${privilege}`)
+    restorePermissions(contents, { archive, owner: 107, vmid }).map(({ path, privilege }) => `${path} ${privilege}`)
   expect(needs(107)).toEqual(['/storage/tank Datastore.AllocateSpace'])
   expect(needs(200)).toEqual([
     '/storage/nas Datastore.AllocateSpace',

@@ -1,10 +1,10 @@
-import type { GuestKind, RunCheck, Said } from '@steward/contracts'
+import type { GuestKind, RunCheck, TranslatableMessage } from '@steward/contracts'
 import {
-  isEnabled,
-  isOn,
-  isRawKey,
+  isSettingEnabled,
+  isPveTrue,
+  isRawLxcKey,
   isSameGuest,
-  nameIn,
+  configuredGuestName,
   parseDisks,
   parseNetworks,
   parseVolume,
@@ -16,13 +16,13 @@ import { block, ok, type Permission, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
 import { nodeBoundDevicesIn } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
-import type { Before } from '../../stored-readings.ts'
-import { addressesIn } from '../config/config.ts'
-import { identityIn, type Identity } from '../shared/identity.ts'
-import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
+import type { WithOptional } from '../../stored-readings.ts'
+import { staticAddressesIn } from '../config/config.ts'
+import { identityIn, type GuestIdentity } from '../shared/identity.ts'
+import { bridgePermissions, needsRootToCopy, mappingPermissions, uniquePermissions } from '../shared/vm-privileges.ts'
 
 /** The contents of a backup that matter for a restore. Plain JSON: it is saved with the run. */
-export type Contents = {
+export type BackupContents = {
   name: string | null
   /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
   isOwn: boolean | null
@@ -46,7 +46,7 @@ export type Contents = {
   /** The guest has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
   isForRoot: boolean | null
   /** The MAC addresses and the UUID in the backup. */
-  identity: Identity | null
+  identity: GuestIdentity | null
   startsAtBoot: boolean | null
   /** Directories and devices of a node that the guest uses. */
   nodeParts: readonly string[]
@@ -64,11 +64,12 @@ const unread = {
   nodeParts: [],
   needsToStart: null,
   sharedAddresses: [],
-} satisfies Partial<Contents>
+} satisfies Partial<BackupContents>
 
 /** Upgrades the contents of a backup from version 1, which may lack them altogether. */
-export const upgradeBackupContents = (old: Before<Contents, keyof typeof unread> | null | undefined): Contents | null =>
-  old ? { ...unread, ...old } : null
+export const upgradeBackupContents = (
+  old: WithOptional<BackupContents, keyof typeof unread> | null | undefined,
+): BackupContents | null => (old ? { ...unread, ...old } : null)
 
 type Asked = {
   kind: GuestKind
@@ -81,7 +82,10 @@ type Asked = {
   to?: string | undefined
 }
 
-export async function readContents(pve: PveReader, { kind, node, volid, own, to }: Asked): Promise<Contents> {
+export async function readBackupContents(
+  pve: PveReader,
+  { kind, node, volid, own, to }: Asked,
+): Promise<BackupContents> {
   const held = await pve.storage.backupConfig({ node, volid })
   const here = await pve.storage.on(node)
   const config = held ?? own ?? {}
@@ -89,22 +93,22 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
   // The current disks of a different guest say nothing about these.
   const storages = to === undefined ? chooseStorages(kind, { config, own: isOwn === false ? null : own, here }) : [to]
   return {
-    name: held && nameIn(held),
+    name: held && configuredGuestName(held),
     isOwn,
-    isTemplate: isEnabled(config, 'template'),
+    isTemplate: isSettingEnabled(config, 'template'),
     unsaved: own ? unsavedIn(kind, own, held) : [],
-    isMoved: to === undefined && storages.some((id) => !storagesOf(config).includes(id)),
-    places: to === undefined ? placesFor(kind, config, storages) : { storage: to },
+    isMoved: to === undefined && storages.some((id) => !diskStoragesOf(config).includes(id)),
+    places: to === undefined ? restoreStorageParameters(kind, config, storages) : { storage: to },
     storages,
     unfit: storages.filter((id) => !takes(here, id, kind)),
-    privileged: kind === 'lxc' && !isEnabled(config, 'unprivileged'),
+    privileged: kind === 'lxc' && !isSettingEnabled(config, 'unprivileged'),
     hasFolders: kind === 'lxc' && parseDisks(config).some(isFolder),
-    isForRoot: isRootsCopy(config) || Object.keys(config).some(isRawKey),
+    isForRoot: needsRootToCopy(config) || Object.keys(config).some(isRawLxcKey),
     identity: identityIn(config),
-    startsAtBoot: isOn(config['onboot']),
+    startsAtBoot: isPveTrue(config['onboot']),
     nodeParts: nodeBoundDevicesIn(config),
     needsToStart: neededToStart(config),
-    sharedAddresses: addressesIn(config).filter((address) => addressesIn(own ?? {}).includes(address)),
+    sharedAddresses: staticAddressesIn(config).filter((address) => staticAddressesIn(own ?? {}).includes(address)),
   }
 }
 
@@ -119,12 +123,12 @@ function neededToStart(config: ConfigValues): ConfigValues {
  * Whether backups leave out a disk. vzdump leaves out disks with `backup=0`, and mount points of containers without
  * `backup=1` (pve-container: src/PVE/VZDump/LXC.pm).
  */
-export const isUnsaved =
+export const isExcludedFromBackup =
   (kind: GuestKind) =>
   ({ role, volume, options }: Disk): boolean => {
     if (role === 'unused') return true
-    if (role === 'mount') return !volume.startsWith('/') && !isOn(options['backup'])
-    return kind === 'qemu' && role === 'disk' && (!isOn(options['backup'] ?? '1') || volume.startsWith('/'))
+    if (role === 'mount') return !volume.startsWith('/') && !isPveTrue(options['backup'])
+    return kind === 'qemu' && role === 'disk' && (!isPveTrue(options['backup'] ?? '1') || volume.startsWith('/'))
   }
 
 /** A disk's key, followed by its mount path if it has one. */
@@ -136,7 +140,9 @@ export const diskName = ({ key, options }: Disk): string =>
  * would contain.
  */
 function unsavedIn(kind: GuestKind, own: ConfigValues, held: ConfigValues | null): string[] {
-  const saved = new Set(parseDisks(held ?? own).flatMap((disk) => (isUnsaved(kind)(disk) ? [] : [placeOf(disk)])))
+  const saved = new Set(
+    parseDisks(held ?? own).flatMap((disk) => (isExcludedFromBackup(kind)(disk) ? [] : [placeOf(disk)])),
+  )
   // A container keeps its bind mounts, but a VM loses the line of a disk of its node.
   return parseDisks(own)
     .filter(
@@ -150,14 +156,14 @@ const placeOf = ({ key, options }: Disk): string => options['mp'] ?? key
 const isData = (kind: GuestKind, { role }: Disk): boolean =>
   role === 'disk' || role === 'mount' || (role === 'unused' && kind === 'lxc')
 
-export const diskContent = (kind: GuestKind) => (kind === 'lxc' ? 'rootdir' : 'images')
+export const diskContentType = (kind: GuestKind) => (kind === 'lxc' ? 'rootdir' : 'images')
 const takes = (here: readonly StorageNow[], id: string, kind: GuestKind): boolean =>
-  here.some(({ storage, active, content }) => storage === id && active && content.includes(diskContent(kind)))
+  here.some(({ storage, active, content }) => storage === id && active && content.includes(diskContentType(kind)))
 
 /**
  * The storages on which PVE creates disks during a restore: CDs are not copied, and unused disks are not in the backup.
  */
-export const storagesOf = (config: ConfigValues): string[] => [
+export const diskStoragesOf = (config: ConfigValues): string[] => [
   ...new Set(
     parseDisks(config).flatMap(({ role, storage }) =>
       role === 'cdrom' || role === 'unused' || storage === null ? [] : [storage],
@@ -170,8 +176,8 @@ type Choosing = { config: ConfigValues; own: ConfigValues | null; here: readonly
  * Uses the storages named in the backup. If one of them no longer exists, all disks go to the guest's current storage.
  */
 function chooseStorages(kind: GuestKind, { config, own, here }: Choosing): string[] {
-  const before = storagesOf(config)
-  const now = storagesOf(own ?? {})
+  const before = diskStoragesOf(config)
+  const now = diskStoragesOf(own ?? {})
   const isGone = before.some((id) => !takes(here, id, kind))
   return isGone && now.length === 1 && now.every((id) => takes(here, id, kind)) ? now : before
 }
@@ -183,12 +189,12 @@ const isFolder = ({ role, volume }: Disk): boolean =>
  * The storage parameters of a restore. PVE restores a VM's disks to their former storages. A container's all go to
  * `local`, unless the call names another storage or each volume (pve-container: src/PVE/API2/LXC.pm).
  */
-export function placesFor(
+export function restoreStorageParameters(
   kind: GuestKind,
   config: ConfigValues,
-  storages: readonly string[] = storagesOf(config),
+  storages: readonly string[] = diskStoragesOf(config),
 ): Readonly<Record<string, string>> {
-  const before = storagesOf(config)
+  const before = diskStoragesOf(config)
   const isAsBefore = before.length === storages.length && before.every((id) => storages.includes(id))
   const [only, ...others] = storages
   if (kind === 'qemu') return isAsBefore || only === undefined ? {} : { storage: only }
@@ -205,8 +211,8 @@ export function placesFor(
 /** PVE rounds down to whole KiB, so all digits are needed. */
 const gib = (bytes: number): string => String(Number((bytes / 1024 ** 3).toFixed(15)))
 
-type Shown = { contents: Contents | null; kind: GuestKind; node: string }
-export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
+type Shown = { contents: BackupContents | null; kind: GuestKind; node: string }
+export function restoreStorageChecks({ contents, kind, node }: Shown): RunCheck[] {
   if (!contents) return []
   // PVE would use `local`, even if it does not accept containers.
   if (kind === 'lxc' && contents.storages.length === 0) return [block('storage', say('restore.storage-unknown'))]
@@ -222,24 +228,28 @@ export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
  * Checks that the backup is of this guest. It may be of another one with the same VMID, also from another cluster that
  * uses the same storage.
  */
-export function ownChecks(contents: Contents | null, name: string, { isOver }: { isOver: boolean }): RunCheck[] {
+export function backupOwnerChecks(
+  contents: BackupContents | null,
+  name: string,
+  { isOver }: { isOver: boolean },
+): RunCheck[] {
   if (!contents) return []
   const params = { name, other: contents.name ?? '?' }
   if (contents.isOwn === true) return [ok('own', say('restore.own', params))]
   if (contents.isOwn === null) return [warn('own', say('restore.own-unknown', params))]
-  const says: Said = say('restore.other', params)
+  const says: TranslatableMessage = say('restore.other', params)
   return [isOver ? block('own', says) : warn('own', says)]
 }
 
 /** Warns that a restored copy shares the node's directories with its original. */
-export const folderChecks = (contents: Contents | null): RunCheck[] =>
+export const sharedDirectoryChecks = (contents: BackupContents | null): RunCheck[] =>
   contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
 
 type Replaced = { name: string; kind: GuestKind; snapshots: number; snapshotNames: readonly string[] }
 
 /** Checks what else is lost when a backup replaces the guest, besides the changes since the backup. */
-export function replaceChecks(
-  contents: Contents | null,
+export function replaceGuestChecks(
+  contents: BackupContents | null,
   { name, kind, snapshots, snapshotNames }: Replaced,
 ): RunCheck[] {
   const disks = (contents?.unsaved ?? []).join(', ')
@@ -260,8 +270,8 @@ export function replaceChecks(
  * The permissions that PVE requires in addition to those for creating the guest (pve-storage: src/PVE/Storage.pm,
  * check_volume_access; pve-container: src/PVE/API2/LXC.pm).
  */
-export function contentNeeds(
-  contents: Contents | null,
+export function restorePermissions(
+  contents: BackupContents | null,
   { archive, owner, vmid }: { archive: string; owner: number | null; vmid: number },
 ): Permission[] {
   const [storage = ''] = archive.split(':')
@@ -275,8 +285,8 @@ export function contentNeeds(
   const config = contents?.needsToStart ?? {}
   return [
     ...reading,
-    ...unlike(bridgeNeeds(parseNetworks(config).map(({ key }) => config[key]))),
-    ...unlike(mappingNeeds(config)),
+    ...uniquePermissions(bridgePermissions(parseNetworks(config).map(({ key }) => config[key]))),
+    ...uniquePermissions(mappingPermissions(config)),
     ...(contents?.storages ?? [])
       .filter((id) => id !== storage || owner === vmid)
       .map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),

@@ -3,9 +3,9 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { lacksKvm } from '../config/kvm.ts'
 import type { DeviceProblem } from '../config/network-devices.ts'
-import { readTooMany } from '../config/processors.ts'
-import { readGoneDisks, readNextStart } from '../power/next-start.ts'
-import { isUnsaved } from './backup-contents.ts'
+import { readCpuExcess } from '../config/processors.ts'
+import { readMissingDisks, readNextStartProblems } from '../power/next-start.ts'
+import { isExcludedFromBackup } from './backup-contents.ts'
 
 const noDisk: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
 
@@ -15,16 +15,16 @@ const noDisk: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
  */
 export async function readBackupProblems(guest: GuestNow, mode: string, pve: PveReader): Promise<DeviceProblem[]> {
   const isOff = guest.status === 'stopped' || mode === 'stop'
-  if (guest.kind === 'lxc' || !isOff) return readGoneDisks(guest, pve)
+  if (guest.kind === 'lxc' || !isOff) return readMissingDisks(guest, pve)
   const { values } = await pve.guest.config(guest)
-  const saved = parseDisks(values).filter((disk) => !noDisk.has(disk.role) && !isUnsaved('qemu')(disk))
+  const saved = parseDisks(values).filter((disk) => !noDisk.has(disk.role) && !isExcludedFromBackup('qemu')(disk))
   // Without disks, only the configuration is saved, for which the VM is not started.
   if (saved.length === 0) return []
   const { node } = guest
   const [parts, noKvm, tooMany] = await Promise.all([
-    readNextStart(guest, pve),
+    readNextStartProblems(guest, pve),
     lacksKvm(guest, pve),
-    readTooMany(guest, pve),
+    readCpuExcess(guest, pve),
   ])
   return [
     ...parts,

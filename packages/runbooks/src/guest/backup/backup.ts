@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import {
   backupLimit,
-  backupsDeletedBy,
+  backupsToPrune,
   isDataDisk,
   parseDisks,
-  readBackupName,
+  parseBackupName,
   type ConfigValues,
 } from '@steward/pve-format'
 import * as z from 'zod'
@@ -17,25 +17,25 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
-import type { Before } from '../../stored-readings.ts'
+import type { WithOptional } from '../../stored-readings.ts'
 import { path, type Json } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
-import { endAct } from '../power/end-task.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { stopTaskAct } from '../power/end-task.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
 import { readSnapshotObstacles } from '../snapshot/snapshot-storages.ts'
-import { isUnsaved, storagesOf } from './backup-contents.ts'
+import { isExcludedFromBackup, diskStoragesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
-import { leftOutChecks, leftOutIn } from './excluded-volumes.ts'
+import { excludedDiskChecks, excludedDisksIn } from './excluded-volumes.ts'
 
 const Input = z.object({
   vmid: guest(),
   storage: storage({
     fits: (row, about) => row.node === about.guest?.node && row.content.includes('backup'),
     byConfig: true,
-    suggest: (about) => bestStorage(about, about.guest?.node ?? '', 'backup', storagesOf(about.config ?? {})),
+    suggest: (about) => bestStorage(about, about.guest?.node ?? '', 'backup', diskStoragesOf(about.config ?? {})),
     remark: (name, { config }) =>
-      storagesOf(config ?? {}).includes(name) ? say('backup.same-storage', { storage: name }) : null,
+      diskStoragesOf(config ?? {}).includes(name) ? say('backup.same-storage', { storage: name }) : null,
   }),
   mode: choice(
     [
@@ -89,7 +89,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const storages = await pve.storage.on(guest.node)
     const found = storages.find((one) => one.storage === storage)
     const { values } = await pve.guest.config(guest)
-    const own = storagesOf(values)
+    const own = diskStoragesOf(values)
     const used = guest.kind === 'lxc' ? own : []
     const isReady = found?.active === true && found.content.includes('backup')
     return {
@@ -98,7 +98,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
       storage: found ? { ...found, content: [...found.content] } : null,
       running: running ?? null,
       isSame: own.includes(storage),
-      ...leftOutIn(guest, values),
+      ...excludedDisksIn(guest, values),
       suspends: mode === 'snapshot' && (await fallsBackToSuspend(guest, values, pve)),
       gone: await readBackupProblems(guest, mode, pve),
       // PVE mounts all volumes as for a start, including those that the backup leaves out.
@@ -108,28 +108,28 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   stored: {
     version: 2,
     upgrade: (
-      old: Omit<Before<Readings, keyof typeof unread>, 'kept'> & { kept?: Before<Retention, 'lastBytes'> },
+      old: Omit<WithOptional<Readings, keyof typeof unread>, 'kept'> & { kept?: WithOptional<Retention, 'lastBytes'> },
     ) => ({ ...unread, ...old, kept: old.kept ? { lastBytes: null, ...old.kept } : null }),
   },
-  title: ({ vmid }, { guest }) => say('backup.title', titleParams(vmid, guest)),
+  title: ({ vmid }, { guest }) => say('backup.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
     ...storageChecks(input.storage, readings),
     ...(readings.refused.length > 0
       ? [block('disks', say('backup.refused', { storages: readings.refused.join(', ') }))]
       : []),
     ...deviceProblemChecks(readings.gone),
-    ...leftOutChecks(readings),
+    ...excludedDiskChecks(readings),
     ...(readings.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
     ...keptChecks(input.storage, readings),
     ...modeChecks(input.mode, readings),
     ...(readings.suspends ? [warn('suspend', say('backup.suspends'))] : []),
   ],
   steps: ({ vmid, storage, mode }, readings) => {
-    const { node } = present(readings)
+    const { node } = requireGuest(readings)
     const { kept } = readings
     // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
     const isFull = kept !== null && isAtLimit(kept)
@@ -139,9 +139,9 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
         id: 'backup',
         title: say('backup.step'),
         act: backupAct({ vmid, node }, { storage, mode, compress: 'zstd', ...keep }),
-        ...newBackup({ vmid, node, storage }),
+        ...newBackupVerification({ vmid, node, storage }),
         deletes: kept?.deletes ?? [],
-        stopTask: (upid) => endAct(node, upid),
+        stopTask: (upid) => stopTaskAct(node, upid),
         explainFailure: ({ words }) =>
           /max backup limit/.test(words) ? say('backup.limit-reached', { storage }) : null,
         undo: 'nothing-to-undo',
@@ -149,7 +149,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     ]
   },
   effects: ({ storage, mode }, readings) => {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const stops = mode === 'stop' && guest.status === 'running'
     return [
       takesSpace({ node: guest.node, storage }, 'backup', readings.kept?.lastBytes ?? null),
@@ -186,7 +186,7 @@ function storageChecks(name: string, { storage, running }: Readings): RunCheck[]
 /** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */
 async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
   if (guest.kind !== 'lxc' || guest.status !== 'running') return false
-  const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isUnsaved('lxc')(disk))
+  const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isExcludedFromBackup('lxc')(disk))
   const { unable } = await readSnapshotObstacles(guest, saved, pve)
   return unable.length > 0
 }
@@ -196,14 +196,14 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
     pve.storage.keepRules({ node, storage }),
     pve.storage.files({ node, storage, content: 'backup' }),
   ])
-  const own = files.filter((file) => file.vmid === vmid && (readBackupName(file.volid)?.kind ?? kind) === kind)
+  const own = files.filter((file) => file.vmid === vmid && (parseBackupName(file.volid)?.kind ?? kind) === kind)
   const [most, count] = [backupLimit(rules), own.filter((file) => !file.protected).length]
   const newest = own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
   return {
     most,
     count,
     lastBytes: newest?.bytes ?? null,
-    deletes: isAtLimit({ most, count }) ? backupsDeletedBy(rules, own, pve.now()) : [],
+    deletes: isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now()) : [],
   }
 }
 
@@ -212,7 +212,7 @@ const isAtLimit = ({ most, count }: { most: number; count: number }): boolean =>
 
 /** The date in the name of the backup, in the node's time zone. */
 const dayOf = (volid: string): string =>
-  new Date((readBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 19).replace('T', ' ')
+  new Date((parseBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 19).replace('T', ' ')
 
 function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
   if (!kept || kept.most === 0) return []
@@ -253,7 +253,7 @@ export const backupAct = (
  * The step members that verify a new backup: one on this storage that did not exist before. A storage that cannot be
  * listed proves nothing.
  */
-export function newBackup({ vmid, node, storage }: { vmid: number; node: string; storage: string }) {
+export function newBackupVerification({ vmid, node, storage }: { vmid: number; node: string; storage: string }) {
   const list = async (pve: PveReader) =>
     (await pve.storage.files({ node, storage, content: 'backup' })).filter((file) => file.vmid === vmid)
   return {

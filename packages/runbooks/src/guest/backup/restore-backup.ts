@@ -1,48 +1,56 @@
 import type { RunCheck } from '@steward/contracts'
-import { readBackupName } from '@steward/pve-format'
+import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
-import { backup as backupField, freeVmid, guestName, node, storage, toggle, type About } from '../../form/fields.ts'
-import { chosen } from '../../form/suggest.ts'
+import {
+  backup as backupField,
+  freeVmid,
+  guestName,
+  node,
+  storage,
+  toggle,
+  type FormContext,
+} from '../../form/fields.ts'
+import { fieldValueOf } from '../../form/suggest.ts'
 import type { GuestNow, NodeNow } from '../../pve-reader.ts'
-import { ageOf } from '../../repair/age.ts'
+import { ageWithUnit } from '../../repair/age.ts'
 import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
-import type { Before } from '../../stored-readings.ts'
+import type { WithOptional } from '../../stored-readings.ts'
 import { powerStep } from '../power/power.ts'
-import { quorum } from '../shared/checks.ts'
+import { quorateCheck } from '../shared/checks.ts'
 import {
-  contentNeeds,
-  diskContent,
-  ownChecks,
-  readContents,
-  storageChecks,
+  restorePermissions,
+  diskContentType,
+  backupOwnerChecks,
+  readBackupContents,
+  restoreStorageChecks,
   upgradeBackupContents,
-  type Contents,
+  type BackupContents,
 } from './backup-contents.ts'
-import { restoreStep, startOf, staysOff, twinChecks } from './restore.ts'
+import { restoreStep, restoredStartOptions, disablesStartAtBoot, restoredCopyChecks } from './restore.ts'
 
-const ownerOf = readBackupName
+const ownerOf = parseBackupName
 
 /** The original guest of the backup, if a guest with its VMID exists. */
-const originalIn = (about: About) => {
-  const owner = ownerOf(chosen(about, 'archive'))
+const originalIn = (about: FormContext) => {
+  const owner = ownerOf(fieldValueOf(about, 'archive'))
   return owner && about.guests.find((row) => row.vmid === owner.vmid)
 }
 
 const Input = z.object({
   /** The node that lists the backup. */
   from: node({ given: true }),
-  archive: backupField({ label: 'restore.archive', node: (about) => chosen(about, 'from') || null }),
+  archive: backupField({ label: 'restore.archive', node: (about) => fieldValueOf(about, 'from') || null }),
   target: node({
     label: 'restore.target',
     fits: ({ state, ghost }) => state === 'online' && !ghost,
-    suggest: (about) => chosen(about, 'from') || null,
+    suggest: (about) => fieldValueOf(about, 'from') || null,
   }),
   vmid: freeVmid({
     help: 'restore.vmid-why',
     suggest(about) {
-      const owner = ownerOf(chosen(about, 'archive'))
+      const owner = ownerOf(fieldValueOf(about, 'archive'))
       return owner && !originalIn(about) ? String(owner.vmid) : null
     },
   }).optional(),
@@ -51,8 +59,8 @@ const Input = z.object({
     label: 'migrate.storage',
     none: 'restore.storage-same',
     fits: (row, about) =>
-      row.node === chosen(about, 'target') &&
-      row.content.includes(diskContent(ownerOf(chosen(about, 'archive'))?.kind ?? 'qemu')),
+      row.node === fieldValueOf(about, 'target') &&
+      row.content.includes(diskContentType(ownerOf(fieldValueOf(about, 'archive'))?.kind ?? 'qemu')),
   }).optional(),
   /** By default, the guest gets new MAC addresses and a new UUID if the original exists. */
   unique: toggle({
@@ -75,7 +83,7 @@ type Readings = {
   /** Name of the guest that now has the VMID in the backup. */
   owner: string | null
   ownerNode: string | null
-  contents: Contents | null
+  contents: BackupContents | null
   takenBy: string | null
   unique: boolean | null
   maySetOptions: boolean | null
@@ -120,12 +128,14 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       maySetOptions: pve.may(`/vms/${vmid}`, 'VM.Config.Options'),
       owner: owner?.name ?? null,
       ownerNode: owner?.node ?? null,
-      contents: backup ? await readContents(pve, { kind, node: name, volid: archive, own, to }) : null,
+      contents: backup ? await readBackupContents(pve, { kind, node: name, volid: archive, own, to }) : null,
     }
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'contents' | 'owner' | 'ownerNode' | 'takenBy' | 'unique' | 'maySetOptions'>) => ({
+    upgrade: (
+      old: WithOptional<Readings, 'contents' | 'owner' | 'ownerNode' | 'takenBy' | 'unique' | 'maySetOptions'>,
+    ) => ({
       owner: null,
       ownerNode: null,
       takenBy: null,
@@ -139,7 +149,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
     say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
   checks: ({ archive, target: name, start }, readings) => [
     ...(readings.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
-    quorum(readings),
+    quorateCheck(readings),
     ...backupChecks(name, readings),
     readings.isTaken
       ? block(
@@ -162,10 +172,16 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
         contents: contents ?? before,
         unique: unique === true,
         called: name,
-        staysOff: owner !== null && staysOff(readings),
+        staysOff: owner !== null && disablesStartAtBoot(readings),
       }),
       ...(start
-        ? [withNodeBoundDevices(powerStep('start', guest, startOf(contents)), contents?.nodeParts ?? [], target)]
+        ? [
+            withNodeBoundDevices(
+              powerStep('start', guest, restoredStartOptions(contents)),
+              contents?.nodeParts ?? [],
+              target,
+            ),
+          ]
         : []),
     ]
   },
@@ -182,7 +198,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
               privilege: ownerOf(archive)?.kind === 'lxc' ? 'VM.Config.Network' : 'VM.Config.Options',
             },
           ]),
-      ...contentNeeds(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
+      ...restorePermissions(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
     ],
   ],
   next: ({ start }, { vmid, contents }) =>
@@ -208,9 +224,9 @@ function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, 
   const { owner, contents } = readings
   const kind = ownerOf(archive)?.kind ?? 'qemu'
   return [
-    ...(owner ? ownChecks(contents, owner, { isOver: false }) : []),
-    ...(owner ? twinChecks(readings) : []),
-    ...storageChecks({ contents, kind, node: target }),
+    ...(owner ? backupOwnerChecks(contents, owner, { isOver: false }) : []),
+    ...(owner ? restoredCopyChecks(readings) : []),
+    ...restoreStorageChecks({ contents, kind, node: target }),
     ...(readings.ownerNode === target ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], target)),
   ]
 }
@@ -219,7 +235,7 @@ function backupChecks(target: string, { isInReach, isThere, ageSec }: Readings):
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: target }))]
   if (!isThere) return [block('backup', say('restore.gone'))]
   if (ageSec === null) return []
-  const { unit, count } = ageOf(ageSec)
+  const { unit, count } = ageWithUnit(ageSec)
   return [ok('backup', say(`restore.age-${unit}`, { count }))]
 }
 

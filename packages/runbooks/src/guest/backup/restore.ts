@@ -1,41 +1,41 @@
 import type { RunCheck } from '@steward/contracts'
-import { isEnabled, isOn, isSameGuest } from '@steward/pve-format'
+import { isSettingEnabled, isPveTrue, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type StartsGuest } from '../../effects/effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
-import { ageOf } from '../../repair/age.ts'
+import { ageWithUnit } from '../../repair/age.ts'
 import { nodeBoundDeviceChecks } from '../../repair/node-bound-devices.ts'
 import { savePointOf } from '../../save-point/mark.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
-import type { Before } from '../../stored-readings.ts'
-import { path, type Text } from '../../text.ts'
+import type { WithOptional } from '../../stored-readings.ts'
+import { path, type ActText } from '../../text.ts'
 import { creationLocks } from '../power/clear-lock.ts'
 import { powerStep } from '../power/power.ts'
-import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
-import { beforeRemoval, keptIdentity, type BeforeRemoval } from '../shared/identity.ts'
+import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { guestFingerprint, sharedIdentityProblem, type GuestFingerprint } from '../shared/identity.ts'
 import {
   displayName,
   nameWithVmid,
-  present,
+  requireGuest,
   readGuest,
-  titleParams,
+  guestTitleParams,
   Vmid,
   type GuestReadings,
 } from '../shared/read-guest.ts'
-import { guestStake } from '../shared/target-state.ts'
+import { guestTargetState } from '../shared/target-state.ts'
 import {
-  contentNeeds,
-  folderChecks,
-  ownChecks,
-  readContents,
-  replaceChecks,
-  storageChecks,
+  restorePermissions,
+  sharedDirectoryChecks,
+  backupOwnerChecks,
+  readBackupContents,
+  replaceGuestChecks,
+  restoreStorageChecks,
   upgradeBackupContents,
-  type Contents,
+  type BackupContents,
 } from './backup-contents.ts'
 
 const Input = z.object({
@@ -54,7 +54,7 @@ type Readings = GuestReadings & {
   isProtected: boolean
   /** Whether the guest's own node has access to the backup. */
   isInReach: boolean
-  contents: Contents | null
+  contents: BackupContents | null
   snapshots: number
   /** The names of the guest's snapshots, except those of save points. */
   snapshotNames: readonly string[]
@@ -63,7 +63,7 @@ type Readings = GuestReadings & {
   /** A copy next to its original gets its own identity. */
   unique: boolean | null
   /** The guest to be replaced, as it was when that was decided. */
-  doomed: BeforeRemoval | null
+  doomed: GuestFingerprint | null
   /** Whether the user may also disable the start at boot of a copy. */
   maySetOptions: boolean | null
 }
@@ -95,20 +95,20 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       ageSec: backup?.takenAt ? pve.now() - backup.takenAt : 0,
       newid,
       maySetOptions: pve.may(`/vms/${newid}`, 'VM.Config.Options'),
-      isProtected: isEnabled(config, 'protection'),
+      isProtected: isSettingEnabled(config, 'protection'),
       isInReach,
       unique: !over,
-      contents: asked && (await readContents(pve, asked)),
+      contents: asked && (await readBackupContents(pve, asked)),
       ...(over && readings.guest
         ? await readLostSnapshots(readings.guest, pve)
         : { snapshots: 0, snapshotNames: [], savePoints: [] }),
-      doomed: over && now ? beforeRemoval(now) : null,
+      doomed: over && now ? guestFingerprint(now) : null,
     }
   },
   stored: {
     version: 3,
     upgrade: (
-      old: Before<
+      old: WithOptional<
         Readings,
         'contents' | 'snapshots' | 'snapshotNames' | 'savePoints' | 'unique' | 'doomed' | 'maySetOptions'
       >,
@@ -125,11 +125,11 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
   },
   title: ({ vmid, over }, { guest, newid }) =>
     over
-      ? say('restore.title-over', { ...titleParams(vmid, guest), name: nameWithVmid(vmid, guest) })
-      : say('restore.title-beside', { ...titleParams(vmid, guest), newid }),
+      ? say('restore.title-over', { ...guestTitleParams(vmid, guest), name: nameWithVmid(vmid, guest) })
+      : say('restore.title-beside', { ...guestTitleParams(vmid, guest), newid }),
   checks: ({ over, from }, readings) => [
-    exists(readings),
-    quorum(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
     ...backupChecks(readings),
     ...(readings.guest ? contentChecks(readings, readings.guest, { over, from }) : []),
     ...(over
@@ -137,24 +137,24 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       : [
           ok('vmid', say('restore.vmid', { vmid: readings.newid })),
           ok('identity', say('restore.new-identity')),
-          ...twinChecks(readings),
+          ...restoredCopyChecks(readings),
         ]),
   ],
   steps({ archive, from, over }, readings) {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     if (!over)
       return [
         restoreStep({ ...guest, vmid: readings.newid, node: from }, archive, {
           contents: readings.contents,
           unique: readings.unique === true,
-          staysOff: staysOff(readings),
+          staysOff: disablesStartAtBoot(readings),
         }),
       ]
     const runs = guest.status !== 'stopped'
     return [
       ...(runs ? [powerStep('shutdown', guest)] : []),
       overStep(guest, archive, readings),
-      ...(runs ? [powerStep('start', guest, startOf(readings.contents))] : []),
+      ...(runs ? [powerStep('start', guest, restoredStartOptions(readings.contents))] : []),
     ]
   },
   impact: ({ over }, { guest }) =>
@@ -166,7 +166,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
     { privilege: 'Datastore.AllocateSpace' },
     ({ vmid, over, archive }, { newid, contents }) => [
       over ? { path: `/vms/${vmid}`, privilege: 'VM.Backup' } : { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
-      ...contentNeeds(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
+      ...restorePermissions(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
     ],
   ],
 })
@@ -175,7 +175,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
  * The configuration to check before a restored guest is started: the backup may name a bridge, an image or a device
  * that is gone. The disks are new, so they are left out.
  */
-export const startOf = (contents: Contents | null): Pick<StartsGuest, 'config' | 'optional'> =>
+export const restoredStartOptions = (contents: BackupContents | null): Pick<StartsGuest, 'config' | 'optional'> =>
   contents?.needsToStart ? { config: { values: contents.needsToStart }, optional: true } : {}
 
 type Twin = Pick<Readings, 'contents' | 'maySetOptions'>
@@ -185,18 +185,21 @@ const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === tr
  * Whether to turn off a copy's start at boot. If it started with its node, it would use the static addresses of its
  * original.
  */
-export const staysOff = (readings: Twin): boolean => startsToo(readings) && readings.maySetOptions === true
+export const disablesStartAtBoot = (readings: Twin): boolean => startsToo(readings) && readings.maySetOptions === true
 
-export function twinChecks(readings: Twin): RunCheck[] {
+export function restoredCopyChecks(readings: Twin): RunCheck[] {
   if (readings.contents?.isOwn === false) return []
   const addresses = readings.contents?.sharedAddresses.join(', ')
   const twice = [
     warn('twice', say('restore.twice-beside')),
-    ...folderChecks(readings.contents),
+    ...sharedDirectoryChecks(readings.contents),
     ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
   ]
   if (!startsToo(readings)) return twice
-  return [...twice, staysOff(readings) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
+  return [
+    ...twice,
+    disablesStartAtBoot(readings) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too')),
+  ]
 }
 
 const contentChecks = (
@@ -204,16 +207,16 @@ const contentChecks = (
   { name, kind, node }: GuestNow,
   { over, from }: Pick<Wanted, 'over' | 'from'>,
 ): RunCheck[] => [
-  ...ownChecks(contents, name, { isOver: over }),
-  ...storageChecks({ contents, kind, node: over ? node : from }),
-  ...(over ? replaceChecks(contents, { name, kind, snapshots, snapshotNames }) : []),
+  ...backupOwnerChecks(contents, name, { isOver: over }),
+  ...restoreStorageChecks({ contents, kind, node: over ? node : from }),
+  ...(over ? replaceGuestChecks(contents, { name, kind, snapshots, snapshotNames }) : []),
   ...(over || from === node ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], from)),
 ]
 
 function backupChecks({ backup, ageSec, isInReach, guest }: Readings): RunCheck[] {
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: guest?.node ?? '' }))]
   if (!backup) return [block('backup', say('restore.gone'))]
-  const { unit, count } = ageOf(ageSec)
+  const { unit, count } = ageWithUnit(ageSec)
   return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
 }
 
@@ -229,9 +232,9 @@ async function readLostSnapshots(
 
 const overChecks = (readings: Readings): RunCheck[] => [
   ...readings.savePoints.map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
-  ...unlocked(readings),
+  ...unlockedChecks(readings),
   ...(readings.isProtected ? [block('protection', say('delete.protected'))] : []),
-  ...notATemplate(readings),
+  ...notTemplateChecks(readings),
 ]
 
 /** Overwrites the guest; PVE removes its current disks when it unpacks the backup. */
@@ -253,7 +256,7 @@ const overStep = (
       return now === null || creationLocks.has(now.lock ?? '')
     },
   },
-  title: say('restore.step-over', { ...titleParams(guest.vmid, guest), name: nameWithVmid(guest.vmid, guest) }),
+  title: say('restore.step-over', { ...guestTitleParams(guest.vmid, guest), name: nameWithVmid(guest.vmid, guest) }),
   // A failed attempt may have removed the guest.
   async guard(pve) {
     const now = await pve.guest.find(guest.vmid)
@@ -268,7 +271,8 @@ const overStep = (
 
 type How = {
   contents:
-    | (Pick<Contents, 'places' | 'hasFolders'> & Partial<Pick<Contents, 'isForRoot' | 'identity' | 'storages'>>)
+    | (Pick<BackupContents, 'places' | 'hasFolders'> &
+        Partial<Pick<BackupContents, 'isForRoot' | 'identity' | 'storages'>>)
     | null
   force?: true
   /** Gives the guest new MAC addresses and a new UUID. */
@@ -282,7 +286,7 @@ type How = {
 /** Creates a guest from its backup, with the disks on the storages in `contents`. */
 export function restoreStep(
   { vmid, kind, node: at, name }: GuestNow,
-  archive: Text,
+  archive: ActText,
   { contents, force, unique = false, called, staysOff = false }: How,
 ): Step {
   const { places, hasFolders, isForRoot, identity, storages = [] } = contents ?? { places: {}, hasFolders: false }
@@ -324,7 +328,7 @@ export function restoreStep(
       ...storages.map((storage) => takesSpace({ node: at, storage }, 'disk', null)),
     ],
     provenByTask: true,
-    targetState: guestStake({ vmid, name }),
+    targetState: guestTargetState({ vmid, name }),
     guard: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('clone.taken', { vmid })),
     async verify(pve) {
       const now = await pve.guest.find(vmid)
@@ -332,8 +336,8 @@ export function restoreStep(
       if (called !== undefined && now.name !== called) return say('config.not-so', { keys: nameKey })
       if (!unique && !staysOff) return null
       const { values } = await pve.guest.config(now)
-      if (staysOff && isOn(values['onboot'])) return say('config.not-so', { keys: 'onboot' })
-      return unique && identity ? keptIdentity(values, identity) : null
+      if (staysOff && isPveTrue(values['onboot'])) return say('config.not-so', { keys: 'onboot' })
+      return unique && identity ? sharedIdentityProblem(values, identity) : null
     },
     undo: {
       says: say('clone.undo', { name, vmid }),

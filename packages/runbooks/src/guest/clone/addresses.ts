@@ -1,7 +1,7 @@
 import type { RunCheck, RunLock } from '@steward/contracts'
-import { isNear, plainAddress } from '@steward/pve-format'
+import { isOnLink, normalizeAddress } from '@steward/pve-format'
 import { block, ok, warn } from '../../define-runbook.ts'
-import { wrong } from '../../form/form.ts'
+import { refinementError } from '../../form/form.ts'
 import type { PveReader, UsedAddress } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
@@ -13,7 +13,7 @@ export type AddressReadings = {
   /** Nodes whose addresses are not all known. */
   unread: readonly string[]
 }
-export const noAddress: AddressReadings = { used: [], strangers: [], unread: [] }
+export const noAddressReadings: AddressReadings = { used: [], strangers: [], unread: [] }
 
 /**
  * Locks new IP addresses. Until the run has ended they are in no configuration, so other runs cannot see that they are
@@ -21,7 +21,7 @@ export const noAddress: AddressReadings = { used: [], strangers: [], unread: [] 
  */
 export const addressLocks = (given: readonly (string | null | undefined)[]): RunLock[] =>
   given.flatMap((text) => {
-    const id = plainAddress(text)
+    const id = normalizeAddress(text)
     return id === null ? [] : [{ kind: 'address', id }]
   })
 
@@ -29,13 +29,13 @@ export const addressLocks = (given: readonly (string | null | undefined)[]): Run
 const greetsWithinMs = 1500
 
 /** Finds out who already uses these addresses. `own` is the guest that they are for, which may already have them. */
-export async function readAddresses(
+export async function readAddressConflicts(
   wanted: readonly string[],
   pve: Pick<PveReader, 'cluster' | 'outside'>,
   own?: number,
 ): Promise<AddressReadings> {
-  if (wanted.length === 0) return noAddress
-  const spelled = new Map(wanted.map((address) => [plainAddress(address), address.split('/')[0] ?? '']))
+  if (wanted.length === 0) return noAddressReadings
+  const spelled = new Map(wanted.map((address) => [normalizeAddress(address), address.split('/')[0] ?? '']))
   const { used: inUse, unread } = await pve.cluster.usedAddresses()
   const all = inUse.filter(({ address }) => spelled.has(address))
   const used = all.filter((one) => !('vmid' in one && one.vmid === own))
@@ -81,10 +81,10 @@ type Way = { address?: string | null | undefined; gateway?: string | null | unde
  * network.
  */
 export const isOwnGateway = ({ address, gateway }: Way): boolean =>
-  plainAddress(gateway) !== null && plainAddress(gateway) === plainAddress(address)
+  normalizeAddress(gateway) !== null && normalizeAddress(gateway) === normalizeAddress(address)
 
 /** Whether the gateway is outside the address's subnet. One of the other address family also counts as outside. */
-export const isOutside = ({ address, gateway }: Way): boolean => isNear(gateway, address) === false
+export const isGatewayOutsideSubnet = ({ address, gateway }: Way): boolean => isOnLink(gateway, address) === false
 
-export const ownGateway = wrong(say('clone.gateway-own'), 'gateway')
-export const outsideGateway = wrong(say('clone.gateway-outside'), 'gateway')
+export const ownGatewayError = refinementError(say('clone.gateway-own'), 'gateway')
+export const outsideGatewayError = refinementError(say('clone.gateway-outside'), 'gateway')

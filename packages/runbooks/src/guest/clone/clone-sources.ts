@@ -4,9 +4,9 @@ import { block } from '../../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../../effects/effect.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { disksIn } from './clone.ts'
+import type { disksToCopy } from './clone.ts'
 
-type Disks = ReturnType<typeof disksIn>
+type Disks = ReturnType<typeof disksToCopy>
 
 /** Directories of the node, which PVE does not copy into clones (pve-container: src/PVE/API2/LXC.pm, clone_vm). */
 const boundIn = (kind: GuestKind, config: ConfigValues): string[] =>
@@ -17,7 +17,7 @@ const boundIn = (kind: GuestKind, config: ConfigValues): string[] =>
   )
 
 /** Why PVE refuses to clone this guest (qemu-server: src/PVE/API2/Qemu.pm, clone_vm). */
-export function sourceChecks({ kind, status }: GuestNow, config: ConfigValues): RunCheck[] {
+export function cloneSourceChecks({ kind, status }: GuestNow, config: ConfigValues): RunCheck[] {
   const mounts = boundIn(kind, config)
   const ofNode = kind === 'qemu' ? parseDisks(config).filter((disk) => isHostPath(disk) && disk.role !== 'unused') : []
   return [

@@ -1,12 +1,12 @@
-import type { GuestKind, Said } from '@steward/contracts'
-import { findImage, readNotes } from '@steward/images'
+import type { GuestKind, TranslatableMessage } from '@steward/contracts'
+import { findImage, parseTemplateNotes } from '@steward/images'
 import {
-  agentIsOn,
-  fixedAddress,
-  isEnabled,
-  keysOf,
+  isAgentEnabled,
+  staticIpv4Of,
+  isSettingEnabled,
+  decodeSshKeys,
   parseDisk,
-  sizeText,
+  formatDisplaySize,
   systemDisk,
   type ConfigValues,
 } from '@steward/pve-format'
@@ -19,13 +19,13 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path, text } from '../../text.ts'
-import { lineDifferences, writeLines } from '../config/config-change.ts'
-import { rightFor } from '../config/config-keys.ts'
-import { notGrownInside, growAct, sizeNow, sizeOf } from '../config/disk.ts'
+import { lineDifferences, writeConfigAct } from '../config/config-change.ts'
+import { privilegeForKey } from '../config/config-keys.ts'
+import { fileSystemNotGrownRemark, growAct, readDiskGib, diskGibOf } from '../config/disk.ts'
 import { isDataDisk } from '../config/drive-line.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { bridgePermissions, needsRootToCopy, mappingPermissions, uniquePermissions } from '../shared/vm-privileges.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -44,7 +44,7 @@ const Input = z.object({
   /** Wait until the guest agent reports an address. */
   wait: z.boolean().default(false),
 })
-export type Clone = z.infer<typeof Input>
+export type CloneInput = z.infer<typeof Input>
 export type CloneReadings = GuestReadings & {
   disk: string | null
   /** The source's configuration, which the clone starts with. */
@@ -52,7 +52,7 @@ export type CloneReadings = GuestReadings & {
 }
 
 /** One clone of a guest, with its own name, address and size. */
-export const guestClone = defineRunbook<Clone, CloneReadings>({
+export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   id: 'guest-clone',
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
@@ -63,32 +63,37 @@ export const guestClone = defineRunbook<Clone, CloneReadings>({
     return { ...readings, config, disk: systemDisk(config) }
   },
   title: ({ vmid, newid, name }, { guest }) =>
-    say('clone.title-one', { source: titleParams(vmid, guest).name, name, vmid: newid }),
-  checks: (_, readings) => [exists(readings), quorum(readings), ...unlocked(readings), ...responsive(readings)],
+    say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
+  checks: (_, readings) => [
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
+  ],
   steps(wanted, readings) {
-    const source = present(readings)
+    const source = requireGuest(readings)
     const made = { ...source, vmid: wanted.newid, name: wanted.name, node: wanted.target ?? source.node }
     const { disk, config } = readings
     return [
       copyStep(source, made, { wanted, config }),
-      ...(Object.keys(wanted.lines).length > 0 || wanted.password || isEnabled(config, 'protection')
+      ...(Object.keys(wanted.lines).length > 0 || wanted.password || isSettingEnabled(config, 'protection')
         ? [configureStep(made, wanted, config)]
         : []),
       ...(wanted.gib !== undefined && disk !== null
-        ? [growStep(made, { disk, gib: wanted.gib, now: sizeOf(config[disk]) })]
+        ? [growStep(made, { disk, gib: wanted.gib, now: diskGibOf(config[disk]) })]
         : []),
       ...(wanted.start ? [startStep(made, signInLater(wanted, config)), ...addressStep(made, wanted, config)] : []),
     ]
   },
   // The wizard counts the space of all its clones together.
   effects: ({ full }, readings) =>
-    disksIn(readings.config).map(({ storage }) =>
-      takesSpace({ node: present(readings).node, storage: full?.storage ?? storage }, 'growth', null),
+    disksToCopy(readings.config).map(({ storage }) =>
+      takesSpace({ node: requireGuest(readings).node, storage: full?.storage ?? storage }, 'growth', null),
     ),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  permissions: [cloneNeeds],
+  permissions: [clonePermissions],
   next: ({ newid, name, lines, start }, { config }) =>
-    start && fixedAddress({ ...config, ...lines }) !== null && losesFirstAddress(config) !== null
+    start && staticIpv4Of({ ...config, ...lines }) !== null && imageIgnoringFirstAddress(config) !== null
       ? [
           {
             runbook: 'guest-power',
@@ -103,8 +108,8 @@ export const guestClone = defineRunbook<Clone, CloneReadings>({
  * The name of the template's image, if its clones only use a static address from their second boot on
  * (canonical/cloud-init#6887); otherwise null.
  */
-export function losesFirstAddress(config: ConfigValues): string | null {
-  const image = findImage(readNotes(config['description'] ?? '')?.image ?? '')
+export function imageIgnoringFirstAddress(config: ConfigValues): string | null {
+  const image = findImage(parseTemplateNotes(config['description'] ?? '')?.image ?? '')
   return image?.trouble === 'static-address' ? image.name : null
 }
 
@@ -112,35 +117,35 @@ export function losesFirstAddress(config: ConfigValues): string | null {
  * PVE requires permissions for everything that the source has, even if the clone gets something else (qemu-server:
  * src/PVE/API2/Qemu.pm, clone_vm).
  */
-export function sourceNeeds(vmid: number, config: ConfigValues, to?: string): Permission[] {
-  const storages = to === undefined ? disksIn(config).map(({ storage }) => storage) : [to]
+export function cloneSourcePermissions(vmid: number, config: ConfigValues, to?: string): Permission[] {
+  const storages = to === undefined ? disksToCopy(config).map(({ storage }) => storage) : [to]
   const state = config['vmstatestorage']
-  return unlike([
+  return uniquePermissions([
     { path: `/vms/${vmid}`, privilege: 'VM.Clone' },
     ...[...storages, ...(state === undefined ? [] : [state])].map((storage) => ({
       path: `/storage/${storage}`,
       privilege: 'Datastore.AllocateSpace',
     })),
-    ...bridgeNeeds(Object.entries(config).map(([key, line]) => (/^net\d+$/.test(key) ? line : null))),
-    ...mappingNeeds(config),
+    ...bridgePermissions(Object.entries(config).map(([key, line]) => (/^net\d+$/.test(key) ? line : null))),
+    ...mappingPermissions(config),
   ])
 }
 
-export function cloneNeeds(
-  { vmid, newid, full, lines, password, gib, start, pool }: Clone,
+export function clonePermissions(
+  { vmid, newid, full, lines, password, gib, start, pool }: CloneInput,
   readings: CloneReadings,
 ): Permission[] {
   const { config, guest } = readings
   const set = [...Object.keys(lines), ...(password === undefined ? [] : ['ciuser'])]
-  return unlike([
-    ...sourceNeeds(vmid, config, full?.storage ?? undefined),
+  return uniquePermissions([
+    ...cloneSourcePermissions(vmid, config, full?.storage ?? undefined),
     ...(pool === undefined
       ? [{ path: `/vms/${newid}`, privilege: 'VM.Allocate' }]
       : [{ path: `/pool/${pool}`, privilege: 'VM.Allocate', orOn: `/vms/${newid}` }]),
     // In a pool, the pool's permissions apply to the new guest.
     ...(pool === undefined
       ? [
-          ...set.flatMap((key) => rightFor(guest?.kind ?? 'qemu', key) ?? []),
+          ...set.flatMap((key) => privilegeForKey(guest?.kind ?? 'qemu', key) ?? []),
           ...(gib === undefined ? [] : [{ privilege: 'VM.Config.Disk' }]),
           ...(start ? [{ privilege: 'VM.PowerMgmt' }] : []),
         ].map((right) => ({ path: `/vms/${newid}`, ...right }))
@@ -149,12 +154,16 @@ export function cloneNeeds(
 }
 
 /** Whether the cloud-init settings allow anybody to sign in. */
-export const accessIn = (config: Readonly<Record<string, string>>): boolean =>
+export const allowsSignIn = (config: Readonly<Record<string, string>>): boolean =>
   'sshkeys' in config || 'cipassword' in config || /(^|,)user=/.test(config['cicustom'] ?? '')
 
 const tool = (kind: GuestKind) => (kind === 'qemu' ? 'qm' : 'pct')
 
-function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted: Clone; config: ConfigValues }): Step {
+function copyStep(
+  source: GuestNow,
+  made: GuestNow,
+  { wanted, config }: { wanted: CloneInput; config: ConfigValues },
+): Step {
   const { full, target, pool } = wanted
   const { node, kind, vmid } = source
   const options = {
@@ -179,7 +188,7 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
         String(made.vmid),
         ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
       ],
-      asRoot: kind === 'qemu' && isRootsCopy(config),
+      asRoot: kind === 'qemu' && needsRootToCopy(config),
       // Several clones of one source may run at the same time, and all their tasks have the source's VMID.
       task: { types: ['qmclone', 'vzclone'], id: String(vmid), logs: `with ID ${made.vmid}` },
     }),
@@ -211,13 +220,13 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
 }
 
 /** Each setting is read back and compared. */
-function configureStep(made: GuestNow, { lines: own, password }: Clone, before: CloneReadings['config']): Step {
+function configureStep(made: GuestNow, { lines: own, password }: CloneInput, before: CloneReadings['config']): Step {
   // A clone inherits the protection of its source, and could not be removed again.
-  const lines = { ...own, ...(isEnabled(before, 'protection') && { protection: null }) }
+  const lines = { ...own, ...(isSettingEnabled(before, 'protection') && { protection: null }) }
   return {
     id: 'configure',
     title: say('clone.configure'),
-    act: withPassword(writeLines(made, lines, null), password),
+    act: withPassword(writeConfigAct(made, lines, null), password),
     change: Object.entries(lines)
       .map(([what, line]) => ({ what, from: shownLine(what, before[what] ?? null), to: shownLine(what, line) }))
       .filter(({ from, to }) => from?.trim() !== to?.trim()),
@@ -231,7 +240,8 @@ function configureStep(made: GuestNow, { lines: own, password }: Clone, before: 
   }
 }
 
-const shownLine = (key: string, line: string | null) => (key === 'sshkeys' && line !== null ? keysOf(line) : line)
+const shownLine = (key: string, line: string | null) =>
+  key === 'sshkeys' && line !== null ? decodeSshKeys(line) : line
 
 export function withPassword(act: PveAct, password: Secret | undefined): PveAct {
   if (!password) return act
@@ -249,10 +259,10 @@ const growStep = (made: GuestNow, { disk, gib, now }: Growth): Step => ({
   id: 'grow',
   title: say('disk.step'),
   act: growAct(made, { disk, gib }),
-  change: [{ what: disk, from: now === null ? null : sizeText(now * 1024 ** 3), to: `${gib} GiB` }],
-  isAlreadyDone: async (pve) => ((await sizeNow(pve, made, disk)) ?? 0) >= gib,
-  verify: async (pve) => ((await sizeNow(pve, made, disk)) === gib ? null : say('disk.not-grown')),
-  remark: (pve, upid) => notGrownInside(made, pve, upid),
+  change: [{ what: disk, from: now === null ? null : formatDisplaySize(now * 1024 ** 3), to: `${gib} GiB` }],
+  isAlreadyDone: async (pve) => ((await readDiskGib(pve, made, disk)) ?? 0) >= gib,
+  verify: async (pve) => ((await readDiskGib(pve, made, disk)) === gib ? null : say('disk.not-grown')),
+  remark: (pve, upid) => fileSystemNotGrownRemark(made, pve, upid),
   undo: 'nothing-to-undo',
 })
 
@@ -260,9 +270,9 @@ const sshLine = (user: string | undefined, address: string): string =>
   user === undefined ? `ssh ${address}` : `ssh ${user}@${address}`
 
 /** With a static address, there is no need to ask the guest agent. */
-function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneReadings['config']): Step[] {
+function addressStep(made: GuestNow, { lines, wait }: CloneInput, config: CloneReadings['config']): Step[] {
   const values = { ...config, ...lines }
-  if (fixedAddress(values) !== null || !wait || !agentIsOn(values['agent'])) return []
+  if (staticIpv4Of(values) !== null || !wait || !isAgentEnabled(values['agent'])) return []
   const address = async (pve: PveReader) => (await pve.guest.addresses(made))?.[0] ?? null
   return [
     {
@@ -283,15 +293,15 @@ function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneReadin
 }
 
 /** QEMU runs at once, but the system inside needs time before its SSH server answers. */
-function signInLater({ lines }: Clone, config: CloneReadings['config']): Said | null {
+function signInLater({ lines }: CloneInput, config: CloneReadings['config']): TranslatableMessage | null {
   const values = { ...config, ...lines }
-  const address = fixedAddress(values)
+  const address = staticIpv4Of(values)
   if (address === null) return null
   const line = sshLine(values['ciuser'], address)
-  return say(losesFirstAddress(config) === null ? 'clone.sign-in-soon' : 'clone.sign-in-rebooted', { line })
+  return say(imageIgnoringFirstAddress(config) === null ? 'clone.sign-in-soon' : 'clone.sign-in-rebooted', { line })
 }
 
-const startStep = ({ node, kind, vmid }: GuestNow, remark: Said | null): Step => ({
+const startStep = ({ node, kind, vmid }: GuestNow, remark: TranslatableMessage | null): Step => ({
   id: 'start',
   title: say('clone.start'),
   act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/start`, {
@@ -308,7 +318,7 @@ const startStep = ({ node, kind, vmid }: GuestNow, remark: Said | null): Step =>
 })
 
 /** Storage and size of each disk that a full clone copies; `grown`: new sizes in the clone. */
-export const disksIn = (
+export const disksToCopy = (
   values: Readonly<Record<string, string>>,
   grown: Readonly<Record<string, number>> = {},
 ): { storage: string; bytes: number }[] =>

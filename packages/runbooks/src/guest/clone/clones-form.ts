@@ -1,65 +1,66 @@
-import type { Said } from '@steward/contracts'
-import { readNotes } from '@steward/images'
+import type { TranslatableMessage } from '@steward/contracts'
+import { parseTemplateNotes } from '@steward/images'
 import { parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import * as field from '../../form/fields.ts'
-import type { About } from '../../form/fields.ts'
-import { wrong } from '../../form/form.ts'
-import { chosen } from '../../form/suggest.ts'
+import type { FormContext } from '../../form/fields.ts'
+import { refinementError } from '../../form/form.ts'
+import { fieldValueOf } from '../../form/suggest.ts'
 import { say } from '../../say.ts'
-import { sizeOf } from '../config/disk.ts'
+import { diskGibOf } from '../config/disk.ts'
 import { isCloudInitDrive } from '../config/drive-line.ts'
-import { isOutside, outsideGateway, ownGateway } from './addresses.ts'
-import { accessIn } from './clone.ts'
-import { isLongEnough, hasDuplicates, usesGatewayAddress } from './clone-addresses.ts'
-import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
+import { isGatewayOutsideSubnet, outsideGatewayError, ownGatewayError } from './addresses.ts'
+import { allowsSignIn } from './clone.ts'
+import { hasEnoughAddresses, hasDuplicateAddresses, usesGatewayAddress } from './clone-addresses.ts'
+import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
 
-export const cloudInitIn = (config: ConfigValues) => Object.values(config).some(isCloudInitDrive)
-const takesAddress = ({ config }: About) => config !== null && (cloudInitIn(config) || 'rootfs' in config)
-const takesAccess = ({ config }: About) => config !== null && cloudInitIn(config)
+export const hasCloudInitDrive = (config: ConfigValues) => Object.values(config).some(isCloudInitDrive)
+const takesAddress = ({ config }: FormContext) => config !== null && (hasCloudInitDrive(config) || 'rootfs' in config)
+const takesAccess = ({ config }: FormContext) => config !== null && hasCloudInitDrive(config)
 /** Whether the source has no account yet: a cloud image only has those that cloud-init creates. */
 export const isUntouchedImage = (template: boolean, config: ConfigValues): boolean =>
-  template && readNotes(config['description'] ?? '') !== null
+  template && parseTemplateNotes(config['description'] ?? '') !== null
 /** Either a key or a password will do, also one from the source. */
-const needsAccess = (_: string, about: About) =>
+const needsAccess = (_: string, about: FormContext) =>
   takesAccess(about) &&
   isUntouchedImage(about.guest?.template ?? false, about.config ?? {}) &&
-  !accessIn(about.config ?? {}) &&
-  chosen(about, 'keys') === '' &&
-  chosen(about, 'password') === ''
+  !allowsSignIn(about.config ?? {}) &&
+  fieldValueOf(about, 'keys') === '' &&
+  fieldValueOf(about, 'password') === ''
     ? say('clone.no-access')
     : null
 const access = {
   help: 'clone.keys-why',
   refused: needsAccess,
-  why: (_: string, { config, guest }: About) =>
-    accessIn(config ?? {})
+  why: (_: string, { config, guest }: FormContext) =>
+    allowsSignIn(config ?? {})
       ? null
       : say(isUntouchedImage(guest?.template ?? false, config ?? {}) ? 'clone.access-needed' : 'clone.access-kept'),
 } as const
-const typedFull = (about: About) => !canLink(about) || about.typed['copy'] === 'full'
-const hasAddress = ({ typed }: About) => typeof typed['ip'] === 'string' && typed['ip'] !== ''
+const typedFull = (about: FormContext) => !canLink(about) || about.typed['copy'] === 'full'
+const hasAddress = ({ typed }: FormContext) => typeof typed['ip'] === 'string' && typed['ip'] !== ''
 
-function canLink({ guest, config, storages }: About): boolean {
+function canLink({ guest, config, storages }: FormContext): boolean {
   if (!guest?.template || config === null) return false
   const kinds = new Map(storages.filter(({ node }) => node === guest.node).map((row) => [row.storage, row.kind]))
   return (
-    !hasOwnDisk(config) && linkedStorages(config).every((storage) => linksOn(guest.kind, kinds.get(storage) ?? null))
+    !hasUnsharableDisk(config) &&
+    linkedStorages(config).every((storage) => supportsLinkedClones(guest.kind, kinds.get(storage) ?? null))
   )
 }
 /** PVE clones to another node only if all storages are shared. */
-function isShared({ guest, config, storages }: About): boolean {
+function isShared({ guest, config, storages }: FormContext): boolean {
   const shared = new Set(storages.filter((row) => row.shared).map((row) => row.storage))
-  return guest !== null && config !== null && storagesIn(config).every((storage) => shared.has(storage))
+  return guest !== null && config !== null && allStoragesUsed(config).every((storage) => shared.has(storage))
 }
 
 /** Below this size the rule `cloud-init-disk-tiny` reports a problem for each clone. */
 const enoughGib = 4
 
 /** Warns if the clones' boot disks are too small. `gib` is the size to which each is enlarged. */
-export function tinyDisk(config: ConfigValues, gib: number | undefined): Said | null {
-  const size = gib ?? sizeOf(config[systemDisk(config) ?? '']) ?? 0
-  if (!cloudInitIn(config) || size === 0 || size >= enoughGib) return null
+export function tinyDiskWarning(config: ConfigValues, gib: number | undefined): TranslatableMessage | null {
+  const size = gib ?? diskGibOf(config[systemDisk(config) ?? '']) ?? 0
+  if (!hasCloudInitDrive(config) || size === 0 || size >= enoughGib) return null
   return say('clone.disk-tiny', { gib: Math.ceil(size * 10) / 10 })
 }
 
@@ -76,7 +77,7 @@ export const ClonesInput = z
       remark(name, about) {
         if (about.guests.some((row) => row.name === name)) return say('clone.name-taken', { name })
         // Without cloud-init, the name of a VM does not become its hostname.
-        return takesAddress(about) ? field.dotInName(name) : null
+        return takesAddress(about) ? field.dottedNameRemark(name) : null
       },
     }),
     count: field.number({ min: 1, max: 50, label: 'clone.count' }).default(1),
@@ -123,15 +124,15 @@ export const ClonesInput = z
       .size({
         label: 'clone.disk',
         help: 'disk.size-why',
-        now: (config) => String(Math.ceil(sizeOf(config[systemDisk(config) ?? '']) ?? 0)),
+        now: (config) => String(Math.ceil(diskGibOf(config[systemDisk(config) ?? '']) ?? 0)),
         refused(gib, { config }) {
-          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
+          const now = diskGibOf(config?.[systemDisk(config) ?? '']) ?? 0
           return Number(gib) < now ? say('disk.larger', { gib: Math.ceil(now) - 1 }) : null
         },
         remark(gib, { config }) {
-          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
+          const now = diskGibOf(config?.[systemDisk(config) ?? '']) ?? 0
           // The field shows the size rounded up, and a value that was left as it is does not enlarge the disk.
-          return tinyDisk(config ?? {}, Number(gib) > Math.ceil(now) ? Number(gib) : undefined)
+          return tinyDiskWarning(config ?? {}, Number(gib) > Math.ceil(now) ? Number(gib) : undefined)
         },
       })
       .optional(),
@@ -168,7 +169,7 @@ export const ClonesInput = z
       .address({
         label: 'clone.gateway6',
         rare: true,
-        shown: (about) => takesAddress(about) && chosen(about, 'ip6') !== '',
+        shown: (about) => takesAddress(about) && fieldValueOf(about, 'ip6') !== '',
       })
       .optional(),
     auto6: field
@@ -176,7 +177,7 @@ export const ClonesInput = z
         label: 'clone.auto6',
         rare: true,
         help: 'clone.auto6-why',
-        shown: (about) => takesAddress(about) && chosen(about, 'ip6') === '',
+        shown: (about) => takesAddress(about) && fieldValueOf(about, 'ip6') === '',
       })
       .optional(),
     ip1: field
@@ -202,24 +203,24 @@ export const ClonesInput = z
       .optional(),
     start: field.toggle({ label: 'clone.start-after' }).default(true),
   })
-  .refine(({ ip, gateway }) => !isOutside({ address: ip, gateway }), outsideGateway)
+  .refine(({ ip, gateway }) => !isGatewayOutsideSubnet({ address: ip, gateway }), outsideGatewayError)
   .refine(
-    ({ ip6, gateway6 }) => !isOutside({ address: ip6, gateway: gateway6 }),
-    wrong(say('clone.gateway-outside'), 'gateway6'),
+    ({ ip6, gateway6 }) => !isGatewayOutsideSubnet({ address: ip6, gateway: gateway6 }),
+    refinementError(say('clone.gateway-outside'), 'gateway6'),
   )
-  .refine(({ ip, gateway, count }) => !usesGatewayAddress({ ip, gateway, count }), ownGateway)
+  .refine(({ ip, gateway, count }) => !usesGatewayAddress({ ip, gateway, count }), ownGatewayError)
   .refine(
     ({ ip6, gateway6, count }) => !usesGatewayAddress({ ip6, gateway6, count }),
-    wrong(say('clone.gateway-own'), 'gateway6'),
+    refinementError(say('clone.gateway-own'), 'gateway6'),
   )
-  .refine(({ ip6 }) => ip6 === undefined || ip6.includes(':'), wrong(say('clone.ip6-rule'), 'ip6'))
+  .refine(({ ip6 }) => ip6 === undefined || ip6.includes(':'), refinementError(say('clone.ip6-rule'), 'ip6'))
   .refine(
     ({ ip6, gateway6 }) => gateway6 === undefined || (ip6 !== undefined && gateway6.includes(':')),
-    wrong(say('clone.gateway6-rule'), 'gateway6'),
+    refinementError(say('clone.gateway6-rule'), 'gateway6'),
   )
-  .refine(({ ip, ip6 }) => ip6 === undefined || !ip?.includes(':'), wrong(say('clone.ip-rule'), 'ip'))
-  .refine(({ ip, count }) => isLongEnough(ip, count), wrong(say('clone.ip-too-few'), 'ip'))
-  .refine(({ ip1, count }) => isLongEnough(ip1, count), wrong(say('clone.ip-too-few'), 'ip1'))
-  .refine((wanted) => !hasDuplicates(wanted), wrong(say('clone.ip-twice'), 'ip1'))
-  .refine(({ ip6, count }) => isLongEnough(ip6, count), wrong(say('clone.ip-too-few'), 'ip6'))
-export type ClonesWanted = z.infer<typeof ClonesInput>
+  .refine(({ ip, ip6 }) => ip6 === undefined || !ip?.includes(':'), refinementError(say('clone.ip-rule'), 'ip'))
+  .refine(({ ip, count }) => hasEnoughAddresses(ip, count), refinementError(say('clone.ip-too-few'), 'ip'))
+  .refine(({ ip1, count }) => hasEnoughAddresses(ip1, count), refinementError(say('clone.ip-too-few'), 'ip1'))
+  .refine((wanted) => !hasDuplicateAddresses(wanted), refinementError(say('clone.ip-twice'), 'ip1'))
+  .refine(({ ip6, count }) => hasEnoughAddresses(ip6, count), refinementError(say('clone.ip-too-few'), 'ip6'))
+export type ClonesRequest = z.infer<typeof ClonesInput>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { About } from '../../form/fields.ts'
+import type { FormContext } from '../../form/fields.ts'
 import { fieldsOf, formOf } from '../../form/form.ts'
 import { findRunbook } from '../../registry.ts'
 import { guest } from '../testing/guest.ts'
-import { noAddress } from './addresses.ts'
+import { noAddressReadings } from './addresses.ts'
 import { guestClones } from './clones.ts'
 
 test('a full clone on a file-based storage gets the format that supports snapshots', () => {
@@ -17,7 +17,7 @@ test('a full clone on a file-based storage gets the format that supports snapsho
     config: { scsi0: 'local-lvm:vm-101-disk-0,size=8G' },
     vmids: [200],
     storages: { 'local-lvm': { ...place, qcow2: false }, nas: { ...place, qcow2: true } },
-    addresses: noAddress,
+    addresses: noAddressReadings,
   }
   const fullOf = (more: object) =>
     guestClones.batch?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, readings).runs[0]
@@ -38,7 +38,7 @@ test('each clone gets the next address of both families, with a warning about a 
     config,
     vmids: [200, 201],
     storages: {},
-    addresses: noAddress,
+    addresses: noAddressReadings,
     dns: ['127.0.0.1'],
   }
   const typed = { vmid: 101, name: 'web', count: 2, ip: '10.0.0.20/24', ip6: 'fd00::9/64', gateway6: 'fe80::1' }
@@ -65,7 +65,7 @@ test('the second card’s address is checked like the first one, and a typed IPv
     config: { net0: 'virtio,bridge=vmbr0', net1: 'virtio,bridge=vmbr1' },
     vmids: [200],
     storages: {},
-    addresses: { ...noAddress, used: [{ address: '10.9.0.7', vmid: 105 }] },
+    addresses: { ...noAddressReadings, used: [{ address: '10.9.0.7', vmid: 105 }] },
   }
   const typed = { vmid: 101, name: 'web', ip1: '10.9.0.7/24' }
   const blocked = (more: object) =>
@@ -73,7 +73,7 @@ test('the second card’s address is checked like the first one, and a typed IPv
       .checks(guestClones.input.parse(typed), { ...readings, ...more })
       .flatMap(({ level, says }) => (level === 'block' ? [says.key] : []))
   expect(blocked({})).toEqual(['clone.address-taken'])
-  expect(blocked({ config: {}, addresses: noAddress })).toEqual(['clone.no-second-card'])
+  expect(blocked({ config: {}, addresses: noAddressReadings })).toEqual(['clone.no-second-card'])
   // The second clone's first card would get the address of the first clone's second card.
   const isFine = (count: number) =>
     guestClones.input.safeParse({ ...typed, ip: '10.9.0.6/24', gateway: '10.9.0.1', count }).success
@@ -95,7 +95,7 @@ test('only an unused cloud image needs a key or a password: an installed system 
       config,
       vmids: [200],
       storages: {},
-      addresses: noAddress,
+      addresses: noAddressReadings,
     }
     const wanted = { vmid: 101, name: 'copy', count: 1, copy: 'full' as const, start: false }
     return guestClones.checks(wanted, readings).find(({ id }) => id === 'access')?.level
@@ -111,7 +111,7 @@ const imageOf = (size: string) => ({
 })
 const installed = { scsi0: 'nas:vm-101-disk-0,size=2G' }
 
-function remarkOf(runbook: string, name: string, value: string, config: About['config']) {
+function remarkOf(runbook: string, name: string, value: string, config: FormContext['config']) {
   const book = findRunbook(runbook)
   const form = book && formOf(book)
   const field = form && fieldsOf(form).find((one) => one.name === name)
@@ -143,7 +143,7 @@ test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => 
     disk: 'scsi0',
     vmids: [200],
     storages: {},
-    addresses: noAddress,
+    addresses: noAddressReadings,
   }
   const warningOf = (config: Record<string, string>, more: object = {}) =>
     guestClones

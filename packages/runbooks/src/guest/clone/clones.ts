@@ -1,20 +1,39 @@
 import type { RunCheck } from '@steward/contracts'
-import { addressAfter, agentIsOn, systemDisk, type ConfigValues } from '@steward/pve-format'
+import { offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
 import { say } from '../../say.ts'
-import type { Before } from '../../stored-readings.ts'
+import type { WithOptional } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest } from '../shared/read-guest.ts'
-import { addressChecks, addressLocks, noAddress, readAddresses, type AddressReadings } from './addresses.ts'
-import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneReadings, type Clone } from './clone.ts'
-import { allAddresses, waysOf } from './clone-addresses.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest } from '../shared/read-guest.ts'
+import {
+  addressChecks,
+  addressLocks,
+  noAddressReadings,
+  readAddressConflicts,
+  type AddressReadings,
+} from './addresses.ts'
+import {
+  allowsSignIn,
+  clonePermissions,
+  disksToCopy,
+  imageIgnoringFirstAddress,
+  type CloneReadings,
+  type CloneInput,
+} from './clone.ts'
+import { allCloneAddresses, addressGatewayPairs } from './clone-addresses.ts'
 import { cloneName } from './clone-name.ts'
-import { snippetStorages, sourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
-import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted as Wanted } from './clones-form.ts'
-import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
-import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
+import { snippetStorages, cloneSourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
+import {
+  ClonesInput,
+  hasCloudInitDrive,
+  isUntouchedImage,
+  tinyDiskWarning,
+  type ClonesRequest as Wanted,
+} from './clones-form.ts'
+import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
+import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
 
 type Readings = CloneReadings & {
   vmids: readonly number[]
@@ -45,7 +64,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   locks: (wanted, { vmids }) => [
     { kind: 'guest', id: String(wanted.vmid), shared: true },
     ...vmids.map((id) => ({ kind: 'guest' as const, id: String(id) })),
-    ...addressLocks(allAddresses(wanted)),
+    ...addressLocks(allCloneAddresses(wanted)),
   ],
   async read(wanted, pve) {
     const { vmid, count, first, nameserver } = wanted
@@ -58,7 +77,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
         config: {},
         vmids: [],
         storages: {},
-        addresses: noAddress,
+        addresses: noAddressReadings,
         dns: null,
         tags: null,
       }
@@ -71,23 +90,27 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       storages: Object.fromEntries(
         (await pve.storage.on(guest.node)).map(({ storage, shared, kind }) => [
           storage,
-          { shared, linkable: linksOn(guest.kind, kind), qcow2: guest.kind === 'qemu' && needsQcow2(kind) },
+          {
+            shared,
+            linkable: supportsLinkedClones(guest.kind, kind),
+            qcow2: guest.kind === 'qemu' && needsQcow2(kind),
+          },
         ]),
       ),
-      addresses: await readAddresses(allAddresses(wanted), pve),
+      addresses: await readAddressConflicts(allCloneAddresses(wanted), pve),
       tags: wanted.tags ? await pve.cluster.storedTags(wanted.tags.join(';')) : null,
       dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
     }
   },
   stored: {
     version: 2,
-    upgrade: (old: Before<Readings, 'dns' | 'tags'>, { input }) => ({
+    upgrade: (old: WithOptional<Readings, 'dns' | 'tags'>, { input }) => ({
       dns: null,
       // Before the tags were read in PVE's format, they were sent as typed.
       tags: input.tags?.join(';') ?? null,
       ...old,
       storages: Object.fromEntries(
-        Object.entries<Before<Readings['storages'][string], 'qcow2'>>(old.storages).map(([id, storage]) => [
+        Object.entries<WithOptional<Readings['storages'][string], 'qcow2'>>(old.storages).map(([id, storage]) => [
           id,
           { qcow2: null, ...storage },
         ]),
@@ -95,7 +118,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     }),
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
-  checks: (wanted, readings) => [exists(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
+  checks: (wanted, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
   steps: () => [],
   effects: effectsOf,
   batch: (wanted, readings) => ({
@@ -111,7 +134,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [
     { privilege: 'VM.Clone' },
-    (wanted, readings) => (readings.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, readings, 0), readings) : []),
+    (wanted, readings) => (readings.vmids.length > 0 ? clonePermissions(cloneOf(wanted, readings, 0), readings) : []),
   ],
 })
 
@@ -129,7 +152,7 @@ const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Readings
   copy === 'full' ||
   storage !== undefined ||
   !guest?.template ||
-  hasOwnDisk(config) ||
+  hasUnsharableDisk(config) ||
   !linkedStorages(config).every((storage) => storages[storage]?.linkable ?? false)
 
 /**
@@ -137,11 +160,11 @@ const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Readings
  * without files.
  */
 function formatFor(storage: string | undefined, { config, storages }: Readings): { format?: 'qcow2' } {
-  const places = storage === undefined ? disksIn(config).map((disk) => disk.storage) : [storage]
+  const places = storage === undefined ? disksToCopy(config).map((disk) => disk.storage) : [storage]
   return places.some((place) => storages[place]?.qcow2) ? { format: 'qcow2' } : {}
 }
 
-function cloneOf(wanted: Wanted, readings: Readings, at: number): Clone {
+function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
   const { vmid, storage, target, pool, password, gib, start } = wanted
   return {
     vmid,
@@ -178,20 +201,19 @@ function linesOf(wanted: Wanted, { config, tags }: Readings, at: number): Record
 }
 
 function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<string, string> {
-  const own = (address: string) => addressAfter(address, at) ?? address
-  const ways = waysOf(wanted).map(({ address, gateway }) => ({ address: own(address), gateway }))
-  const first = ways.length === 0 ? dhcpInstead(config) : withAddresses(config, ways)
-  const cards =
-    wanted.auto6 && wanted.ip6 === undefined ? { ...first, ...withAutomatic6({ ...config, ...first }) } : first
+  const own = (address: string) => offsetAddress(address, at) ?? address
+  const ways = addressGatewayPairs(wanted).map(({ address, gateway }) => ({ address: own(address), gateway }))
+  const first = ways.length === 0 ? replaceStaticWithDhcp(config) : withAddresses(config, ways)
+  const cards = wanted.auto6 && wanted.ip6 === undefined ? { ...first, ...withSlaac({ ...config, ...first }) } : first
   return wanted.ip1 === undefined ? cards : { ...cards, ...withSecondAddress({ ...config, ...cards }, own(wanted.ip1)) }
 }
 
 function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
-  const tiny = tinyDisk(readings.config, wanted.gib)
+  const tiny = tinyDiskWarning(readings.config, wanted.gib)
   return [
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
     ...copyChecks(wanted, readings),
     ...(tiny ? [warn('disk-tiny', tiny)] : []),
     ...accessChecks(wanted, readings),
@@ -202,8 +224,8 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
 /** Clones that are not started now are checked too, because they are made to be started. */
 function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
   const { storage: to, count, gib, cores, start } = wanted
-  const { node } = present(readings)
-  const disks = disksIn(readings.config, gib === undefined ? {} : { [readings.disk ?? '']: gib * 1024 ** 3 })
+  const { node } = requireGuest(readings)
+  const disks = disksToCopy(readings.config, gib === undefined ? {} : { [readings.disk ?? '']: gib * 1024 ** 3 })
   const values = { ...readings.config, ...(cores !== undefined && { cores: String(cores) }) }
   return [
     ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, readings) }),
@@ -220,10 +242,10 @@ function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
 
 function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
   const { config, storages } = readings
-  const source = present(readings)
+  const source = requireGuest(readings)
   const { storage, target } = wanted
   const away = target !== undefined && target !== source.node
-  const local = storagesIn(config).find((id) => !storages[id]?.shared)
+  const local = allStoragesUsed(config).find((id) => !storages[id]?.shared)
   const full = isFull(wanted, readings)
   const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
   return [
@@ -236,14 +258,14 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
     ...(away && storage !== undefined && !storages[storage]?.shared
       ? [block('target', say('clone.target-local', { storage }))]
       : []),
-    ...sourceChecks(source, config),
+    ...cloneSourceChecks(source, config),
     ...(full && source.kind === 'lxc' && source.status === 'running'
       ? [block('runs', say('clone.container-runs'))]
       : []),
     ...(full ? [] : [ok('copy', say('clone.is-linked'))]),
     ...(source.template ? [] : [warn('identity', say('clone.identity', { name: source.name }))]),
     ...(source.status === 'running' && source.kind === 'qemu'
-      ? [warn('runs', say(agentIsOn(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]
+      ? [warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]
       : []),
     ...(readings.vmids[0] === undefined || wanted.first === undefined || readings.vmids[0] === wanted.first
       ? []
@@ -253,22 +275,22 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */
 function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): RunCheck[] {
-  if (!cloudInitIn(config) || accessIn(config) || password || (keys && keys.length > 0)) return []
+  if (!hasCloudInitDrive(config) || allowsSignIn(config) || password || (keys && keys.length > 0)) return []
   return isUntouchedImage(guest?.template ?? false, config)
     ? [block('access', say('clone.no-access'))]
     : [warn('access', say('clone.access-kept'))]
 }
 
 function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readings): RunCheck[] {
-  const ways = waysOf(wanted)
+  const ways = addressGatewayPairs(wanted)
   const isInside = dns && dns.length > 0 && dns.every((server) => /^(127\.|::1$)/.test(server))
   const server = isInside
     ? [warn('dns', say('clone.dns-loopback', { node: guest?.node ?? '', server: dns.join(', ') }))]
     : []
   const second = wanted.ip1 === undefined || 'net1' in config ? [] : [block('card', say('clone.no-second-card'))]
-  const judged = [...server, ...second, ...(allAddresses(wanted).length > 0 ? addressChecks(addresses) : [])]
+  const judged = [...server, ...second, ...(allCloneAddresses(wanted).length > 0 ? addressChecks(addresses) : [])]
   if (ways.length === 0) return judged
-  const image = losesFirstAddress(config)
+  const image = imageIgnoringFirstAddress(config)
   return [
     ...judged,
     ...(ways.every(({ gateway }) => gateway === undefined) ? [warn('gateway', say('clone.no-gateway'))] : []),

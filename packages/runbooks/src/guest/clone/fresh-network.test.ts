@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
+import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
 
 test('a clone keeps no static address of its source, on any card or in either family', () => {
   expect(
-    dhcpInstead({
+    replaceStaticWithDhcp({
       ipconfig0: 'ip6=2001:db8::10/64,gw6=fe80::1',
       ipconfig1: 'ip=10.9.0.5/24,gw=10.9.0.1,ip6=dhcp',
       ipconfig2: 'ip=dhcp',
@@ -11,7 +11,7 @@ test('a clone keeps no static address of its source, on any card or in either fa
     }),
   ).toEqual({ ipconfig0: 'ip6=auto', ipconfig1: 'ip=dhcp,ip6=dhcp' })
   expect(
-    dhcpInstead({
+    replaceStaticWithDhcp({
       rootfs: 'local:1',
       net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:02,ip=10.0.0.5/24,ip6=2001:db8::5/64',
       net1: 'name=eth1,bridge=vmbr1,ip=dhcp',
@@ -35,7 +35,7 @@ test('a card’s automatic IPv6 configuration is kept next to a new IPv4 address
 })
 
 test('sets an automatic IPv6 address and one for the second card, in VMs and containers', () => {
-  expect(withAutomatic6({ net0: 'virtio,bridge=vmbr0' })).toEqual({ ipconfig0: 'ip6=auto' })
+  expect(withSlaac({ net0: 'virtio,bridge=vmbr0' })).toEqual({ ipconfig0: 'ip6=auto' })
   expect(withSecondAddress({ ipconfig1: 'ip=dhcp,ip6=auto' }, '10.9.0.7/24')).toEqual({
     ipconfig1: 'ip=10.9.0.7/24,ip6=auto',
   })

@@ -1,16 +1,16 @@
-import { parseProperty, plainAddress, withOption, type ConfigValues } from '@steward/pve-format'
+import { parseProperty, normalizeAddress, withOption, type ConfigValues } from '@steward/pve-format'
 
 /**
  * Replaces the source's static addresses in a clone, because they would exist twice: each card uses DHCP instead.
  * Automatic settings are kept. PVE gives a container's card a new MAC address.
  */
-export function dhcpInstead(config: ConfigValues): Record<string, string> {
+export function replaceStaticWithDhcp(config: ConfigValues): Record<string, string> {
   const isContainer = 'rootfs' in config
   const cards = Object.entries(config).filter(([key]) => (isContainer ? /^net\d+$/ : /^ipconfig\d+$/).test(key))
   return Object.fromEntries(
     cards.flatMap(([key, line]) => {
       const { ip, ip6 } = parseProperty(line).options
-      const [v4, v6] = [plainAddress(ip) !== null, plainAddress(ip6) !== null]
+      const [v4, v6] = [normalizeAddress(ip) !== null, normalizeAddress(ip6) !== null]
       if (!v4 && !v6) return []
       let next = isContainer ? withOption(line, 'hwaddr', null) : line
       if (v4) next = withOption(withOption(next, 'gw', null), 'ip', 'dhcp')
@@ -28,7 +28,7 @@ type Way = { address: string; gateway: string | undefined }
  * automatic IPv6 setting is kept next to a new IPv4 address.
  */
 export function withAddresses(config: ConfigValues, ways: readonly Way[]): Record<string, string> {
-  const others = dhcpInstead(config)
+  const others = replaceStaticWithDhcp(config)
   const isContainer = 'rootfs' in config
   const before = others[isContainer ? 'net0' : 'ipconfig0'] ?? config[isContainer ? 'net0' : 'ipconfig0'] ?? ''
   const onlyV6 = ways.every(({ address }) => address.includes(':'))
@@ -42,7 +42,7 @@ function withWay(line: string, { address, gateway }: Way): string {
 }
 
 /** The first card gets its IPv6 address from the router's announcements (SLAAC). */
-export const withAutomatic6 = (config: ConfigValues): Record<string, string> => withOptions(config, 0, { ip6: 'auto' })
+export const withSlaac = (config: ConfigValues): Record<string, string> => withOptions(config, 0, { ip6: 'auto' })
 
 /** The second card has no gateway: a guest can only have one default route. */
 export const withSecondAddress = (config: ConfigValues, address: string): Record<string, string> =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hostnameAfter } from './hostname.ts'
+import { renameHostnameNotice } from './hostname.ts'
 
 const drive = { scsi1: 'nas:114/vm-114-cloudinit.raw,media=cdrom' }
 
@@ -21,7 +21,7 @@ test.each([
   ['nor is Windows, which has no hostnamectl', 'qemu', { ostype: 'win11' }, 'rename.kept-windows'],
   ['PVE writes it into a container', 'lxc', { ostype: 'debian' }, 'rename.container'],
 ] as const)('%s', (_, kind, config, key) => {
-  expect(hostnameAfter('shop.lan', kind, config)).toMatchObject({
+  expect(renameHostnameNotice('shop.lan', kind, config)).toMatchObject({
     key,
     ...(key !== 'rename.kept-windows' && { params: { host: 'shop' } }),
   })

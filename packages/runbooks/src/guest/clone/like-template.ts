@@ -1,12 +1,18 @@
-import { baseOf, bootDifference, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { baseTemplateVmid, findBootDifference, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../config/config.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from '../config/config.ts'
 import { noChange } from '../config/config-change.ts'
-import { titleParams, Vmid } from '../shared/read-guest.ts'
+import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
 
@@ -15,23 +21,23 @@ const Input = z.object({ vmid: Vmid })
  * undone.
  */
 export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
-  ...configBook<z.infer<typeof Input>>(),
+  ...configRunbookBase<z.infer<typeof Input>>(),
   id: 'guest-like-template',
   permissions: [configPermissions],
   input: Input,
   async read({ vmid }, pve) {
     const source = await templateOf(vmid, pve)
-    return readChange(
+    return readConfigChange(
       vmid,
       (config) => {
-        const difference = source && bootDifference(config, source)
+        const difference = source && findBootDifference(config, source)
         return { ...noChange, ...(difference && { set: { [difference.option]: difference.wanted } }) }
       },
       pve,
     )
   },
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid }, { guest }) => say('like.title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid }, { guest }) => say('like.title', guestTitleParams(vmid, guest)),
 })
 
 async function templateOf(vmid: number, pve: PveReader): Promise<ConfigValues | null> {
@@ -39,7 +45,7 @@ async function templateOf(vmid: number, pve: PveReader): Promise<ConfigValues | 
   if (guest?.kind !== 'qemu') return null
   const { values } = await pve.guest.config(guest)
   const base = parseDisks(values)
-    .map(({ volume }) => baseOf(volume ?? ''))
+    .map(({ volume }) => baseTemplateVmid(volume ?? ''))
     .find((found) => found !== null)
   const template = base === undefined || base === null ? null : await pve.guest.find(base)
   return template && (await pve.guest.config(template)).values

@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest'
-import { linksOn, storagesIn } from './linked.ts'
+import { supportsLinkedClones, allStoragesUsed } from './linked.ts'
 
 test('a container template on a file-based storage can only be cloned in full', () => {
-  expect(['dir', 'nfs', 'zfspool', 'zfs', 'lvmthin', 'lvm', null].map((kind) => linksOn('qemu', kind))).toEqual([
-    true,
-    true,
-    true,
-    true,
-    true,
-    false,
-    false,
-  ])
-  expect(['dir', 'nfs', 'zfspool', 'zfs', 'lvmthin'].map((kind) => linksOn('lxc', kind))).toEqual([
+  expect(
+    ['dir', 'nfs', 'zfspool', 'zfs', 'lvmthin', 'lvm', null].map((kind) => supportsLinkedClones('qemu', kind)),
+  ).toEqual([true, true, true, true, true, false, false])
+  expect(['dir', 'nfs', 'zfspool', 'zfs', 'lvmthin'].map((kind) => supportsLinkedClones('lxc', kind))).toEqual([
     false,
     false,
     true,
@@ -26,5 +20,5 @@ test('a CD and a cloud-init drive also tie a guest to its node', () => {
     ide2: 'local-lvm:vm-1-cloudinit,media=cdrom',
     ide0: 'none,media=cdrom',
   }
-  expect(storagesIn(config)).toEqual(['ceph', 'local-lvm'])
+  expect(allStoragesUsed(config)).toEqual(['ceph', 'local-lvm'])
 })

@@ -12,11 +12,11 @@ const linkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
 }
 
 /** Whether a template on this type of storage supports linked clones; otherwise it can only be cloned in full. */
-export const linksOn = (guest: GuestKind, storage: string | null): boolean =>
+export const supportsLinkedClones = (guest: GuestKind, storage: string | null): boolean =>
   storage !== null && linkable[guest].has(storage)
 
 /** Whether a template has a disk that was added after its conversion, and so cannot be shared with linked clones. */
-export const hasOwnDisk = (config: ConfigValues): boolean =>
+export const hasUnsharableDisk = (config: ConfigValues): boolean =>
   parseDisks(config).some(({ role, volume }) => isShared(role) && !/(?:^|[:/])base(?:vol)?-[^/]*$/.test(volume))
 const isShared = (role: DiskRole) => ['disk', 'efi', 'root', 'mount'].includes(role)
 
@@ -31,7 +31,7 @@ export const linkedStorages = (config: ConfigValues): string[] =>
  * All storages that a guest uses, including those of its CDs: PVE clones to another node only if all are shared
  * (qemu-server: src/PVE/API2/Qemu.pm, clone_vm).
  */
-export const storagesIn = (config: ConfigValues): string[] => [
+export const allStoragesUsed = (config: ConfigValues): string[] => [
   ...new Set(
     Object.entries(config).flatMap(([key, line]) => {
       const isVolume = /^(rootfs|(?:mp|scsi|virtio|sata|ide|efidisk|tpmstate)\d+)$/.test(key)

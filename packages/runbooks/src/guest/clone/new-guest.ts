@@ -1,37 +1,37 @@
-import type { GuestKind, Said } from '@steward/contracts'
+import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import { parseDisk, parseProperty } from '@steward/pve-format'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { disksOn } from '../../storage/guest-volumes.ts'
-import { call } from '../../template/calls.ts'
-import { output, path, text, type Known, type Text } from '../../text.ts'
+import { listGuestVolumes } from '../../storage/guest-volumes.ts'
+import { pveshAct } from '../../template/calls.ts'
+import { output, path, text, type OutputLookup, type ActText } from '../../text.ts'
 
 /** A reference to the VMID that the step `allocate` chooses. */
-export const made = output('allocate', 'vmid')
+export const allocatedVmid = output('allocate', 'vmid')
 
 type Making = {
   kind?: GuestKind
   node: string
   name: string
-  title: Said
+  title: TranslatableMessage
   /** The guest's disks and their sources. */
-  drives: Readonly<Record<string, Text>>
+  drives: Readonly<Record<string, ActText>>
   /** The guest's options. Each is compared with the value that PVE has saved. */
   options: Readonly<Record<string, string>>
-  known: Known
-  failure?: (end: TaskEndNow) => Said | null
+  known: OutputLookup
+  failure?: (end: TaskEndNow) => TranslatableMessage | null
   asRoot?: boolean
 }
 
 /** Creates a guest with the VMID from the step `allocate`. */
-export function createGuest(making: Making): Step {
+export function createGuestStep(making: Making): Step {
   const { kind = 'qemu', node, name, title, drives, options, known, failure, asRoot = false } = making
-  const config = (pve: PveReader) => pve.guest.config({ kind, node, vmid: known(made) })
+  const config = (pve: PveReader) => pve.guest.config({ kind, node, vmid: known(allocatedVmid) })
   const called = kind === 'qemu' ? 'name' : 'hostname'
   /** Another user may have taken the VMID at the same moment. */
   const isOwn = async (pve: PveReader) => {
-    const guest = await pve.guest.find(known(made))
+    const guest = await pve.guest.find(known(allocatedVmid))
     if (!guest || guest.node !== node) return false
     if (guest.lock === 'create') return true
     return (
@@ -40,42 +40,43 @@ export function createGuest(making: Making): Step {
   }
   return {
     id: 'create',
-    createsGuest: { vmid: made, name },
+    createsGuest: { vmid: allocatedVmid, name },
     title,
-    act: call('POST', path`/nodes/${node}/${kind}`, {
+    act: pveshAct('POST', path`/nodes/${node}/${kind}`, {
       node,
-      parameters: { vmid: text`${made}`, ...drives, ...options },
+      parameters: { vmid: text`${allocatedVmid}`, ...drives, ...options },
       asRoot,
-      task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${made}` },
+      task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${allocatedVmid}` },
     }),
     isAlreadyDone: isOwn,
     guard: async (pve) =>
-      (await pve.guest.find(known(made))) ? say('template.vmid-taken', { vmid: known(made) }) : null,
+      (await pve.guest.find(known(allocatedVmid))) ? say('template.vmid-taken', { vmid: known(allocatedVmid) }) : null,
     async verify(pve) {
-      const guest = await pve.guest.find(known(made))
+      const guest = await pve.guest.find(known(allocatedVmid))
       if (!guest || guest.lock !== null) return say('template.not-created')
       const changed = changedOption(options, (await config(pve)).values)
       return changed === null ? null : say('template.changed', { option: changed })
     },
     ...(failure && { explainFailure: failure }),
     async leftoverVolumes(pve, since) {
-      const vmid = known(made)
+      const vmid = known(allocatedVmid)
       if (await pve.guest.find(vmid)) return []
       const storages = new Set(Object.values(drives).flatMap((line) => storageIn(line) ?? []))
-      const found = await Promise.all([...storages].map((storage) => disksOn(pve, { node, storage }, vmid)))
+      const found = await Promise.all([...storages].map((storage) => listGuestVolumes(pve, { node, storage }, vmid)))
       // An earlier guest with this VMID may have left volumes long ago.
       return found.flat().flatMap(({ volid, takenAt }) => (takenAt !== null && takenAt < since - 60 ? [] : [volid]))
     },
     undo: {
       says: say('template.create-undo', { name }),
       act: () =>
-        call('DELETE', path`/nodes/${node}/${kind}/${made}`, {
+        pveshAct('DELETE', path`/nodes/${node}/${kind}/${allocatedVmid}`, {
           node,
           parameters: { purge: '1' },
-          task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${made}` },
+          task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${allocatedVmid}` },
         }),
-      verify: async (pve) => ((await isOwn(pve)) ? say('template.still-there', { name, vmid: known(made) }) : null),
-      effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(made) }, by: 'undo' }],
+      verify: async (pve) =>
+        (await isOwn(pve)) ? say('template.still-there', { name, vmid: known(allocatedVmid) }) : null,
+      effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(allocatedVmid) }, by: 'undo' }],
       untilDone: true,
     },
   }
@@ -83,7 +84,7 @@ export function createGuest(making: Making): Step {
 
 const gib = 1024 ** 3
 
-export const startGuest = ({
+export const startNewGuestStep = ({
   kind = 'qemu',
   node,
   name,
@@ -91,34 +92,35 @@ export const startGuest = ({
 }: Pick<Making, 'kind' | 'node' | 'name' | 'known'>): Step => ({
   id: 'start',
   title: say('import.start', { name }),
-  act: call('POST', path`/nodes/${node}/${kind}/${made}/status/start`, {
+  act: pveshAct('POST', path`/nodes/${node}/${kind}/${allocatedVmid}/status/start`, {
     node,
-    task: { types: ['qmstart', 'vzstart'], id: text`${made}` },
+    task: { types: ['qmstart', 'vzstart'], id: text`${allocatedVmid}` },
   }),
   effects: [{ kind: 'starts-guest', node, guest: null }],
-  isAlreadyDone: async (pve) => (await pve.guest.find(known(made)))?.status === 'running',
-  verify: async (pve) => ((await pve.guest.find(known(made)))?.status === 'running' ? null : say('clone.not-running')),
+  isAlreadyDone: async (pve) => (await pve.guest.find(known(allocatedVmid)))?.status === 'running',
+  verify: async (pve) =>
+    (await pve.guest.find(known(allocatedVmid)))?.status === 'running' ? null : say('clone.not-running'),
   undo: 'nothing-to-undo',
 })
 
 /** Enlarges a disk of the new VM to this size, unless it is already that large. */
-export function growDisk({
+export function growNewDiskStep({
   node,
   place,
   gib: wanted,
   known,
 }: Pick<Making, 'node' | 'known'> & { place: string; gib: number }): Step {
   const size = async (pve: PveReader) => {
-    const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(made) })
+    const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(allocatedVmid) })
     return parseDisk(place, values[place] ?? '').size ?? 0
   }
   return {
     id: 'grow',
     title: say('template.grow', { gib: wanted }),
-    act: call('PUT', path`/nodes/${node}/qemu/${made}/resize`, {
+    act: pveshAct('PUT', path`/nodes/${node}/qemu/${allocatedVmid}/resize`, {
       node,
       parameters: { disk: place, size: `${wanted}G` },
-      task: { types: ['resize'], id: text`${made}` },
+      task: { types: ['resize'], id: text`${allocatedVmid}` },
     }),
     isAlreadyDone: async (pve) => (await size(pve)) >= wanted * gib,
     verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),
@@ -127,7 +129,7 @@ export function growDisk({
 }
 
 /** The storage in a line such as `local-lvm:32,discard=on`. */
-const storageIn = (line: Text): string | null =>
+const storageIn = (line: ActText): string | null =>
   typeof line === 'string' && !/^none\b|media=cdrom/.test(line) ? (/^([\w.-]+):/.exec(line)?.[1] ?? null) : null
 
 /** Disks get new names, so their lines differ from what was sent. */
@@ -143,13 +145,13 @@ function changedOption(sent: Readonly<Record<string, string>>, kept: Readonly<Re
     if (/^net\d+$/.test(key)) return !sameNetwork(value, now)
     // PVE pins the machine version for Windows.
     if (key === 'machine') return !now.includes(value)
-    return plainText(now) !== plainText(value)
+    return normalizeConfigText(now) !== normalizeConfigText(value)
   })
   return differs?.[0] ?? null
 }
 
 /** Normalizes a value for comparison: PVE ends notes with a line feed, and may change the case of escapes. */
-export const plainText = (value: string): string => {
+export const normalizeConfigText = (value: string): string => {
   try {
     return decodeURIComponent(value).trim()
   } catch {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { atVmid, vmidChecks, type VmidReadings } from './vmid.ts'
+import { permissionsAtVmid, vmidChecks, type VmidReadings } from './vmid.ts'
 
 const free: VmidReadings = { owner: null, range: null, backup: null }
 const said = (readings: VmidReadings) => vmidChecks(500, readings).map(({ level, says }) => `${level} ${says.key}`)
@@ -22,6 +22,6 @@ test('permissions for one VMID are enough for a guest with that VMID', () => {
     { path: '/vms', privilege: 'VM.Allocate' },
     { path: '/storage/nas', privilege: 'Datastore.AllocateSpace' },
   ]
-  expect(atVmid(500, needs).map(({ path }) => path)).toEqual(['/vms/500', '/storage/nas'])
-  expect(atVmid(undefined, needs)).toEqual(needs)
+  expect(permissionsAtVmid(500, needs).map(({ path }) => path)).toEqual(['/vms/500', '/storage/nas'])
+  expect(permissionsAtVmid(undefined, needs)).toEqual(needs)
 })

@@ -2,10 +2,10 @@ import type { RunCheck, RunLock } from '@steward/contracts'
 import { block, ok, warn, type Permission } from '../../define-runbook.ts'
 import { freeVmid } from '../../form/fields.ts'
 import type { BackupNow, PveReader, VmidRange } from '../../pve-reader.ts'
-import { momentOf, say } from '../../say.ts'
+import { timeParameter, say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import type { Known } from '../../text.ts'
-import { made } from './new-guest.ts'
+import type { OutputLookup } from '../../text.ts'
+import { allocatedVmid } from './new-guest.ts'
 
 /**
  * The VMID of a new guest. If it is left empty, it is chosen when it is needed: one from the plan could be in use by
@@ -48,7 +48,7 @@ export function vmidChecks(vmid: number | undefined, readings: VmidReadings | nu
 }
 
 const saysBackup = (vmid: number, { storage, takenAt }: BackupNow) =>
-  say('vmid.backups', { vmid, storage, day: momentOf(takenAt) })
+  say('vmid.backups', { vmid, storage, day: timeParameter(takenAt) })
 
 /** Locks the VMID until the run has ended. */
 export const vmidLocks = (vmid: number | undefined): RunLock[] =>
@@ -58,12 +58,12 @@ export const vmidLocks = (vmid: number | undefined): RunLock[] =>
  * Moves permissions from `/vms` to the chosen VMID. PVE checks them on the future guest, so that a user can be limited
  * to one VMID.
  */
-export const atVmid = (vmid: number | undefined, needs: readonly Permission[]): Permission[] =>
+export const permissionsAtVmid = (vmid: number | undefined, needs: readonly Permission[]): Permission[] =>
   needs.map((need) => (vmid !== undefined && need.path === '/vms' ? { ...need, path: `/vms/${vmid}` } : need))
 
-type Allocating = { vmid?: number | undefined; node: string; known: Known }
+type Allocating = { vmid?: number | undefined; node: string; known: OutputLookup }
 
-export const allocate = ({ vmid, node, known }: Allocating): Step => ({
+export const allocateVmidStep = ({ vmid, node, known }: Allocating): Step => ({
   id: 'allocate',
   title: vmid === undefined ? say('template.allocate') : say('vmid.use', { vmid }),
   act: null,
@@ -71,8 +71,8 @@ export const allocate = ({ vmid, node, known }: Allocating): Step => ({
   outputs: { vmid: async (pve) => vmid ?? (await pve.cluster.freeVmid()) },
   // If the user chose the VMID, the plan has already warned about its old backups.
   async remark(pve) {
-    const backup = vmid === undefined ? await pve.guest.lastBackup(known(made), node) : null
-    return backup && saysBackup(known(made), backup)
+    const backup = vmid === undefined ? await pve.guest.lastBackup(known(allocatedVmid), node) : null
+    return backup && saysBackup(known(allocatedVmid), backup)
   },
   undo: 'nothing-to-undo',
 })

@@ -1,4 +1,4 @@
-import { agentIsOn, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
+import { isAgentEnabled, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
@@ -6,10 +6,17 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { powerStep } from '../power/power.ts'
-import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, notTemplateChecks, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { agentCommands } from './agent-commands.ts'
-import { changeStep, readingsOfChange, isSame, needsOfChange, noChange, type ChangeReadings } from './config-change.ts'
+import {
+  configChangeStep,
+  readingsOfChange,
+  changesNothing,
+  permissionsForChange,
+  noChange,
+  type ChangeReadings,
+} from './config-change.ts'
 
 const Input = z.object({ vmid: Vmid })
 type Readings = GuestReadings &
@@ -22,7 +29,7 @@ type Readings = GuestReadings &
     vendorData: boolean
   }
 
-export { agentIsOn }
+export { isAgentEnabled }
 
 /**
  * Sets up the guest agent: enables the option, stops and starts the guest to create the device (a reboot from inside
@@ -34,9 +41,9 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),
-  title: ({ vmid }, { guest }) => say('agent.title', titleParams(vmid, guest)),
-  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
-  steps: (_, readings) => (readings.guest?.kind === 'lxc' ? [] : stepsFor(readings, present(readings))),
+  title: ({ vmid }, { guest }) => say('agent.title', guestTitleParams(vmid, guest)),
+  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => (readings.guest?.kind === 'lxc' ? [] : stepsFor(readings, requireGuest(readings))),
   impact: (_, { guest, device }) => ({
     downtime: guest?.status === 'running' && !device ? 'restart' : 'none',
     data: 'none',
@@ -45,7 +52,7 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   permissions: [
     { privilege: 'VM.Config.Options' },
     ({ vmid }, readings) => [
-      ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+      ...(readings.guest ? permissionsForChange(readings.guest, readings) : []),
       ...(readings.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
       // Before PVE 9, the ping required VM.Monitor.
       { path: `/vms/${vmid}`, privilege: 'VM.GuestAgent.Audit', or: 'VM.Monitor' },
@@ -62,7 +69,7 @@ async function readAgent(vmid: number, pve: PveReader): Promise<Readings> {
   const config = await pve.guest.config(guest)
   const { values } = config
   // `values` has the old value of a setting that waits for the next start.
-  const device = guest.status === 'running' && agentIsOn(values['agent'])
+  const device = guest.status === 'running' && isAgentEnabled(values['agent'])
   return {
     ...readings,
     ...readingsOfChange(guest.kind, config, {
@@ -86,9 +93,9 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   const { agent, device } = readings
   const restarts = guest.status === 'running' && !device
   return [
-    ...notATemplate(readings),
-    quorum(readings),
-    ...unlocked(readings),
+    ...notTemplateChecks(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
     agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
     ...(restarts ? [warn('restart', say('agent.restart'))] : []),
   ]
@@ -101,15 +108,15 @@ function stepsFor(readings: Readings, guest: GuestNow): Step[] {
     isAlreadyDone: async (pve) => (await answers(pve, guest)) || ((await step.isAlreadyDone?.(pve)) ?? false),
   })
   return [
-    isSame(readings)
+    changesNothing(readings)
       ? {
-          ...changeStep(guest, readings),
+          ...configChangeStep(guest, readings),
           title: say('agent.step-enabled'),
           act: null,
           change: [],
           undo: 'nothing-to-undo',
         }
-      : { ...changeStep(guest, readings), title: say('agent.step-enable') },
+      : { ...configChangeStep(guest, readings), title: say('agent.step-enable') },
     ...(guest.status === 'running' && !device ? [unlessItAnswers(powerStep('shutdown', guest))] : []),
     ...(device ? [] : [powerStep('start', guest, { config: 'present' })]),
     insideStep(readings, guest),

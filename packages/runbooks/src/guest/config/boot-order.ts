@@ -1,14 +1,21 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
-import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import {
+  configRunbookBase,
+  configChecks,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from './config.ts'
+import { lineDifferences, currentLinesOf, overwrittenConfigLines, noChange, writeConfigAct } from './config-change.ts'
 import { isDataDisk } from './drive-line.ts'
 
 const Input = z.object({
@@ -24,12 +31,12 @@ type Values = Readonly<Record<string, string>>
 
 /** Puts the system's disk first and removes missing devices; the others keep their order. */
 export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
-  ...configBook<z.infer<typeof Input>>(),
+  ...configRunbookBase<z.infer<typeof Input>>(),
   id: 'guest-boot-order',
   permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: Input,
   read: ({ vmid, disk }, pve) =>
-    readChange(
+    readConfigChange(
       vmid,
       (config, { kind }) => {
         const boot = kind === 'qemu' ? fixedBootOrder(config, disk) : null
@@ -37,8 +44,8 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReading
       },
       pve,
     ),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid }, { guest }) => say('boot.title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid }, { guest }) => say('boot.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) => [
     ...configChecks(readings),
     ...(readings.guest && readings.wanted['boot'] === undefined ? [block('disk', say('boot.no-disk'))] : []),
@@ -49,30 +56,33 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReading
 export function fixedBootOrder(config: Values, wanted: string | null): string | null {
   const disk = wanted ?? systemDisk(config)
   if (disk === null || !isDataDisk(disk, config[disk] ?? 'none')) return null
-  return bootFirst(config, disk)
+  return bootOrderWithFirst(config, disk)
 }
 
 /** The boot order with this device first, which may be new; missing devices are removed. */
-export const bootFirst = (config: Values, device: string): string =>
+export const bootOrderWithFirst = (config: Values, device: string): string =>
   printBootOrder([device, ...bootDevices(config).filter((other) => other !== device && config[other] !== undefined)])
 
 /**
  * Sets the boot order in a separate call, because PVE puts a new CD drive last, whatever order the same call sets
  * (qemu-server: src/PVE/API2/Qemu.pm).
  */
-export function orderStep(guest: GuestNow, order: string, title: Said): Step {
+export function bootOrderStep(guest: GuestNow, order: string, title: TranslatableMessage): Step {
   const isAsRequested = async (pve: PveReader) => (await lineDifferences(pve, guest, { boot: order })).length === 0
   return {
     id: 'boot',
     title,
-    act: writeLines(guest, { boot: order }, null),
+    act: writeConfigAct(guest, { boot: order }, null),
     isAlreadyDone: isAsRequested,
-    capture: async (pve) => linesOf(await pve.guest.config(guest), ['boot'])['boot'] ?? null,
+    capture: async (pve) => currentLinesOf(await pve.guest.config(guest), ['boot'])['boot'] ?? null,
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('config.not-so', { keys: 'boot' })),
     undo: {
       says: say('config.undo'),
-      act: (before, digest = null) => writeLines(guest, { boot: typeof before === 'string' ? before : null }, digest),
-      overwrites: linesOver(guest, { boot: order }, (before) => ({ boot: typeof before === 'string' ? before : null })),
+      act: (before, digest = null) =>
+        writeConfigAct(guest, { boot: typeof before === 'string' ? before : null }, digest),
+      overwrites: overwrittenConfigLines(guest, { boot: order }, (before) => ({
+        boot: typeof before === 'string' ? before : null,
+      })),
       verify: async (pve) => ((await isAsRequested(pve)) ? say('config.not-so', { keys: 'boot' }) : null),
     },
   }

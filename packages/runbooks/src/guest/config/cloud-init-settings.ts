@@ -1,37 +1,51 @@
-import { isOn, keysOf, parseProperty, plainAddress, withOption, type ConfigValues } from '@steward/pve-format'
+import {
+  isPveTrue,
+  decodeSshKeys,
+  parseProperty,
+  normalizeAddress,
+  withOption,
+  type ConfigValues,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import * as field from '../../form/fields.ts'
-import { wrong } from '../../form/form.ts'
+import { refinementError } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import {
   addressChecks,
   addressLocks,
-  isOutside,
+  isGatewayOutsideSubnet,
   isOwnGateway,
-  readAddresses,
+  readAddressConflicts,
   type AddressReadings,
 } from '../clone/addresses.ts'
-import { accessIn, withPassword } from '../clone/clone.ts'
-import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
-import { writeStep } from './cloud-init.ts'
-import { restartOf } from './config.ts'
-import { changeStep, readingsOfChange, isSame, needsOfChange, noChange, type ChangeReadings } from './config-change.ts'
+import { allowsSignIn, withPassword } from '../clone/clone.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { regenerateCloudInitStep } from './cloud-init.ts'
+import { suggestReboot } from './config.ts'
+import {
+  configChangeStep,
+  readingsOfChange,
+  changesNothing,
+  permissionsForChange,
+  noChange,
+  type ChangeReadings,
+} from './config-change.ts'
 import { isCloudInitDrive } from './drive-line.ts'
 
 const networkIn = ({ ipconfig0 }: ConfigValues) => parseProperty(ipconfig0 ?? '').options
 /** The form has one field for both families: IPv4 comes first, and the rest of the line is kept. */
 const familyIn = (config: ConfigValues) => {
   const { ip, ip6 } = networkIn(config)
-  return plainAddress(ip) === null && plainAddress(ip6) !== null ? '6' : ''
+  return normalizeAddress(ip) === null && normalizeAddress(ip6) !== null ? '6' : ''
 }
 const fixedIn = (config: ConfigValues) => {
   const address = networkIn(config)[`ip${familyIn(config)}`]
-  return plainAddress(address) === null ? '' : (address ?? '')
+  return normalizeAddress(address) === null ? '' : (address ?? '')
 }
 const gatewayIn = (config: ConfigValues) => networkIn(config)[`gw${familyIn(config)}`] ?? ''
 
@@ -45,7 +59,7 @@ const Input = z
       .optional(),
     password: field.secret({ min: 5, help: 'cloudinit.password-why' }).optional(),
     keys: field
-      .sshKeys({ now: ({ sshkeys }) => keysOf(sshkeys) })
+      .sshKeys({ now: ({ sshkeys }) => decodeSshKeys(sshkeys) })
       .nullable()
       .optional(),
     /** The network card that `ip` and `gateway` are for; by default the first. */
@@ -72,14 +86,14 @@ const Input = z
         label: 'cloudinit.upgrade',
         help: 'cloudinit.upgrade-why',
         // By default, PVE upgrades packages.
-        now: ({ ciupgrade }) => ciupgrade === undefined || isOn(ciupgrade),
+        now: ({ ciupgrade }) => ciupgrade === undefined || isPveTrue(ciupgrade),
       })
       .optional(),
   })
   .refine(
     (input) =>
       Object.entries(input).some(([name, value]) => !['vmid', 'nic', 'reboot'].includes(name) && value !== undefined),
-    wrong(say('config.none')),
+    refinementError(say('config.none')),
   )
 type Wanted = z.infer<typeof Input>
 type Readings = GuestReadings &
@@ -133,18 +147,18 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
       ...readingsOfChange(guest.kind, config, { ...noChange, set: Object.fromEntries(set), remove }),
       drive: Object.values(config.values).some(isCloudInitDrive),
       custom: config.values['cicustom'] ?? '',
-      access: wanted.password !== undefined || accessIn(after),
-      hadNone: !accessIn(config.values),
-      addresses: wanted.ip ? await readAddresses([wanted.ip], pve, guest.vmid) : null,
+      access: wanted.password !== undefined || allowsSignIn(after),
+      hadNone: !allowsSignIn(config.values),
+      addresses: wanted.ip ? await readAddressConflicts([wanted.ip], pve, guest.vmid) : null,
       gateway: wanted.ip || wanted.gateway ? wrongGateway(ofCard(wanted, after)) : null,
     }
   },
-  stored: withDefaults(2, { hadNone: null }),
-  title: ({ vmid }, { guest }) => say('cloudinit.title-settings', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, { hadNone: null }),
+  title: ({ vmid }, { guest }) => say('cloudinit.title-settings', guestTitleParams(vmid, guest)),
   checks: (_, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
     ...(readings.guest && !readings.drive ? [block('drive', say('cloudinit.no-drive'))] : []),
     ...(readings.custom === '' ? [] : [warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) }))]),
     ...(readings.addresses ? addressChecks(readings.addresses) : []),
@@ -153,18 +167,21 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
     warn('instance', say('cloudinit.new-instance')),
   ],
   steps({ password }, readings) {
-    const guest = present(readings)
-    return [...(isSame(readings) && !password ? [] : [settingsStep(guest, readings, password)]), writeStep(guest)]
+    const guest = requireGuest(readings)
+    return [
+      ...(changesNothing(readings) && !password ? [] : [settingsStep(guest, readings, password)]),
+      regenerateCloudInitStep(guest),
+    ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
   permissions: [
     { privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' },
     ({ vmid }, readings) => [
       { path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' },
-      ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+      ...(readings.guest ? permissionsForChange(readings.guest, readings) : []),
     ],
   ],
-  next: ({ vmid }, { guest }) => restartOf(vmid, guest),
+  next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })
 
 /** The sections named in `cicustom`. Each replaces the one that PVE would generate. */
@@ -188,7 +205,7 @@ function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | 
 
 function wrongGateway(config: ConfigValues): Readings['gateway'] {
   const way = { address: fixedIn(config), gateway: gatewayIn(config) }
-  return isOwnGateway(way) ? 'own' : isOutside(way) ? 'outside' : null
+  return isOwnGateway(way) ? 'own' : isGatewayOutsideSubnet(way) ? 'outside' : null
 }
 
 function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: ConfigValues): string | undefined {
@@ -205,7 +222,7 @@ function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: Co
 }
 
 function settingsStep(guest: GuestNow, readings: ChangeReadings, password: Wanted['password']): Step {
-  const step = changeStep(guest, readings)
+  const step = configChangeStep(guest, readings)
   if (!password) return step
   return {
     ...step,

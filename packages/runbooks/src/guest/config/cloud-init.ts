@@ -7,10 +7,10 @@ import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
-import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { restartOf } from './config.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { suggestReboot } from './config.ts'
 import { isCloudInitDrive } from './drive-line.ts'
 
 const Input = z.object({ vmid: Vmid })
@@ -31,12 +31,12 @@ export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
     )
     return { ...readings, drive: drive?.[0] ?? null, waiting: [...(await pve.guest.cloudInitWaiting(guest))] }
   },
-  title: ({ vmid }, { guest }) => say('cloudinit.title', titleParams(vmid, guest)),
-  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
-  steps: (_, readings) => [writeStep(present(readings))],
+  title: ({ vmid }, { guest }) => say('cloudinit.title', guestTitleParams(vmid, guest)),
+  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => [regenerateCloudInitStep(requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
   permissions: [{ privilege: 'VM.Config.Cloudinit', on: guestAclPath }],
-  next: ({ vmid }, { guest }) => restartOf(vmid, guest),
+  next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
@@ -44,8 +44,8 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   const { drive, waiting } = readings
   if (drive === null) return [block('drive', say('cloudinit.no-drive'))]
   return [
-    quorum(readings),
-    ...unlocked(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
     waiting.length === 0
       ? ok('waiting', say('cloudinit.none-waits', { drive }))
       : ok('waiting', say('cloudinit.waits', { drive, keys: waiting.join(', ') })),
@@ -53,14 +53,14 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   ]
 }
 
-export const writeStep = (guest: GuestNow): Step => ({
+export const regenerateCloudInitStep = (guest: GuestNow): Step => ({
   id: 'write',
   title: say('cloudinit.step'),
   act: pveAct('PUT', path`/nodes/${guest.node}/qemu/${guest.vmid}/cloudinit`, {
     node: guest.node,
     shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
   }),
-  retry: afterCleanUp(guest),
+  retry: retryAfterCleanUp(guest),
   async verify(pve) {
     const waiting = await pve.guest.cloudInitWaiting(guest)
     return waiting.length === 0 ? null : say('cloudinit.still-waits', { keys: waiting.join(', ') })

@@ -2,9 +2,9 @@ import type { GuestKind, RunCheck } from '@steward/contracts'
 import {
   isDiskKey,
   isNetworkKey,
-  isOff,
+  isPveFalse,
   isOffByDefault,
-  isOn,
+  isPveTrue,
   parseAgent,
   parseCpuType,
   parseDisk,
@@ -19,22 +19,22 @@ import { containsPrivateKey } from '../../form/private-key.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step, OverwrittenSettings } from '../../step.ts'
-import { path, type Text, type Json } from '../../text.ts'
-import { plainText } from '../clone/new-guest.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { bridgeNeeds, unlike } from '../shared/vm-privileges.ts'
-import { isDrive, rightFor, settable } from './config-keys.ts'
-import { isCdrom, isCloudInitDrive, isDriveOption, optionOf } from './drive-line.ts'
+import { path, type ActText, type Json } from '../../text.ts'
+import { normalizeConfigText } from '../clone/new-guest.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { bridgePermissions, uniquePermissions } from '../shared/vm-privileges.ts'
+import { isDrive, privilegeForKey, isSettableKey } from './config-keys.ts'
+import { isCdrom, isCloudInitDrive, isDriveOption, driveOptionOf } from './drive-line.ts'
 
-const Key = z.string().refine(settable, 'this option is not changed here')
+const Key = z.string().refine(isSettableKey, 'this option is not changed here')
 const Drive = z.string().refine(isDrive, 'this is no disk that is changed here')
 
 /** A change of a configuration, in PVE's own format. */
-export const changeShape = {
+export const configChangeShape = {
   /** New values. */
   set: z
     .record(Key, z.string().max(8000))
-    .refine((lines) => !containsPrivateKey(plainText(lines['sshkeys'] ?? '')), {
+    .refine((lines) => !containsPrivateKey(normalizeConfigText(lines['sshkeys'] ?? '')), {
       params: { says: say('rule.private-key') },
     })
     .default({}),
@@ -51,31 +51,31 @@ export const changeShape = {
   /** CD drives to empty. */
   eject: z.array(Drive).max(8).default([]),
 }
-export type Change = {
+export type ConfigChange = {
   set: Record<string, string>
   remove: readonly string[]
   drives: readonly { drive: string; option: string; value: string | null }[]
   eject: readonly string[]
 }
-export const noChange: Change = { set: {}, remove: [], drives: [], eject: [] }
+export const noChange: ConfigChange = { set: {}, remove: [], drives: [], eject: [] }
 
 /** Lines to write: key → new value, null for a removal. */
-export type Lines = Record<string, string | null>
+export type ConfigLineChanges = Record<string, string | null>
 /** The readings of a configuration change. Plain JSON, because they are saved with the run. */
 export type ChangeReadings = {
   digest: string
   /** The current lines; a value that waits for the next start takes precedence. */
-  before: Lines
-  wanted: Lines
+  before: ConfigLineChanges
+  wanted: ConfigLineChanges
   /** Requested settings that do not exist, or have another type. */
   impossible: readonly string[]
 }
 
-export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: Change): ChangeReadings {
+export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: ConfigChange): ChangeReadings {
   const keys = keysOf(change)
-  const before = linesOf(config, keys)
-  const impossible = keys.filter((key) => rightFor(kind, key) === null)
-  const wanted: Lines = { ...change.set, ...Object.fromEntries(change.remove.map((key) => [key, null])) }
+  const before = currentLinesOf(config, keys)
+  const impossible = keys.filter((key) => privilegeForKey(kind, key) === null)
+  const wanted: ConfigLineChanges = { ...change.set, ...Object.fromEntries(change.remove.map((key) => [key, null])) }
   for (const { drive, option, value } of change.drives) {
     const line = wanted[drive] ?? before[drive] ?? null
     if (line === null || isCdrom(line)) impossible.push(drive)
@@ -89,39 +89,42 @@ export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: Cha
   return { digest: config.digest, before, wanted, impossible: [...new Set(impossible)] }
 }
 
-const keysOf = ({ set, remove, drives, eject }: Change): string[] => [
+const keysOf = ({ set, remove, drives, eject }: ConfigChange): string[] => [
   ...new Set([...Object.keys(set), ...remove, ...drives.map(({ drive }) => drive), ...eject]),
 ]
 
 /** All lines as they will be at the next start. */
-export const nextLines = (config: ConfigNow): Record<string, string> =>
+export const linesAtNextStart = (config: ConfigNow): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(linesOf(config, [...Object.keys(config.values), ...Object.keys(config.pending)])).filter(
+    Object.entries(currentLinesOf(config, [...Object.keys(config.values), ...Object.keys(config.pending)])).filter(
       (entry): entry is [string, string] => entry[1] !== null,
     ),
   )
 
-export const linesOf = ({ values, pending }: ConfigNow, keys: readonly string[]): Lines =>
+export const currentLinesOf = ({ values, pending }: ConfigNow, keys: readonly string[]): ConfigLineChanges =>
   Object.fromEntries(keys.map((key) => [key, key in pending ? (pending[key] ?? null) : (values[key] ?? null)]))
 
 export const impossibleChecks = ({ impossible }: ChangeReadings): RunCheck[] =>
   impossible.length === 0 ? [] : [block('keys', say('config.not-of-it', { keys: impossible.join(', ') }))]
 
 /** Leaves out lines that would not change. */
-export const onlyNew = <Readings extends ChangeReadings>(readings: Readings): Readings => ({
+export const withoutUnchangedLines = <Readings extends ChangeReadings>(readings: Readings): Readings => ({
   ...readings,
   wanted: Object.fromEntries(
-    Object.entries(readings.wanted).filter(([key, line]) => !sameValue(key, readings.before[key] ?? null, line)),
+    Object.entries(readings.wanted).filter(
+      ([key, line]) => !isSameConfigValue(key, readings.before[key] ?? null, line),
+    ),
   ),
 })
 
 /** True if nothing would change. */
-export const isSame = (readings: ChangeReadings): boolean => Object.keys(onlyNew(readings).wanted).length === 0
+export const changesNothing = (readings: ChangeReadings): boolean =>
+  Object.keys(withoutUnchangedLines(readings).wanted).length === 0
 
 /** Warnings about the consequences of changing these lines. */
 export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
   ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
-  ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
+  ...(isPveFalse(wanted['protection'] ?? undefined) || wanted['protection'] === null
     ? [warn('protection', say('config.unprotected'))]
     : []),
 ]
@@ -129,7 +132,7 @@ export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
 /**
  * The permissions that a configuration change needs. Ejecting concerns a CD drive, which requires its own permission.
  */
-export function needsOfChange(
+export function permissionsForChange(
   { kind, vmid }: Pick<GuestNow, 'kind' | 'vmid'>,
   { before, wanted }: ChangeReadings,
 ): Permission[] {
@@ -137,17 +140,17 @@ export function needsOfChange(
     // For a removal, PVE looks at the current line.
     const drive = isDiskKey(key) ? (line ?? before[key] ?? '') : ''
     const cloudInit = isCloudInitDrive(drive) ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }] : []
-    const right = isCdrom(drive) ? { privilege: 'VM.Config.CDROM' } : rightFor(kind, key)
+    const right = isCdrom(drive) ? { privilege: 'VM.Config.CDROM' } : privilegeForKey(kind, key)
     // The startup order affects the node (qemu-server: src/PVE/API2/Qemu.pm); PVE does not require this for containers.
     const atNode = kind === 'qemu' && key === 'startup' ? [{ path: '/', privilege: 'Sys.Modify' }] : []
     return right === null ? [] : [{ path: `/vms/${vmid}`, ...right }, ...atNode, ...cloudInit]
   })
   const cards = Object.keys(wanted).filter(isNetworkKey)
-  return unlike([...needs, ...bridgeNeeds(cards.flatMap((key) => [before[key], wanted[key]]))])
+  return uniquePermissions([...needs, ...bridgePermissions(cards.flatMap((key) => [before[key], wanted[key]]))])
 }
 
 /** Makes a step and its undo use the ticket of root@pam. */
-export function withRoot(step: Step): Step {
+export function asRootStep(step: Step): Step {
   const { act, undo } = step
   if (act?.kind !== 'pve' || typeof undo !== 'object' || !('act' in undo)) return step
   return {
@@ -167,19 +170,19 @@ export function withRoot(step: Step): Step {
  * Writes the lines with the digest that the plan has shown, so that PVE refuses after a change by others. A setting
  * that a running guest cannot apply waits for its next start and counts as written.
  */
-export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst = true } = {}): Step {
+export function configChangeStep(guest: GuestNow, readings: ChangeReadings, { isFirst = true } = {}): Step {
   const { before: planned, wanted } = readings
   // An earlier step has changed the configuration: then the lines themselves must be as planned.
   const digest = isFirst ? readings.digest : null
   const keys = Object.keys(wanted)
-  const check = async (pve: PveReader, lines: Lines) => {
+  const check = async (pve: PveReader, lines: ConfigLineChanges) => {
     const other = await lineDifferences(pve, guest, lines)
     return other.length === 0 ? null : say('config.not-so', { keys: other.join(', ') })
   }
   return {
     id: 'change',
     title: say('config.step'),
-    act: writeLines(guest, wanted, digest),
+    act: writeConfigAct(guest, wanted, digest),
     change: keys.flatMap((key) => shownChange(key, planned[key] ?? null, wanted[key] ?? null)),
     isAlreadyDone: async (pve) => (await check(pve, wanted)) === null,
     async guard(pve) {
@@ -188,8 +191,8 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
         : (await lineDifferences(pve, guest, withoutSizes(planned))).length === 0
       return isAsPlanned ? null : say('config.changed')
     },
-    capture: async (pve): Promise<Json> => linesOf(await pve.guest.config(guest), keys),
-    retry: afterCleanUp(guest),
+    capture: async (pve): Promise<Json> => currentLinesOf(await pve.guest.config(guest), keys),
+    retry: retryAfterCleanUp(guest),
     verify: (pve) => check(pve, wanted),
     // PVE saves the setting for the next start, which will fail for the same reason.
     isFinalFailure: (words) => notPlugged.test(words),
@@ -204,9 +207,9 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
     },
     undo: {
       says: say('config.undo'),
-      act: (before, now = null) => writeLines(guest, textsOf(before), now),
+      act: (before, now = null) => writeConfigAct(guest, textsOf(before), now),
       verify: (pve, before) => check(pve, textsOf(before)),
-      overwrites: linesOver(guest, wanted, textsOf),
+      overwrites: overwrittenConfigLines(guest, wanted, textsOf),
     },
   }
 }
@@ -214,8 +217,12 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
 const notPlugged = /(\w+): hotplug problem - (.*)/s
 
 /** The configuration lines that an undo writes over. */
-export const linesOver = (guest: GuestNow, wrote: Lines, back: OverwrittenSettings['back']): OverwrittenSettings => ({
-  now: async (pve) => linesOf(await pve.guest.config(guest), Object.keys(wrote)),
+export const overwrittenConfigLines = (
+  guest: GuestNow,
+  wrote: ConfigLineChanges,
+  back: OverwrittenSettings['back'],
+): OverwrittenSettings => ({
+  now: async (pve) => currentLinesOf(await pve.guest.config(guest), Object.keys(wrote)),
   wrote,
   back,
   digest: async (pve) => (await pve.guest.config(guest)).digest,
@@ -228,13 +235,13 @@ function shownChange(key: string, from: string | null, to: string | null) {
   if (isDiskKey(key) && parseDisk(key, from).volume !== parseDisk(key, to).volume) return [{ what: key, from, to }]
   const names = [...from.split(','), ...to.split(',')].flatMap((part) => /^([a-z0-9_]+)=/.exec(part)?.[1] ?? [])
   return [...new Set(names)].flatMap((name) => {
-    const [was, is] = [optionOf(from, name), optionOf(to, name)]
+    const [was, is] = [driveOptionOf(from, name), driveOptionOf(to, name)]
     // PVE records the size itself.
     return was === is || name === 'size' ? [] : [{ what: `${key} ${name}`, from: was, to: is }]
   })
 }
 
-function textsOf(before: Json): Lines {
+function textsOf(before: Json): ConfigLineChanges {
   if (typeof before !== 'object' || before === null) return {}
   return Object.fromEntries(
     Object.entries(before).map(([key, value]) => [key, typeof value === 'string' ? value : null]),
@@ -242,7 +249,7 @@ function textsOf(before: Json): Lines {
 }
 
 /** Ignores the size of volumes, which PVE records itself. */
-export const withoutSizes = (lines: Lines): Lines =>
+export const withoutSizes = (lines: ConfigLineChanges): ConfigLineChanges =>
   Object.fromEntries(
     Object.entries(lines).map(([key, line]) => [
       key,
@@ -251,18 +258,18 @@ export const withoutSizes = (lines: Lines): Lines =>
   )
 
 /** Lines that differ from the requested values, both now and at the next start. */
-export async function lineDifferences(pve: PveReader, guest: GuestNow, wanted: Lines): Promise<string[]> {
-  const now = linesOf(await pve.guest.config(guest), Object.keys(wanted))
-  return Object.entries(wanted).flatMap(([key, line]) => (sameValue(key, now[key] ?? null, line) ? [] : [key]))
+export async function lineDifferences(pve: PveReader, guest: GuestNow, wanted: ConfigLineChanges): Promise<string[]> {
+  const now = currentLinesOf(await pve.guest.config(guest), Object.keys(wanted))
+  return Object.entries(wanted).flatMap(([key, line]) => (isSameConfigValue(key, now[key] ?? null, line) ? [] : [key]))
 }
 
 /**
  * Whether a configuration value is as requested, allowing for the fact that PVE sorts tags, may write them in lower
  * case, assigns MAC addresses, and records volume sizes.
  */
-export function sameValue(key: string, now: string | null, wanted: string | null): boolean {
+export function isSameConfigValue(key: string, now: string | null, wanted: string | null): boolean {
   // The file may leave out a setting that is off, but `balloon: 0` or `swap: 0` differ from their defaults.
-  if (now === null) return wanted === null || wanted.trim() === '' || (isOff(wanted) && isOffByDefault(key))
+  if (now === null) return wanted === null || wanted.trim() === '' || (isPveFalse(wanted) && isOffByDefault(key))
   if (key === 'tags') return sameLine(tagsIn(now), tagsIn(wanted))
   if (key === 'description') return now.trim() === (wanted ?? '').trim()
   if (wanted === null) return false
@@ -270,7 +277,7 @@ export function sameValue(key: string, now: string | null, wanted: string | null
   // PVE names the volume of a new cloud-init drive itself.
   if (isDrive(key) && isCloudInitDrive(now) && isCloudInitDrive(wanted))
     return parseDisk(key, now).storage === parseDisk(key, wanted).storage
-  const anySize = isDiskKey(key) && optionOf(wanted, 'size') === null
+  const anySize = isDiskKey(key) && driveOptionOf(wanted, 'size') === null
   if (anySize) return sameLine(withOption(now, 'size', null), wanted)
   if (!isNetworkKey(key)) return sameLine(now, wanted)
   const anyMac = parseNetwork(key, wanted).mac === null
@@ -302,7 +309,7 @@ const parts = (line: string): string =>
   line
     .trim()
     .split(',')
-    .map((part) => part.replace(/(?<==)\w+$/, (value) => (isOn(value) ? '1' : isOff(value) ? '0' : value)))
+    .map((part) => part.replace(/(?<==)\w+$/, (value) => (isPveTrue(value) ? '1' : isPveFalse(value) ? '0' : value)))
     .toSorted()
     .join(',')
 
@@ -310,12 +317,12 @@ const parts = (line: string): string =>
  * The call that writes configuration lines. For a VM it starts a task, which may also hot-plug devices; a container is
  * changed at once.
  */
-export function writeLines(
+export function writeConfigAct(
   { node, kind, vmid }: GuestNow,
-  wanted: Readonly<Record<string, Text | null>>,
+  wanted: Readonly<Record<string, ActText | null>>,
   digest: string | null,
 ): PveAct {
-  const set = Object.entries(wanted).flatMap(([key, line]): [string, Text][] => (line === null ? [] : [[key, line]]))
+  const set = Object.entries(wanted).flatMap(([key, line]): [string, ActText][] => (line === null ? [] : [[key, line]]))
   const gone = Object.keys(wanted).filter((key) => wanted[key] === null)
   const parameters = {
     ...Object.fromEntries(set),

@@ -50,7 +50,7 @@ const atOnce: Readonly<Record<GuestKind, RegExp>> = {
   qemu: /^(cpulimit|cpuunits|description|name|onboot|protection|shares|startup|tags|vmstatestorage|ciuser|cipassword|sshkeys|citype|ciupgrade|nameserver|searchdomain|ipconfig\d+|unused\d+)$/,
   lxc: /^(cores|cpulimit|cpuunits|description|hostname|memory|net\d+|onboot|protection|startup|swap|tags|unused\d+)$/,
 }
-export const takesAtOnce = (kind: GuestKind, key: string): boolean => atOnce[kind].test(key)
+export const appliesWhileRunning = (kind: GuestKind, key: string): boolean => atOnce[kind].test(key)
 
 /** Disks are changed one option at a time, never by replacing the line. */
 const drive = /^((scsi|virtio|sata|ide)\d{1,2}|mp\d{1,3})$/
@@ -60,9 +60,11 @@ const hasForm = /^(net|usb|hostpci)\d+$/
 /**
  * The permission that PVE requires; null for a key that this kind of guest does not have, or that runs may not change.
  */
-export const rightFor = (kind: GuestKind, key: string): Right | null =>
+export const privilegeForKey = (kind: GuestKind, key: string): Right | null =>
   keys[kind].find(([, form]) => form.test(key))?.[0] ?? null
 
-export const settable = (key: string): boolean =>
-  !drive.test(key) && !hasForm.test(key) && (rightFor('qemu', key) !== null || rightFor('lxc', key) !== null)
+export const isSettableKey = (key: string): boolean =>
+  !drive.test(key) &&
+  !hasForm.test(key) &&
+  (privilegeForKey('qemu', key) !== null || privilegeForKey('lxc', key) !== null)
 export const isDrive = (key: string): boolean => drive.test(key)

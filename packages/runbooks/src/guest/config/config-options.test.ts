@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { noChange } from './config-change.ts'
-import { withOptions } from './config-options.ts'
+import { applyGuestOptions } from './config-options.ts'
 
 const changed = (asked: object, config: Record<string, string> = {}) => {
-  const { set, remove } = withOptions({ ...noChange, ...asked }, config, 'qemu')
+  const { set, remove } = applyGuestOptions({ ...noChange, ...asked }, config, 'qemu')
   return { set, remove }
 }
 

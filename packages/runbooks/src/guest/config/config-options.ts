@@ -1,30 +1,33 @@
 import type { GuestKind } from '@steward/contracts'
 import {
-  agentIsOn,
-  isOn,
-  memoryIn,
+  isAgentEnabled,
+  isPveTrue,
+  configuredMemoryMib,
   parseAgent,
   parseStartup,
   printProperty,
-  settingOf,
+  settingOrDefault,
   type ConfigValues,
 } from '@steward/pve-format'
 import type * as z from 'zod'
-import { guestName, number, tags, toggle, type About } from '../../form/fields.ts'
-import type { RunKey } from '../../say.ts'
-import type { Change } from './config-change.ts'
+import { guestName, number, tags, toggle, type FormContext } from '../../form/fields.ts'
+import type { RunMessageKey } from '../../say.ts'
+import type { ConfigChange } from './config-change.ts'
 import { cpuWithoutKvm, usesKvm } from './kvm.ts'
 
 const only =
   (kind: GuestKind) =>
-  ({ guest }: About): boolean =>
+  ({ guest }: FormContext): boolean =>
     guest?.kind === kind
 const isContainer = (config: ConfigValues): boolean => 'rootfs' in config
 
 type StartPart = 'order' | 'up' | 'down'
 
 /** A field for one option of `startup`; null means PVE's default. */
-const startPart = (part: StartPart, asking: { label: RunKey; help: RunKey; max: number; unit?: string }) =>
+const startPart = (
+  part: StartPart,
+  asking: { label: RunMessageKey; help: RunMessageKey; max: number; unit?: string },
+) =>
   number({ min: 0, ...asking, now: ({ startup }) => parseStartup(startup)[part] ?? '' })
     .nullable()
     .optional()
@@ -33,7 +36,7 @@ const startPart = (part: StartPart, asking: { label: RunKey; help: RunKey; max: 
  * The most common settings, under plain names; others are changed in PVE's format. Settings that are left out do not
  * change.
  */
-export const optionShape = {
+export const guestOptionShape = {
   name: guestName({ now: ({ name, hostname }) => name ?? hostname ?? '' }).optional(),
   /** null: for a container, all cores of the node. */
   cores: number({
@@ -49,14 +52,14 @@ export const optionShape = {
     max: 512,
     label: 'option.sockets',
     shown: only('qemu'),
-    now: (config) => settingOf(config, 'sockets'),
+    now: (config) => settingOrDefault(config, 'sockets'),
   }).optional(),
   memory: number({
     min: 16,
     max: 4_194_304,
     unit: 'MiB',
     label: 'option.memory',
-    now: memoryIn,
+    now: configuredMemoryMib,
   }).optional(),
   swap: number({
     min: 0,
@@ -64,24 +67,24 @@ export const optionShape = {
     unit: 'MiB',
     label: 'option.swap',
     shown: only('lxc'),
-    now: (config) => settingOf(config, 'swap'),
+    now: (config) => settingOrDefault(config, 'swap'),
   }).optional(),
   tags: tags({ now: ({ tags: now }) => (now ?? '').replaceAll(/[;,\s]+/g, ' ') })
     .nullable()
     .optional(),
-  onboot: toggle({ label: 'option.onboot', now: ({ onboot }) => isOn(onboot) }).optional(),
-  protection: toggle({ label: 'option.protection', now: ({ protection }) => isOn(protection) }).optional(),
+  onboot: toggle({ label: 'option.onboot', now: ({ onboot }) => isPveTrue(onboot) }).optional(),
+  protection: toggle({ label: 'option.protection', now: ({ protection }) => isPveTrue(protection) }).optional(),
   agent: toggle({
     label: 'option.agent',
     shown: only('qemu'),
-    now: ({ agent }) => agentIsOn(agent),
+    now: ({ agent }) => isAgentEnabled(agent),
   }).optional(),
   kvm: toggle({ label: 'option.kvm', help: 'kvm.why', shown: only('qemu'), now: usesKvm }).optional(),
   order: startPart('order', { label: 'option.order', help: 'option.order-why', max: 100_000 }),
   up: startPart('up', { label: 'option.up', help: 'option.up-why', max: 86_400, unit: 's' }),
   down: startPart('down', { label: 'option.down', help: 'option.down-why', max: 86_400, unit: 's' }),
 }
-type Options = { [Name in keyof typeof optionShape]?: z.output<(typeof optionShape)[Name]> }
+type Options = { [Name in keyof typeof guestOptionShape]?: z.output<(typeof guestOptionShape)[Name]> }
 
 /** The `startup` line with its changed options; undefined if no change is requested, null if no option remains. */
 function startAfter(line: string | undefined, parts: Partial<Record<StartPart, number | null | undefined>>) {
@@ -100,7 +103,7 @@ function startAfter(line: string | undefined, parts: Partial<Record<StartPart, n
 const flag = (on: boolean): string => (on ? '1' : '0')
 
 /** Converts the settings to PVE's format. */
-export function withOptions(asked: Options & Change, config: ConfigValues, kind: GuestKind): Change {
+export function applyGuestOptions(asked: Options & ConfigChange, config: ConfigValues, kind: GuestKind): ConfigChange {
   const { name, cores, sockets, memory, swap, tags: marks, onboot, protection, agent, kvm, ...others } = asked
   const { order, up, down, ...change } = others
   const lines: Readonly<Record<string, string | null | undefined>> = {

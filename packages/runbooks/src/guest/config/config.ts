@@ -1,42 +1,42 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { memoryIn, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook, ok, warn, type NextRun, type Permission, type Runbook } from '../../define-runbook.ts'
 import { guest as guestField } from '../../form/fields.ts'
-import { wrong } from '../../form/form.ts'
+import { refinementError } from '../../form/form.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { changeOf } from '../../settings/lines.ts'
+import { configChangeOf } from '../../settings/lines.ts'
 import { machineProblems } from '../../settings/machine-checks.ts'
 import { machineLines, machineShape } from '../../settings/machine-options.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { addressChecks, addressLocks, readAddresses, type AddressReadings } from '../clone/addresses.ts'
-import { hostnameAfter } from '../clone/hostname.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { addressChecks, addressLocks, readAddressConflicts, type AddressReadings } from '../clone/addresses.ts'
+import { renameHostnameNotice } from '../clone/hostname.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
 import {
-  changeShape,
-  changeStep,
+  configChangeShape,
+  configChangeStep,
   readingsOfChange,
   impossibleChecks,
-  isSame,
+  changesNothing,
   lineWarnings,
-  needsOfChange,
-  nextLines,
+  permissionsForChange,
+  linesAtNextStart,
   noChange,
-  type Change,
+  type ConfigChange,
   type ChangeReadings,
-  type Lines,
+  type ConfigLineChanges,
 } from './config-change.ts'
-import { takesAtOnce } from './config-keys.ts'
-import { optionShape, withOptions } from './config-options.ts'
+import { appliesWhileRunning } from './config-keys.ts'
+import { guestOptionShape, applyGuestOptions } from './config-options.ts'
 import { balloonChecks, hotplugChecks } from './memory.ts'
-import { deviceProblemChecks, readCards, type DeviceProblem } from './network-devices.ts'
+import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from './network-devices.ts'
 import { activeCpuChecks } from './processors.ts'
-import { takenIn } from './slots.ts'
+import { configKeysInUse } from './slots.ts'
 
 const Input = z
-  .object({ vmid: guestField(), ...optionShape, ...machineShape, ...changeShape })
+  .object({ vmid: guestField(), ...guestOptionShape, ...machineShape, ...configChangeShape })
   .refine(
     (input) =>
       Object.entries(input).some(
@@ -45,7 +45,7 @@ const Input = z
           name !== 'reboot' &&
           (typeof part !== 'object' || part === null || Object.keys(part).length > 0),
       ),
-    wrong(say('config.none')),
+    refinementError(say('config.none')),
   )
 type Wanted = z.infer<typeof Input>
 
@@ -55,7 +55,7 @@ export type ConfigReadings = GuestReadings &
     /** The number of CPUs of the guest's node. */
     cpus: number | null
     /** The future host name of a guest that is renamed. */
-    hostname: Said | null
+    hostname: TranslatableMessage | null
     /** Who already uses a new static address; null if the change sets none. */
     addresses: AddressReadings | null
     /** Network cards that the node could not connect after the change. */
@@ -68,7 +68,7 @@ export type ConfigReadings = GuestReadings &
   }
 
 /** The readings of a configuration change that version 1 may lack, and that a missing guest does not have. */
-export const unreadConfig = {
+export const configReadingDefaults = {
   cpus: null,
   addresses: null,
   cards: [],
@@ -79,14 +79,14 @@ export const unreadConfig = {
 
 /** Changes options of a guest after showing the difference. */
 export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
-  ...configBook<Wanted>(),
+  ...configRunbookBase<Wanted>(),
   id: 'guest-config',
   permissions: [{ privilege: 'VM.Config' }, configPermissions],
   input: Input,
   form: { title: 'config.title' },
   async read(asked, pve) {
     let config: ConfigValues = {}
-    const readings = await readChange(
+    const readings = await readConfigChange(
       asked.vmid,
       (_, { kind }, __, next) => {
         config = next
@@ -96,28 +96,28 @@ export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
     )
     return { ...readings, machine: machineProblems(config, readings.wanted) }
   },
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title({ vmid }, { guest, wanted }) {
     const keys = Object.keys(wanted)
-    if (keys.length === 0 || keys.length > 3) return say('config.title-many', titleParams(vmid, guest))
-    return say('config.title-keys', { ...titleParams(vmid, guest), keys: keys.join(', ') })
+    if (keys.length === 0 || keys.length > 3) return say('config.title-many', guestTitleParams(vmid, guest))
+    return say('config.title-keys', { ...guestTitleParams(vmid, guest), keys: keys.join(', ') })
   },
 })
 
 /** Both kinds of fields may change options of the same line, so the second starts from the result of the first. */
-function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): Change {
-  const parts = changeOf(machineLines(asked, config))
-  const { set, remove, drives, eject } = withOptions(asked, { ...config, ...parts.set }, kind)
+function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): ConfigChange {
+  const parts = configChangeOf(machineLines(asked, config))
+  const { set, remove, drives, eject } = applyGuestOptions(asked, { ...config, ...parts.set }, kind)
   return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
 }
 
 /** The permissions for the keys that a change of a configuration writes. */
 export function configPermissions(_: unknown, readings: ConfigReadings): readonly Permission[] {
-  return readings.guest ? needsOfChange(readings.guest, readings) : []
+  return readings.guest ? permissionsForChange(readings.guest, readings) : []
 }
 
 /** The shared members of all runbooks that consist of one change of a configuration. */
-export function configBook<Input extends { vmid: number }>(): Omit<
+export function configRunbookBase<Input extends { vmid: number }>(): Omit<
   Runbook<Input, ConfigReadings>,
   'id' | 'input' | 'permissions' | 'read' | 'stored' | 'title'
 > {
@@ -125,16 +125,16 @@ export function configBook<Input extends { vmid: number }>(): Omit<
     subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
     locks: (_, readings) => addressLocks(newAddresses(readings)),
     checks: (_, readings) => configChecks(readings),
-    steps: (_, readings) => [changeStep(present(readings), readings)],
+    steps: (_, readings) => [configChangeStep(requireGuest(readings), readings)],
     impact: (_, { guest, wanted }) => ({
       downtime: 'none',
       data: 'none',
       says:
-        guest?.status === 'running' && Object.keys(wanted).some((key) => !takesAtOnce(guest.kind, key))
+        guest?.status === 'running' && Object.keys(wanted).some((key) => !appliesWhileRunning(guest.kind, key))
           ? say('config.may-wait')
           : null,
     }),
-    next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? restartOf(vmid, guest) : []),
+    next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? suggestReboot(vmid, guest) : []),
   }
 }
 
@@ -142,9 +142,9 @@ export function configBook<Input extends { vmid: number }>(): Omit<
  * Reads a guest and computes a change of its configuration. `make` computes the change from the configuration, the keys
  * in use, and the configuration of the next start.
  */
-export async function readChange(
+export async function readConfigChange(
   vmid: number,
-  make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => Change,
+  make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => ConfigChange,
   pve: PveReader,
 ): Promise<ConfigReadings> {
   const readings = await readGuest(vmid, pve)
@@ -152,7 +152,7 @@ export async function readChange(
   if (!guest)
     return {
       ...readings,
-      ...unreadConfig,
+      ...configReadingDefaults,
       digest: '',
       before: {},
       wanted: {},
@@ -162,11 +162,11 @@ export async function readChange(
     }
   const config = await pve.guest.config(guest)
   const node = (await pve.cluster.nodes()).find((one) => one.name === guest.node)
-  const change = { ...noChange, ...make(config.values, guest, takenIn(config), nextLines(config)) }
+  const change = { ...noChange, ...make(config.values, guest, configKeysInUse(config), linesAtNextStart(config)) }
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
   const lines = readingsOfChange(guest.kind, config, { ...change, set })
-  const after = guest.kind === 'qemu' ? { ...nextLines(config), ...lines.wanted } : {}
+  const after = guest.kind === 'qemu' ? { ...linesAtNextStart(config), ...lines.wanted } : {}
   const fixed = newAddresses(lines)
   const name = lines.wanted[guest.kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
   return {
@@ -176,33 +176,33 @@ export async function readChange(
     cpus: node?.cpus ?? null,
     memoryAfter: settingsOf(memoryKeys, after),
     cpusAfter: settingsOf(cpuKeys, after),
-    hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
-    addresses: fixed.length > 0 ? await readAddresses(fixed, pve, vmid) : null,
-    cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
+    hostname: name === guest.name ? null : renameHostnameNotice(name, guest.kind, config.values),
+    addresses: fixed.length > 0 ? await readAddressConflicts(fixed, pve, vmid) : null,
+    cards: changesNothing(lines) ? [] : await readNetworkCardProblems(lines.wanted, guest, pve),
     machine: [],
   }
 }
 
 const newAddresses = ({ wanted, before }: Pick<ChangeReadings, 'wanted' | 'before'>): string[] =>
-  addressesIn(wanted).filter((address) => !addressesIn(before).includes(address))
+  staticAddressesIn(wanted).filter((address) => !staticAddressesIn(before).includes(address))
 
 /**
  * The static IP addresses in these lines. A VM has them in its cloud-init settings, a container in its network cards.
  */
-export const addressesIn = (lines: Lines): string[] =>
+export const staticAddressesIn = (lines: ConfigLineChanges): string[] =>
   Object.entries(lines).flatMap(([key, line]) => {
     if (!/^(ipconfig|net)\d+$/.test(key)) return []
     const { ip, ip6 } = parseProperty(line ?? '').options
-    return [ip, ip6].flatMap((address) => (plainAddress(address) === null ? [] : (address ?? [])))
+    return [ip, ip6].flatMap((address) => (normalizeAddress(address) === null ? [] : (address ?? [])))
   })
 
 export const configChecks = (readings: ConfigReadings): RunCheck[] => [
-  exists(readings),
-  quorum(readings),
-  ...unlocked(readings),
-  ...(Object.keys(readings.wanted).some(isHotplugged) ? responsive(readings) : []),
+  guestExistsCheck(readings),
+  quorateCheck(readings),
+  ...unlockedChecks(readings),
+  ...(Object.keys(readings.wanted).some(isHotplugged) ? qemuRespondsChecks(readings) : []),
   ...impossibleChecks(readings),
-  ...(isSame(readings) ? [ok('same', say('config.same'))] : []),
+  ...(changesNothing(readings) ? [ok('same', say('config.same'))] : []),
   ...lineWarnings(readings),
   ...memoryCheck(readings),
   ...memorySettingChecks(readings),
@@ -220,7 +220,7 @@ const isHotplugged = (key: string): boolean =>
 
 const memoryKeys = ['memory', 'balloon', 'hotplug', 'numa', 'hugepages', 'sockets']
 const cpuKeys = ['cores', 'sockets', 'vcpus']
-const settingsOf = (keys: readonly string[], lines: Lines): ConfigValues =>
+const settingsOf = (keys: readonly string[], lines: ConfigLineChanges): ConfigValues =>
   Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
 
 const memorySettingChecks = ({ wanted, memoryAfter }: ConfigReadings): RunCheck[] => [
@@ -236,7 +236,7 @@ const cpuSettingChecks = ({ wanted, cpusAfter }: ConfigReadings): RunCheck[] =>
  * bytes.
  */
 function memoryCheck({ guest, wanted, memoryFree }: ConfigReadings): RunCheck[] {
-  const memory = Number(memoryIn({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
+  const memory = Number(configuredMemoryMib({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
   if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
   return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
 }
@@ -251,13 +251,13 @@ function coresCheck({ guest, before, wanted, cpus }: ConfigReadings): RunCheck[]
 }
 
 /** Suggests rebooting a running guest. A reboot through PVE creates a new process, which applies pending changes. */
-export const restartOf = (vmid: number, guest: GuestNow | null): NextRun[] =>
+export const suggestReboot = (vmid: number, guest: GuestNow | null): NextRun[] =>
   guest?.status === 'running'
     ? [
         {
           runbook: 'guest-power',
           input: { vmid, action: 'reboot' },
-          title: say('power.title-reboot', titleParams(vmid, guest)),
+          title: say('power.title-reboot', guestTitleParams(vmid, guest)),
         },
       ]
     : []

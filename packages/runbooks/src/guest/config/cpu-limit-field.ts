@@ -1,8 +1,8 @@
-import { text, type Ask } from '../../form/fields.ts'
+import { text, type FieldOptions } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 
 /** A field for the CPU limit: a number of CPUs, with decimals. null removes the limit; left out, it does not change. */
-export const cpuLimitField = (asking: Ask = {}) =>
+export const cpuLimitField = (asking: FieldOptions = {}) =>
   text({
     label: 'cpu-limit.limit',
     help: 'cpu-limit.none',

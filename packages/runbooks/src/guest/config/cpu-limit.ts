@@ -1,11 +1,17 @@
 import * as z from 'zod'
 import { defineRunbook } from '../../define-runbook.ts'
 import { guest } from '../../form/fields.ts'
-import { wrong } from '../../form/form.ts'
+import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { titleParams } from '../shared/read-guest.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { guestTitleParams } from '../shared/read-guest.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from './config.ts'
 import { noChange } from './config-change.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 
@@ -14,25 +20,25 @@ const Input = z
     vmid: guest(),
     limit: cpuLimitField(),
   })
-  .refine(({ limit }) => limit !== undefined, wrong(say('config.none')))
+  .refine(({ limit }) => limit !== undefined, refinementError(say('config.none')))
 type Wanted = z.infer<typeof Input>
 
 /** Limits a guest's share of its node's CPUs without removing cores. */
 export const guestCpuLimit = defineRunbook<Wanted, ConfigReadings>({
-  ...configBook<Wanted>(),
+  ...configRunbookBase<Wanted>(),
   id: 'guest-cpu-limit',
   permissions: [{ privilege: 'VM.Config.CPU' }, configPermissions],
   input: Input,
   form: { title: 'cpu-limit.title' },
   read: ({ vmid, limit }, pve) =>
-    readChange(
+    readConfigChange(
       vmid,
       () =>
         typeof limit === 'string' ? { ...noChange, set: { cpulimit: limit } } : { ...noChange, remove: ['cpulimit'] },
       pve,
     ),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid }, { guest: found }) => say('cpu-limit.title', titleParams(vmid, found)),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid }, { guest: found }) => say('cpu-limit.title', guestTitleParams(vmid, found)),
   // PVE changes the control group of a running guest (vmconfig_hotplug_pending of both kinds), so nothing waits for a
   // restart.
   impact: () => ({ downtime: 'none', data: 'none', says: null }),

@@ -1,5 +1,5 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { agentIsOn, isHostPath, parseDisk, sizeText, type ConfigValues } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { isAgentEnabled, isHostPath, parseDisk, formatDisplaySize, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok } from '../../define-runbook.ts'
@@ -10,11 +10,11 @@ import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { shellWord } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({
   vmid: guestField(),
@@ -27,13 +27,13 @@ const Input = z.object({
       const disk = String(typed['disk'])
       const found = parseDisk(disk, config?.[disk] ?? '')
       if (isHostPath(found)) return say('hardware.host-path', { disk, path: found.volume })
-      const now = sizeOf(config?.[disk])
+      const now = diskGibOf(config?.[disk])
       return now !== null && Number(gib) <= now ? say('disk.larger', { gib: Math.ceil(now) }) : null
     },
   }),
 })
 /** The state of a disk before it grows. */
-export type Growing = {
+export type DiskGrowthReadings = {
   /** Size of the disk's largest file system in bytes; null without a guest agent. */
   inside: number | null
   size: number | null
@@ -41,7 +41,7 @@ export type Growing = {
   /** The path of a physical disk or a bind mount. */
   hostPath?: string
 }
-type Readings = GuestReadings & Growing & { digest: string }
+type Readings = GuestReadings & DiskGrowthReadings & { digest: string }
 type Growth = { disk: string; gib: number }
 
 /** Enlarges a disk. PVE cannot shrink one. */
@@ -54,18 +54,18 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
     const readings = await readGuest(vmid, pve)
     if (!readings.guest) return { ...readings, inside: null, size: null, storage: '', digest: '' }
     const { values, digest } = await pve.guest.config(readings.guest)
-    return { ...readings, ...(await readGrowing(readings.guest, disk, values, pve)), digest }
+    return { ...readings, ...(await readDiskGrowth(readings.guest, disk, values, pve)), digest }
   },
-  stored: withDefaults(2, { inside: null }),
-  title: ({ vmid, disk, gib }, { guest }) => say('disk.title', { ...titleParams(vmid, guest), disk, gib }),
+  stored: upgradeWithDefaults(2, { inside: null }),
+  title: ({ vmid, disk, gib }, { guest }) => say('disk.title', { ...guestTitleParams(vmid, guest), disk, gib }),
   checks: (growth, readings) => [
-    exists(readings),
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
+    guestExistsCheck(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
     ...growthChecks(growth, readings),
   ],
-  steps: (growth, readings) => growthSteps(present(readings), growth, readings),
+  steps: (growth, readings) => growthSteps(requireGuest(readings), growth, readings),
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -80,33 +80,37 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
 
 const gibibyte = 1024 ** 3
 
-export async function readGrowing(
+export async function readDiskGrowth(
   guest: GuestNow,
   disk: string,
   values: ConfigValues,
   pve: PveReader,
-): Promise<Growing> {
+): Promise<DiskGrowthReadings> {
   const found = parseDisk(disk, values[disk] ?? '')
   if (isHostPath(found)) return { inside: null, size: null, storage: '', hostPath: found.volume }
   const storage = found.storage ?? ''
-  const hasAgent = agentIsOn(values['agent'])
+  const hasAgent = isAgentEnabled(values['agent'])
   const isAsked = guest.kind === 'qemu' && guest.status === 'running' && hasAgent
   const inside = isAsked ? (largestOn(disk, (await pve.guest.fileSystems(guest)) ?? [])?.bytes ?? 0) : null
-  return { inside, size: sizeOf(values[disk]), storage }
+  return { inside, size: diskGibOf(values[disk]), storage }
 }
 
-export const growthChecks = ({ disk, gib }: Growth, { size, hostPath }: Growing): RunCheck[] => [
+export const growthChecks = ({ disk, gib }: Growth, { size, hostPath }: DiskGrowthReadings): RunCheck[] => [
   hostPath !== undefined
     ? block('disk', say('hardware.host-path', { disk, path: hostPath }))
     : size === null
       ? block('disk', say('disk.missing', { disk }))
       : size > gib
-        ? block('disk', say('disk.smaller', { gib: size, size: sizeText(size * gibibyte) }))
-        : ok('disk', say('disk.now', { disk, gib: size, size: sizeText(size * gibibyte) })),
+        ? block('disk', say('disk.smaller', { gib: size, size: formatDisplaySize(size * gibibyte) }))
+        : ok('disk', say('disk.now', { disk, gib: size, size: formatDisplaySize(size * gibibyte) })),
 ]
 
 /** The steps that enlarge a disk. Leave out `digest` if the same run has changed the configuration before. */
-export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Growing & { digest?: string }): Step[] => [
+export const growthSteps = (
+  guest: GuestNow,
+  { disk, gib }: Growth,
+  before: DiskGrowthReadings & { digest?: string },
+): Step[] => [
   {
     id: 'grow',
     title: say('disk.step'),
@@ -114,12 +118,14 @@ export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Grow
     effects: [
       takesSpace({ node: guest.node, storage: before.storage }, 'growth', (gib - (before.size ?? gib)) * gibibyte),
     ],
-    change: [{ what: disk, from: before.size === null ? '?' : sizeText(before.size * gibibyte), to: `${gib} GiB` }],
-    isAlreadyDone: async (pve) => (await sizeNow(pve, guest, disk)) === gib,
-    verify: async (pve) => ((await sizeNow(pve, guest, disk)) === gib ? null : say('disk.not-grown')),
-    isUnchanged: async (pve) => (await sizeNow(pve, guest, disk)) === before.size,
-    retry: afterCleanUp(guest),
-    remark: (pve, upid) => notGrownInside(guest, pve, upid),
+    change: [
+      { what: disk, from: before.size === null ? '?' : formatDisplaySize(before.size * gibibyte), to: `${gib} GiB` },
+    ],
+    isAlreadyDone: async (pve) => (await readDiskGib(pve, guest, disk)) === gib,
+    verify: async (pve) => ((await readDiskGib(pve, guest, disk)) === gib ? null : say('disk.not-grown')),
+    isUnchanged: async (pve) => (await readDiskGib(pve, guest, disk)) === before.size,
+    retry: retryAfterCleanUp(guest),
+    remark: (pve, upid) => fileSystemNotGrownRemark(guest, pve, upid),
     undo: { notPossible: say('disk.undo') },
   },
   ...(before.inside === null ? [] : [insideStep(guest, { disk, gib }, before)]),
@@ -128,14 +134,18 @@ export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Grow
 /**
  * Reports a container whose file system did not grow. PVE resizes it itself, and reports success even if that failed.
  */
-export async function notGrownInside({ kind }: GuestNow, pve: PveReader, upid: string | null): Promise<Said | null> {
+export async function fileSystemNotGrownRemark(
+  { kind }: GuestNow,
+  pve: PveReader,
+  upid: string | null,
+): Promise<TranslatableMessage | null> {
   if (kind !== 'lxc' || upid === null) return null
   const log = await pve.task.log(upid)
   return log.some((line) => /Failed to update the container's filesystem/.test(line)) ? say('disk.only-outside') : null
 }
 
 /** The disk grows at once; the guest agent reports the size of its file system. */
-const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: Growing): Step => ({
+const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: DiskGrowthReadings): Step => ({
   id: 'inside',
   title: say('disk.look-inside'),
   act: null,
@@ -145,7 +155,7 @@ const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: Growing): St
     if (all === null) return say('disk.agent-silent')
     const largest = largestOn(disk, all)
     if (!largest) return say('disk.nothing-inside', { disk })
-    const params = { mount: largest.mount, size: sizeText(largest.bytes) }
+    const params = { mount: largest.mount, size: formatDisplaySize(largest.bytes) }
     // Partition tables and journals take a small share of every disk.
     const isFull = before.size === gib && largest.bytes > gib * gibibyte * 0.9
     if (isFull || largest.bytes > (before.inside ?? 0)) return say('disk.followed', params)
@@ -183,11 +193,11 @@ export const growAct = (
     task: { types: ['resize'], id: String(vmid) },
   })
 
-export const sizeNow = async (pve: PveReader, guest: GuestNow, disk: string): Promise<number | null> =>
-  sizeOf((await pve.guest.config(guest)).values[disk])
+export const readDiskGib = async (pve: PveReader, guest: GuestNow, disk: string): Promise<number | null> =>
+  diskGibOf((await pve.guest.config(guest)).values[disk])
 
 /** The size in GiB from `local-lvm:vm-101-disk-0,size=32G`. */
-export function sizeOf(drive: string | undefined): number | null {
+export function diskGibOf(drive: string | undefined): number | null {
   const match = /(?:^|,)size=(\d+(?:\.\d+)?)([KMGT]?)(?:,|$)/.exec(drive ?? '')
   const unit = { K: 1 / 1024 ** 2, M: 1 / 1024, G: 1, T: 1024, '': 1 / 1024 ** 3 }[match?.[2] ?? '']
   return match && unit !== undefined ? Number(match[1]) * unit : null

@@ -14,9 +14,10 @@ export const isDriveOption = (option: string, value: string | null): boolean =>
   option in options && (value === null || (options[option]?.test(value) ?? false))
 
 /** One option of a drive's line; null if it is not set. */
-export const optionOf = (line: string, option: string): string | null => parseProperty(line).options[option] ?? null
+export const driveOptionOf = (line: string, option: string): string | null =>
+  parseProperty(line).options[option] ?? null
 
-export const isCdrom = (line: string): boolean => optionOf(line, 'media') === 'cdrom'
+export const isCdrom = (line: string): boolean => driveOptionOf(line, 'media') === 'cdrom'
 export const isCloudInitDrive = (line: string): boolean => parseDisk('ide0', line).role === 'cloudinit'
 /** Whether the line is a disk with the guest's own data. */
 export const isDataDisk = (key: string, line: string): boolean =>

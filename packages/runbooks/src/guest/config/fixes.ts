@@ -1,14 +1,14 @@
-import { isOff, isOn, memoryIn } from '@steward/pve-format'
+import { isPveFalse, isPveTrue, configuredMemoryMib } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
-import type { RunKey } from '../../say.ts'
-import type { Change } from './config-change.ts'
-import { isCdrom, isCloudInitDrive, isDataDisk, optionOf } from './drive-line.ts'
+import type { RunMessageKey } from '../../say.ts'
+import type { ConfigChange } from './config-change.ts'
+import { isCdrom, isCloudInitDrive, isDataDisk, driveOptionOf } from './drive-line.ts'
 
 type Given = { config: Readonly<Record<string, string>>; kind: GuestKind }
 type Fix = {
-  title: RunKey
+  title: RunMessageKey
   /** The change; empty if a change alone cannot fix the problem. */
-  change(given: Given): Partial<Change>
+  change(given: Given): Partial<ConfigChange>
   /** PVE applies the change while the guest is running. */
   atOnce?: boolean
 }
@@ -18,7 +18,7 @@ const linesWhere = ({ config }: Given, fits: (key: string, line: string) => bool
   Object.keys(config).filter((key) => fits(key, config[key] ?? ''))
 const ofDisks = (given: Given, fits: (key: string, line: string) => boolean): string[] =>
   linesWhere(given, (key, line) => isDataDisk(key, line) && fits(key, line))
-const each = (drives: readonly string[], option: string, value: string | null): Partial<Change> => ({
+const each = (drives: readonly string[], option: string, value: string | null): Partial<ConfigChange> => ({
   drives: drives.map((drive) => ({ drive, option, value })),
 })
 const onNumber = (text: string | undefined, otherwise: number): number => {
@@ -28,10 +28,12 @@ const onNumber = (text: string | undefined, otherwise: number): number => {
 /** The same CPU options with another type. */
 const cpuAs = (line: string | undefined, type: string): string =>
   [type, ...(line ?? '').split(',').filter((part) => part.includes('=') && !part.startsWith('cputype='))].join(',')
-const modernCpu = ({ config }: Given): Partial<Change> => ({ set: { cpu: cpuAs(config['cpu'], 'x86-64-v2-AES') } })
+const modernCpu = ({ config }: Given): Partial<ConfigChange> => ({
+  set: { cpu: cpuAs(config['cpu'], 'x86-64-v2-AES') },
+})
 
 /** Rules whose problem is fixed by one change of the configuration. */
-export const fixes: Readonly<Record<string, Fix>> = {
+export const configFixesByRule: Readonly<Record<string, Fix>> = {
   'cloud-init-serial-missing': {
     title: 'fix.serial',
     change: ({ config }) => (config['serial0'] === undefined ? { set: { serial0: 'socket' } } : {}),
@@ -47,7 +49,7 @@ export const fixes: Readonly<Record<string, Fix>> = {
     title: 'fix.discard',
     change: (given) =>
       each(
-        ofDisks(given, (_, line) => optionOf(line, 'discard') !== 'on'),
+        ofDisks(given, (_, line) => driveOptionOf(line, 'discard') !== 'on'),
         'discard',
         'on',
       ),
@@ -56,7 +58,7 @@ export const fixes: Readonly<Record<string, Fix>> = {
     title: 'fix.cache',
     change: (given) =>
       each(
-        ofDisks(given, (_, line) => optionOf(line, 'cache') === 'unsafe'),
+        ofDisks(given, (_, line) => driveOptionOf(line, 'cache') === 'unsafe'),
         'cache',
         null,
       ),
@@ -68,7 +70,7 @@ export const fixes: Readonly<Record<string, Fix>> = {
       given.config['scsihw'] === 'virtio-scsi-pci'
         ? { set: { scsihw: 'virtio-scsi-single' } }
         : each(
-            ofDisks(given, (key, line) => key.startsWith('scsi') && optionOf(line, 'iothread') !== null),
+            ofDisks(given, (key, line) => key.startsWith('scsi') && driveOptionOf(line, 'iothread') !== null),
             'iothread',
             null,
           ),
@@ -87,13 +89,13 @@ export const fixes: Readonly<Record<string, Fix>> = {
             linesWhere(
               given,
               (key, line) =>
-                /^mp\d+$/.test(key) && !line.startsWith('/') && !isOn(optionOf(line, 'backup') ?? undefined),
+                /^mp\d+$/.test(key) && !line.startsWith('/') && !isPveTrue(driveOptionOf(line, 'backup') ?? undefined),
             ),
             'backup',
             '1',
           )
         : each(
-            ofDisks(given, (_, line) => isOff(optionOf(line, 'backup') ?? undefined)),
+            ofDisks(given, (_, line) => isPveFalse(driveOptionOf(line, 'backup') ?? undefined)),
             'backup',
             null,
           ),
@@ -111,7 +113,7 @@ export const fixes: Readonly<Record<string, Fix>> = {
   'ballooning-over-memory': {
     title: 'fix.balloon',
     change({ config }) {
-      return { set: { balloon: memoryIn(config) } }
+      return { set: { balloon: configuredMemoryMib(config) } }
     },
   },
   'iso-left-in-drive': {

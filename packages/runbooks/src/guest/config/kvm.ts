@@ -1,14 +1,15 @@
 import type { RunCheck } from '@steward/contracts'
-import { isEnabled, type ConfigValues } from '@steward/pve-format'
+import { isSettingEnabled, type ConfigValues } from '@steward/pve-format'
 import { block, warn } from '../../define-runbook.ts'
-import { toggle, type About } from '../../form/fields.ts'
+import { toggle, type FormContext } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
-const lacksHvm = ({ nodes }: About, node: string): boolean => nodes.find(({ name }) => name === node)?.hvm === false
+const lacksHvm = ({ nodes }: FormContext, node: string): boolean =>
+  nodes.find(({ name }) => name === node)?.hvm === false
 
 /** The KVM setting of a new VM: off on a node without KVM, because the VM would not start there. */
-export const kvmField = (nodeOf: (about: About) => string, shown: (about: About) => boolean = () => true) =>
+export const kvmField = (nodeOf: (about: FormContext) => string, shown: (about: FormContext) => boolean = () => true) =>
   toggle({
     label: 'option.kvm',
     help: 'kvm.why',
@@ -18,7 +19,7 @@ export const kvmField = (nodeOf: (about: About) => string, shown: (about: About)
     why: (_, about) => (lacksHvm(about, nodeOf(about)) ? say('kvm.proposed-off', { node: nodeOf(about) }) : null),
   }).default(true)
 
-export const usesKvm = (config: ConfigValues): boolean => isEnabled(config, 'kvm')
+export const usesKvm = (config: ConfigValues): boolean => isSettingEnabled(config, 'kvm')
 
 /** Whether a node supports KVM; null if it has not reported that. */
 export const readHvm = async (node: string, pve: Pick<PveReader, 'cluster'>): Promise<boolean | null> =>

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isOn, memoryIn, type ConfigValues } from '@steward/pve-format'
+import { isPveTrue, configuredMemoryMib, type ConfigValues } from '@steward/pve-format'
 import { block } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 
@@ -9,7 +9,7 @@ import { say } from '../../say.ts'
  */
 export function balloonChecks(values: ConfigValues): RunCheck[] {
   const balloon = Number(values['balloon'] ?? 0)
-  const memory = Number(memoryIn(values))
+  const memory = Number(configuredMemoryMib(values))
   return balloon > memory ? [block('balloon', say('memory.below-balloon', { balloon, memory }))] : []
 }
 
@@ -19,8 +19,8 @@ export function balloonChecks(values: ConfigValues): RunCheck[] {
  */
 export function hotplugChecks(values: ConfigValues): RunCheck[] {
   if (!(values['hotplug'] ?? '').split(/[,; ]/).includes('memory')) return []
-  if (!isOn(values['numa'])) return [block('memory-hotplug', say('memory.needs-numa'))]
-  const memory = Number(memoryIn(values))
+  if (!isPveTrue(values['numa'])) return [block('memory-hotplug', say('memory.needs-numa'))]
+  const memory = Number(configuredMemoryMib(values))
   const fitting = nextHotplugSize(memory, values)
   return fitting === memory ? [] : [block('memory-hotplug', say('memory.not-aligned', { memory, fitting }))]
 }

@@ -1,12 +1,12 @@
-import type { GuestKind, RunCheck, Said } from '@steward/contracts'
-import { isNetworkKey, isOn, parseProperty, type Interface } from '@steward/pve-format'
+import type { GuestKind, RunCheck, TranslatableMessage } from '@steward/contracts'
+import { isNetworkKey, isPveTrue, parseProperty, type NodeInterface } from '@steward/pve-format'
 import { block, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
 type Lines = Readonly<Record<string, string | null>>
 /** Why PVE could not start a guest, or attach one of its devices. `isSure`: false if it might still succeed. */
-export type DeviceProblem = { part: string; isSure: boolean; says: Said; unchecked?: true }
+export type DeviceProblem = { part: string; isSure: boolean; says: TranslatableMessage; unchecked?: true }
 type Place = { kind: GuestKind; node: string }
 
 /**
@@ -25,7 +25,11 @@ const longestName = 15
  * The reason for which PVE would fail to connect a card (pve-common: src/PVE/Network.pm, tap_plug and
  * activate_bridge_vlan).
  */
-function whyNot(card: string, line: string, { node, all }: { node: string; all: readonly Interface[] }): Said | null {
+function whyNot(
+  card: string,
+  line: string,
+  { node, all }: { node: string; all: readonly NodeInterface[] },
+): TranslatableMessage | null {
   const { bridge, tag, trunks } = parseProperty(line).options
   if (bridge === undefined) return null
   const params = { card, bridge, node, tag: tag ?? '' }
@@ -33,7 +37,7 @@ function whyNot(card: string, line: string, { node, all }: { node: string; all: 
   // Another name may be a VNet that the user cannot see.
   if (!found) return /^vmbr\d+$/.test(bridge) ? say('card.no-bridge', params) : null
   if (found.type === 'vnet' && found.missing) return say('card.no-vnet', params)
-  if (isOn(found.settings['bridge_vlan_aware'])) return null
+  if (isPveTrue(found.settings['bridge_vlan_aware'])) return null
   // pve-network: src/PVE/Network/SDN/Zones/Plugin.pm, tap_plug
   if (found.type === 'vnet') return (tag ?? trunks) === undefined ? null : say('card.vnet-tag', params)
   if (found.type !== 'bridge') return null
@@ -46,23 +50,27 @@ function whyNot(card: string, line: string, { node, all }: { node: string; all: 
   return port === undefined ? null : say('card.long-name', { ...params, port })
 }
 
-export const cardsIn = (lines: Lines, { kind, node }: Place, all: readonly Interface[]): DeviceProblem[] =>
+export const networkCardProblems = (
+  lines: Lines,
+  { kind, node }: Place,
+  all: readonly NodeInterface[],
+): DeviceProblem[] =>
   Object.entries(lines).flatMap(([part, line]) => {
     // A container's card is only connected when it is enabled (pve-container: src/PVE/LXC.pm, net_tap_plug).
-    const isOff = kind === 'lxc' && isOn(parseProperty(line ?? '').options['link_down'])
+    const isOff = kind === 'lxc' && isPveTrue(parseProperty(line ?? '').options['link_down'])
     const says = !isNetworkKey(part) || line === null || isOff ? null : whyNot(part, line, { node, all })
     // The bridge may be defined in a custom file, which PVE does not read.
     return says === null ? [] : [{ part, says, isSure: says.key !== 'card.no-bridge' }]
   })
 
 /** Cards that cannot be connected on a node; none if PVE does not list its bridges. */
-export async function readCards(
+export async function readNetworkCardProblems(
   lines: Lines,
   { kind, node }: Pick<GuestNow, 'kind' | 'node'>,
   pve: PveReader,
 ): Promise<DeviceProblem[]> {
   const bridges = Object.keys(lines).some(isNetworkKey) ? await pve.node.bridges(node) : null
   if (bridges === null) return []
-  const found = cardsIn(lines, { kind, node }, bridges.all)
+  const found = networkCardProblems(lines, { kind, node }, bridges.all)
   return bridges.isFresh ? found : found.map((one) => ({ ...one, isSure: false }))
 }

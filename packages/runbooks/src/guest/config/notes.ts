@@ -2,9 +2,15 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from './config.ts'
 import { noChange } from './config-change.ts'
 
 /** A guest's notes, up to PVE's maximum length (qemu-server: src/PVE/QemuServer.pm, description). */
@@ -18,7 +24,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Changes the notes of a guest. */
 export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
@@ -27,7 +33,7 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
   permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],
   input: Input,
   read: ({ vmid, notes }, pve) =>
-    readChange(
+    readConfigChange(
       vmid,
       () =>
         notes.trim() === ''
@@ -35,10 +41,10 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
           : { ...noChange, set: { description: notes.trimEnd() } },
       pve,
     ),
-  stored: withDefaults(2, unreadConfig),
-  title: ({ vmid }, { guest }) => say('notes.title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
+  title: ({ vmid }, { guest }) => say('notes.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
-    ...unchanged(input, readings.before['description'] ?? ''),
+    ...notesUnchangedChecks(input, readings.before['description'] ?? ''),
     ...book.checks(input, readings),
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
@@ -48,5 +54,5 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
  * Blocks if the notes were edited by someone else meanwhile. If they already match the new text, this run wrote them,
  * or nothing is lost.
  */
-export const unchanged = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
+export const notesUnchangedChecks = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
   [before, notes].some((one) => one.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]

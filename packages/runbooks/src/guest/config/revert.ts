@@ -1,35 +1,55 @@
 import type { RunCheck } from '@steward/contracts'
-import { isDiskKey, isEnabled, isHostPath, parseDisk, type ConfigValues, type Obstacle } from '@steward/pve-format'
+import {
+  isDiskKey,
+  isSettingEnabled,
+  isHostPath,
+  parseDisk,
+  type ConfigValues,
+  type RevertObstacle,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
-import { formerLines } from '../../revert/former.ts'
+import { revertInputShape } from '../../revert/former.ts'
 import { revertedLines } from '../../revert/guest-lines.ts'
-import { furtherNeeds, opensNode, rootKeys } from '../../revert/guest-rights.ts'
+import { extraRevertPermissions, grantsNodeAccess, keysNeedingRoot } from '../../revert/guest-rights.ts'
 import { say } from '../../say.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { unprotected } from '../shared/checks.ts'
-import { displayName, present, titleParams, Vmid } from '../shared/read-guest.ts'
-import { unlike } from '../shared/vm-privileges.ts'
-import { orderStep } from './boot-order.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
-import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { unprotectedChecks } from '../shared/checks.ts'
+import { displayName, requireGuest, guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import { uniquePermissions } from '../shared/vm-privileges.ts'
+import { bootOrderStep } from './boot-order.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from './config.ts'
+import {
+  configChangeStep,
+  linesAtNextStart,
+  noChange,
+  isSameConfigValue,
+  asRootStep,
+  type ConfigLineChanges,
+} from './config-change.ts'
 import { becomesUnused } from './drive-line.ts'
 
-const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) })
+const Input = z.object({ vmid: Vmid, ...revertInputShape(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>
 
 type Readings = ConfigReadings & {
   /** Keys that cannot be reverted. */
   left: string[]
-  obstacles: Record<string, Obstacle>
+  obstacles: Record<string, RevertObstacle>
   /** The boot order, if it needs a call of its own. */
   order: { from: string | null; to: string } | null
   isProtected: boolean | null
   isPrivileged: boolean | null
 }
 
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Reverts a guest to former settings, as far as PVE allows. */
 export const guestRevert = defineRunbook<Wanted, Readings>({
@@ -40,7 +60,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
     const missing = await missingVolumes(vmid, lines, pve)
     let now: ConfigValues = {}
     let back = revertedLines({}, now)
-    const readings = await readChange(
+    const readings = await readConfigChange(
       vmid,
       (_config, _guest, _taken, next) => {
         now = next
@@ -58,32 +78,40 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
       left: Object.keys(back.left),
       obstacles: back.left,
       order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
-      isProtected: isEnabled(now, 'protection'),
-      isPrivileged: readings.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
+      isProtected: isSettingEnabled(now, 'protection'),
+      isPrivileged: readings.guest?.kind === 'lxc' && !isSettingEnabled(now, 'unprivileged'),
     }
   },
-  stored: withDefaults(2, { ...unreadConfig, obstacles: {}, order: null, isProtected: null, isPrivileged: null }),
-  title: ({ vmid }, { guest }) => say('put-back.title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, {
+    ...configReadingDefaults,
+    obstacles: {},
+    order: null,
+    isProtected: null,
+    isPrivileged: null,
+  }),
+  title: ({ vmid }, { guest }) => say('put-back.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
     ...changedSince(input.replaced, readings),
     ...(readings.guest ? [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)] : []),
     ...book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
   ],
   steps(_, readings) {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const { order } = readings
-    const step = changeStep(guest, readings)
+    const step = configChangeStep(guest, readings)
     return [
-      rootKeys(guest, readings).length > 0 ? withRoot(step) : step,
-      ...(order ? [{ ...orderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }] : []),
+      keysNeedingRoot(guest, readings).length > 0 ? asRootStep(step) : step,
+      ...(order
+        ? [{ ...bootOrderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }]
+        : []),
     ]
   },
   permissions: [
     { privilege: 'VM.Config' },
     (input, readings) =>
-      unlike([
+      uniquePermissions([
         ...configPermissions(input, readings),
-        ...(readings.guest ? furtherNeeds(readings.guest, readings) : []),
+        ...(readings.guest ? extraRevertPermissions(readings.guest, readings) : []),
         ...(readings.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
       ]),
   ],
@@ -94,20 +122,20 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
           {
             runbook: 'guest-power',
             input: { vmid: input.vmid, action: 'start' },
-            title: say('power.title-start', titleParams(input.vmid, readings.guest)),
+            title: say('power.title-start', guestTitleParams(input.vmid, readings.guest)),
           },
         ]
       : (book.next?.(input, readings, told) ?? []),
   // The lines come from the plan's URL, which anybody can craft.
-  confirm: ({ vmid }, readings) => (opensNode(readings) ? displayName(vmid, readings.guest) : null),
+  confirm: ({ vmid }, readings) => (grantsNodeAccess(readings) ? displayName(vmid, readings.guest) : null),
 })
 
 /** The keys whose former ISO image or disk has been deleted from its storage. */
-async function missingVolumes(vmid: number, lines: Lines, pve: PveReader): Promise<string[]> {
+async function missingVolumes(vmid: number, lines: ConfigLineChanges, pve: PveReader): Promise<string[]> {
   const disks = Object.entries(lines).flatMap(([key, line]) => (line && isDiskKey(key) ? [parseDisk(key, line)] : []))
   const guest = disks.length > 0 && (await pve.guest.find(vmid))
   if (!guest) return []
-  const now = nextLines(await pve.guest.config(guest))
+  const now = linesAtNextStart(await pve.guest.config(guest))
   const missing: string[] = []
   for (const { key, role, storage, volume } of disks) {
     if (storage === null || role === 'cloudinit' || role === 'unused') continue
@@ -120,9 +148,9 @@ async function missingVolumes(vmid: number, lines: Lines, pve: PveReader): Promi
 
 const hasWork = ({ wanted }: Readings): boolean => Object.keys(wanted).length > 0
 
-function changedSince(replaced: Lines, { guest, before }: Readings): RunCheck[] {
+function changedSince(replaced: ConfigLineChanges, { guest, before }: Readings): RunCheck[] {
   const keys = Object.keys(replaced).filter(
-    (key) => guest && key in before && !sameValue(key, before[key] ?? null, replaced[key] ?? null),
+    (key) => guest && key in before && !isSameConfigValue(key, before[key] ?? null, replaced[key] ?? null),
   )
   return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
 }
@@ -152,7 +180,7 @@ function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
   const replaced = detached.filter((key) => wanted[key] !== null)
   const volumeAt = (key: string) => volumeIn(before[key])
   const dropped = detached.filter((key) => !becomesUnused(guest.vmid, key, volumeAt(key)))
-  const root = rootKeys(guest, readings)
+  const root = keysNeedingRoot(guest, readings)
   const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
     keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
   return [
@@ -165,6 +193,6 @@ function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
       ? [warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') }))]
       : []),
     ...about('older-disk', replaced),
-    ...unprotected(isProtected === true && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
+    ...unprotectedChecks(isProtected === true && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
   ]
 }

@@ -1,4 +1,4 @@
-import { bootDevices, numbered, type ConfigValues } from '@steward/pve-format'
+import { bootDevices, sortedNumberedKeys, type ConfigValues } from '@steward/pve-format'
 import type { ConfigNow } from '../../pve-reader.ts'
 
 export type Bus = 'scsi' | 'virtio' | 'sata' | 'ide'
@@ -9,14 +9,14 @@ const buses: readonly Bus[] = ['scsi', 'virtio', 'sata', 'ide']
 export const isWindows = (ostype: string): boolean => /^(win|w2k|wxp|wvista)/.test(ostype)
 
 /** The bus that a VM certainly has a driver for, since it boots from it; Windows does not include one for VirtIO. */
-export function busOf(config: ConfigValues): Bus {
+export function bootBusOf(config: ConfigValues): Bus {
   const [first = ''] = bootDevices(config)
   const used = buses.find((one) => first.startsWith(one) && config[first]?.includes('media=cdrom') !== true)
   return used ?? (isWindows(config['ostype'] ?? '') ? 'sata' : 'scsi')
 }
 
 /** The configuration keys in use, including pending changes, whose slots are no longer free. */
-export const takenIn = ({ values, pending }: Pick<ConfigNow, 'values' | 'pending'>): ConfigValues => ({
+export const configKeysInUse = ({ values, pending }: Pick<ConfigNow, 'values' | 'pending'>): ConfigValues => ({
   ...values,
   ...Object.fromEntries(Object.keys(pending).map((key) => [key, ''])),
 })
@@ -24,16 +24,16 @@ export const takenIn = ({ values, pending }: Pick<ConfigNow, 'values' | 'pending
 export const freeSlots = (config: ConfigValues, bus: Bus): string[] => free(config, bus, most[bus])
 
 /** A free mount point of a container; PVE allows 256. */
-export const freeMount = (config: ConfigValues): string | undefined => free(config, 'mp', 256)[0]
+export const freeMountSlot = (config: ConfigValues): string | undefined => free(config, 'mp', 256)[0]
 /** A free network card of either kind of guest; PVE allows 32. */
-export const freeCard = (config: ConfigValues): string | undefined => free(config, 'net', 32)[0]
+export const freeNetworkSlot = (config: ConfigValues): string | undefined => free(config, 'net', 32)[0]
 
 /** A free device slot of a VM; older machine types have fewer (qemu-server: src/PVE/QemuServer/USB.pm, PCI.pm). */
-export const freeDevice = (config: ConfigValues, kind: 'usb' | 'pci'): string | undefined =>
+export const freeDeviceSlot = (config: ConfigValues, kind: 'usb' | 'pci'): string | undefined =>
   kind === 'usb' ? free(config, 'usb', 5)[0] : free(config, 'hostpci', 16)[0]
 
 function free(config: ConfigValues, name: string, count: number): string[] {
-  const taken = new Set(numbered(config, new RegExp(`^${name}\\d+$`)))
+  const taken = new Set(sortedNumberedKeys(config, new RegExp(`^${name}\\d+$`)))
   return Array.from({ length: count }, (_, at) => `${name}${at}`).filter((key) => !taken.has(key))
 }
 
@@ -41,7 +41,7 @@ function free(config: ConfigValues, name: string, count: number): string[] {
  * The format option for a new disk. On file-based storages only qcow2 supports snapshots; PVE's default is raw
  * (qemu-server: src/PVE/QemuServer.pm).
  */
-export const formatOn = (kind: string | null): string => (needsQcow2(kind) ? ',format=qcow2' : '')
+export const formatOptionFor = (kind: string | null): string => (needsQcow2(kind) ? ',format=qcow2' : '')
 
 const withQcow2 = new Set(['dir', 'nfs', 'cifs', 'glusterfs'])
 /** Whether disks on this type of storage need qcow2 for snapshots. BTRFS also supports snapshots of raw files. */
@@ -51,7 +51,7 @@ export const needsQcow2 = (kind: string | null): boolean => kind !== null && wit
  * The options of a new disk: discard, so that space that is freed inside is also freed on the storage. Only the
  * controller type with one disk supports an I/O thread; with any other, PVE warns at each start.
  */
-export const usualOptions = (slot: string, controller = 'virtio-scsi-single'): string =>
+export const defaultDiskOptions = (slot: string, controller = 'virtio-scsi-single'): string =>
   slot.startsWith('virtio')
     ? ',iothread=1,discard=on'
     : slot.startsWith('scsi')

@@ -1,10 +1,16 @@
-import { toWebPage, withWebPage } from '@steward/pve-format'
+import { normalizeWebPageUrl, setWebPageInNotes } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
-import { withDefaults } from '../../stored-readings.ts'
-import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
+import { guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import {
+  configRunbookBase,
+  configPermissions,
+  readConfigChange,
+  configReadingDefaults,
+  type ConfigReadings,
+} from './config.ts'
 import { noChange } from './config-change.ts'
 import { Notes } from './notes.ts'
 
@@ -13,12 +19,12 @@ const Input = z.object({
   /** The address of the page; null removes the link. */
   url: z
     .string()
-    .refine((text) => toWebPage(text) !== null, { params: { says: say('web-page.rule') } })
+    .refine((text) => normalizeWebPageUrl(text) !== null, { params: { says: say('web-page.rule') } })
     .nullable(),
 })
 type Wanted = z.infer<typeof Input>
 
-const book = configBook<Wanted>()
+const book = configRunbookBase<Wanted>()
 
 /** Writes the link to a guest's web page to its notes. The server stores the confirmation when the run has succeeded. */
 export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
@@ -27,17 +33,17 @@ export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
   permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],
   input: Input,
   read: ({ vmid, url }, pve) =>
-    readChange(
+    readConfigChange(
       vmid,
       ({ description = '' }) => {
-        const notes = withWebPage(description, url === null ? null : toWebPage(url))
+        const notes = setWebPageInNotes(description, url === null ? null : normalizeWebPageUrl(url))
         return notes === '' ? { ...noChange, remove: ['description'] } : { ...noChange, set: { description: notes } }
       },
       pve,
     ),
-  stored: withDefaults(2, unreadConfig),
+  stored: upgradeWithDefaults(2, configReadingDefaults),
   title: ({ vmid, url }, { guest }) =>
-    say(url === null ? 'web-page.remove' : 'web-page.title', titleParams(vmid, guest)),
+    say(url === null ? 'web-page.remove' : 'web-page.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) => [
     ...(Notes.safeParse(readings.wanted['description'] ?? '').success ? [] : [block('notes', say('web-page.no-room'))]),
     ...book.checks(input, readings),

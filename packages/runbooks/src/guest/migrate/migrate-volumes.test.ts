@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { LocalDisk, StorageWithUsage } from '../../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { guest } from '../testing/guest.ts'
-import { readVolumes, volumeChecks } from './migrate-volumes.ts'
+import { readMigrationVolumes, migrationVolumeChecks } from './migrate-volumes.ts'
 
 const storage = (node: string): StorageWithUsage => ({
   storage: 'local',
@@ -39,8 +39,8 @@ async function refused(moved: typeof guest, disks: readonly LocalDisk[], more: {
     },
     guest: { replicatedTo: async () => [] },
   }
-  const readings = await readVolumes(moved, 'beech', { pve: readerWith(pve), disks })
-  return volumeChecks(moved, { target: 'beech', storage: null }, readings).map(({ says }) => says.key)
+  const readings = await readMigrationVolumes(moved, 'beech', { pve: readerWith(pve), disks })
+  return migrationVolumeChecks(moved, { target: 'beech', storage: null }, readings).map(({ says }) => says.key)
 }
 
 const off = { ...guest, status: 'stopped' } as const
@@ -60,9 +60,9 @@ test('snapshots move inside their disk’s file, but not if each is a separate f
 test('a disk of the node that is passed to a VM blocks its migration, whatever storage is chosen', async () => {
   const path = '/dev/disk/by-id/ata-DISK_1'
   const pve = readerWith({ storage: { on: async (node) => [storage(node)] }, guest: { replicatedTo: async () => [] } })
-  const readings = await readVolumes(guest, 'birch', { pve, disks: [disk(path)] })
+  const readings = await readMigrationVolumes(guest, 'birch', { pve, disks: [disk(path)] })
   for (const chosen of [null, 'local'])
-    expect(volumeChecks(guest, { target: 'birch', storage: chosen }, readings)).toMatchObject([
+    expect(migrationVolumeChecks(guest, { target: 'birch', storage: chosen }, readings)).toMatchObject([
       { level: 'block', says: { key: 'migrate.mount', params: { mount: path } } },
     ])
 })

@@ -37,7 +37,7 @@ const isOfNode = ({ volid, cdrom }: LocalDisk): boolean => volid.startsWith('/')
  * Reads a guest's local volumes for a migration. PVE reports them for VMs; for containers they come from the
  * configuration.
  */
-export async function readVolumes(
+export async function readMigrationVolumes(
   guest: GuestNow,
   target: string,
   { pve, disks }: { pve: PveReader; disks: readonly LocalDisk[] | null },
@@ -77,7 +77,7 @@ export async function readVolumes(
 }
 
 /** The space that copies take on the target's storages. The sizes of a container's volumes are not read. */
-export function spaceFor(
+export function spaceForMigration(
   volumes: readonly LocalDisk[],
   { target, storage }: { target: string; storage: string | null },
 ): TakesSpace[] {
@@ -125,7 +125,7 @@ const mountPoints = (config: Readonly<Record<string, string>>) =>
  * All reasons for which PVE would abort a migration when it checks the disks, reported in advance (qemu-server:
  * src/PVE/QemuMigrate.pm, pve-container: src/PVE/LXC/Migrate.pm).
  */
-export function volumeChecks(
+export function migrationVolumeChecks(
   guest: GuestNow,
   { target, storage }: { target: string; storage: string | null },
   readings: VolumeReadings,

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isAtLeast, ownValue } from '@steward/pve-format'
+import { isVersionAtLeast, getOwnProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
@@ -8,17 +8,30 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
-import { deviceProblemChecks, readCards, type DeviceProblem } from '../config/network-devices.ts'
-import { endAct } from '../power/end-task.ts'
-import { readGoneDisks } from '../power/next-start.ts'
-import { stillThere } from '../power/power.ts'
-import { exists, haHealthy, notSelf, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { readHostPaths } from '../shared/host-paths.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
-import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeReadings } from './migrate-volumes.ts'
+import { deviceProblemChecks, readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
+import { stopTaskAct } from '../power/end-task.ts'
+import { readMissingDisks } from '../power/next-start.ts'
+import { guestMovedReason } from '../power/power.ts'
+import {
+  guestExistsCheck,
+  haStateChecks,
+  notOwnGuestChecks,
+  quorateCheck,
+  qemuRespondsChecks,
+  unlockedChecks,
+} from '../shared/checks.ts'
+import { readHostPathProblems } from '../shared/host-paths.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, type GuestReadings } from '../shared/read-guest.ts'
+import {
+  noVolumes,
+  readMigrationVolumes,
+  spaceForMigration,
+  migrationVolumeChecks,
+  type VolumeReadings,
+} from './migrate-volumes.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -63,7 +76,10 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
     const goes = guest !== null && named(target)?.online === true && guest.node !== target && guest.lock === null
     const allowed = goes ? await pve.guest.migration(guest, target) : null
     const disks = goes
-      ? await readVolumes(guest, target, { pve, disks: guest.kind === 'qemu' ? (allowed?.localDisks ?? null) : null })
+      ? await readMigrationVolumes(guest, target, {
+          pve,
+          disks: guest.kind === 'qemu' ? (allowed?.localDisks ?? null) : null,
+        })
       : noVolumes
     const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
     return {
@@ -72,19 +88,19 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
       own: named(guest?.node),
       allowed,
       disks,
-      gone: goes ? await readGoneDisks(guest, pve) : [],
-      cards: goes ? await readCards(lines, { kind: guest.kind, node: target }, pve) : [],
+      gone: goes ? await readMissingDisks(guest, pve) : [],
+      cards: goes ? await readNetworkCardProblems(lines, { kind: guest.kind, node: target }, pve) : [],
       // Without SSH access, the warning about shared directories says what was not checked.
-      paths: (await readHostPaths(target, lines, pve)).filter(({ unchecked }) => !unchecked),
+      paths: (await readHostPathProblems(target, lines, pve)).filter(({ unchecked }) => !unchecked),
     }
   },
-  stored: withDefaults(2, { gone: [], cards: [], paths: [] }),
-  title: ({ vmid, target }, { guest }) => say('migrate.title', { ...titleParams(vmid, guest), target }),
+  stored: upgradeWithDefaults(2, { gone: [], cards: [], paths: [] }),
+  title: ({ vmid, target }, { guest }) => say('migrate.title', { ...guestTitleParams(vmid, guest), target }),
   checks: (input, readings) => [
-    exists(readings),
+    guestExistsCheck(readings),
     ...(readings.guest ? checksFor(input, readings, readings.guest) : []),
   ],
-  steps: (input, readings) => [migrateStep(input, readings, present(readings))],
+  steps: (input, readings) => [migrateStep(input, readings, requireGuest(readings))],
   impact: (_, { guest, disks }) => ({
     downtime: guest?.status !== 'running' ? 'none' : guest.kind === 'lxc' ? 'restart' : 'maybe',
     data: 'none',
@@ -105,21 +121,21 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
 
 function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
   return [
-    quorum(readings),
-    ...unlocked(readings),
-    ...responsive(readings),
-    ...haHealthy(readings),
+    quorateCheck(readings),
+    ...unlockedChecks(readings),
+    ...qemuRespondsChecks(readings),
+    ...haStateChecks(readings),
     ...haChecks(input, readings, guest),
     ...targetChecks(input, readings, guest),
     ...deviceChecks(readings, guest),
-    ...volumeChecks(guest, input, readings.disks),
+    ...migrationVolumeChecks(guest, input, readings.disks),
     ...copyCheck(readings, input),
     // Disks are needed in any case. A running guest is started on the target, and a container that cannot start stays
     // off.
     ...deviceProblemChecks(readings.gone),
     ...deviceProblemChecks([...readings.cards, ...readings.paths], guest.status === 'running'),
     // A running container is stopped for its migration, which has its own check.
-    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(readings)),
+    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notOwnGuestChecks(readings)),
   ]
 }
 
@@ -141,7 +157,7 @@ function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, 
 
 /** An older QEMU may not accept the state of a VM that was started by a newer one. */
 const older = (target: string | null, own: string | null | undefined): boolean =>
-  target && own ? !isAtLeast(target, own) : false
+  target && own ? !isVersionAtLeast(target, own) : false
 
 /** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
 function whyNotThere(
@@ -149,7 +165,7 @@ function whyNotThere(
   allowed: MigrationNow | null,
   { volumes }: VolumeReadings,
 ): RunCheck[] {
-  const why = allowed && ownValue(allowed.refused, target)
+  const why = allowed && getOwnProperty(allowed.refused, target)
   if (!why) return []
   const local = new Set(volumes.map(({ volid }) => volid.split(':')[0]))
   return [
@@ -221,11 +237,11 @@ export function migrateStep(
       // Replicated disks are there already.
       ...(disks?.replicatedTo.includes(target)
         ? []
-        : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
+        : spaceForMigration(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
     ],
     isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.node === target,
-    guard: (pve) => stillThere(pve, guest),
-    retry: afterCleanUp(guest),
+    guard: (pve) => guestMovedReason(pve, guest),
+    retry: retryAfterCleanUp(guest),
     async verify(pve) {
       const now = await pve.guest.find(vmid)
       if (!now) return say('migrate.nowhere')
@@ -248,7 +264,7 @@ export function migrateStep(
     explainFailure: ({ words }) =>
       words.includes('using public key') ? say('migrate.no-ssh', { node, target }) : null,
     waitSec: guest.ha.managed ? 600 : 60,
-    stopTask: (upid) => endAct(node, upid),
+    stopTask: (upid) => stopTaskAct(node, upid),
     undo: { notPossible: say('migrate.undo', { node }) },
   }
 }

@@ -1,15 +1,15 @@
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
 import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
-import type { GuestNow, NodeLife, PveReader } from '../../pve-reader.ts'
-import { declaredOff, isGone, offCheck } from '../../repair/off.ts'
-import { say, type RunKey } from '../../say.ts'
+import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
+import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../repair/off.ts'
+import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
-import { exists, lockFileChecks, quorum } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, lockFileChecks, quorateCheck } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
 
 const Input = z.object({ vmid: Vmid })
@@ -30,7 +30,7 @@ export type LockReadings = GuestReadings & {
   /** Nodes that did not report their running tasks. */
   unasked: readonly string[]
   /** The nodes among `unasked` that show no sign of running, so that the user can declare them off. */
-  off: readonly { node: string; life: NodeLife }[]
+  off: readonly { node: string; life: NodeLiveness }[]
   /** A running task on another node that may own the lock. */
   elsewhere: string | null
   /** A snapshot whose creation or removal never finished. */
@@ -39,7 +39,7 @@ export type LockReadings = GuestReadings & {
 }
 
 /** The readings of a lock that version 1 may lack. */
-export const unreadLock = { off: [] } satisfies Partial<LockReadings>
+export const lockReadingDefaults = { off: [] } satisfies Partial<LockReadings>
 
 /**
  * Removes a config lock whose owner is proven to have ended. The proof is repeated right before the write, together
@@ -51,14 +51,14 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readLock(vmid, pve),
-  stored: withDefaults(2, unreadLock),
-  title: ({ vmid }, { guest }) => say('lock.title', titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, lockReadingDefaults),
+  title: ({ vmid }, { guest }) => say('lock.title', guestTitleParams(vmid, guest)),
   checks: (_, readings) => [
-    exists(readings),
+    guestExistsCheck(readings),
     ...(readings.guest ? checksFor(readings, readings.guest) : []),
     ...lockFileChecks(readings),
   ],
-  steps: (_, readings) => [clearStep(readings, present(readings))],
+  steps: (_, readings) => [unlockGuestStep(readings, requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: (_, readings) => declarationOf(readings)?.text ?? null,
   declaration: (_, readings) => declarationOf(readings)?.says ?? null,
@@ -85,7 +85,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockReadin
   const lives = await Promise.all(offline.map(async ({ name }) => ({ node: name, life: await pve.node.life(name) })))
   return {
     ...readings,
-    off: lives.filter(({ life }) => isGone(life)),
+    off: lives.filter(({ life }) => seemsOff(life)),
     digest: (await pve.guest.config(guest)).digest,
     unasked: away.map((node) => node.name),
     elsewhere: living.find((upid) => upid !== null) ?? null,
@@ -126,7 +126,7 @@ function declarationOf(readings: LockReadings) {
   const off = offNodesOf(readings)
   return off.length === 0
     ? null
-    : declaredOff(
+    : nodesOffDeclaration(
         off.map(({ node }) => node),
         off.length === 1 ? off[0]?.life : undefined,
       )
@@ -137,12 +137,12 @@ function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
   if (lock === null) return [block('lock', say('lock.none'))]
   const { verdict, params, missing } = readings.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
   if (lock === 'suspended') return [block('lock', say('lock.hibernated'))]
-  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorum(readings)]
+  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorateCheck(readings)]
   const off = offNodesOf(readings)
   if (off.length > 0 && !readings.elsewhere)
     return [
-      ...off.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
-      quorum(readings),
+      ...off.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
+      quorateCheck(readings),
       warn('after', say('lock.after-migrate')),
     ]
   return [
@@ -162,7 +162,7 @@ function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
     ...(readings.unasked.length > 0
       ? [block('unasked', say('lock.unasked', { nodes: readings.unasked.join(', ') }))]
       : []),
-    quorum(readings),
+    quorateCheck(readings),
     ...(creationLocks.has(lock) ? [block('half-made', say('lock.half-made', { lock }))] : []),
     ...(warnings[lock] ? [warn('after', say(warnings[lock]))] : []),
     ...(lock === 'backup'
@@ -184,7 +184,7 @@ const unseen = ['tasks', 'others-tasks', 'tasks-elsewhere', 'away-nodes', 'confi
 const isUnseen = (part: string): part is (typeof unseen)[number] => unseen.some((known) => known === part)
 
 /** Advice for the time after the lock was removed. */
-const warnings: Readonly<Record<string, RunKey>> = {
+const warnings: Readonly<Record<string, RunMessageKey>> = {
   snapshot: 'lock.after-snapshot',
   'snapshot-delete': 'lock.after-snapshot',
   rollback: 'lock.after-rollback',
@@ -193,7 +193,7 @@ const warnings: Readonly<Record<string, RunKey>> = {
 }
 
 /** Removes the lock; the proof is repeated right before. */
-export function clearStep(readings: LockReadings, guest: GuestNow): Step {
+export function unlockGuestStep(readings: LockReadings, guest: GuestNow): Step {
   const { vmid, lock } = guest
   return {
     id: 'clear',
@@ -219,8 +219,8 @@ function clearAct({ digest }: LockReadings, { kind, node, vmid, lock }: GuestNow
 }
 
 /** Repeats all checks before the write. */
-async function proveAgain(pve: PveReader, planned: LockReadings): Promise<Said | null> {
-  const now = await readLock(present(planned).vmid, pve)
+async function proveAgain(pve: PveReader, planned: LockReadings): Promise<TranslatableMessage | null> {
+  const now = await readLock(requireGuest(planned).vmid, pve)
   if (now.guest?.lock !== planned.guest?.lock || now.guest?.node !== planned.guest?.node) return say('lock.other-now')
   const against = now.guest
     ? checksFor(now, now.guest).find((check) => check.level === 'block' && check.id !== 'half-made')
@@ -231,7 +231,7 @@ async function proveAgain(pve: PveReader, planned: LockReadings): Promise<Said |
   return now.digest === planned.digest ? null : say('lock.changed')
 }
 
-async function sameLock(pve: PveReader, { vmid, lock, node }: GuestNow): Promise<Said | null> {
+async function sameLock(pve: PveReader, { vmid, lock, node }: GuestNow): Promise<TranslatableMessage | null> {
   const now = await pve.guest.find(vmid)
   return now?.lock === lock && now.node === node ? null : say('lock.other-now')
 }
@@ -239,7 +239,7 @@ async function sameLock(pve: PveReader, { vmid, lock, node }: GuestNow): Promise
 /** Each kind of lock has its own follow-up; a start comes last. */
 function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockReadings): NextRun[] {
   if (!guest) return []
-  const name = titleParams(vmid, guest)
+  const name = guestTitleParams(vmid, guest)
   const rollback = guest.lock === 'rollback' ? newestSnapshot : null
   // The backup of a guest that was off has a QEMU process of its own, which keeps running if the backup is killed.
   const left = guest.lock === 'backup' && guest.qmp === 'prelaunch'

@@ -1,13 +1,20 @@
-import type { RunCheck, RunImpact, Said } from '@steward/contracts'
+import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
-import { say, type RunKey } from '../../say.ts'
+import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
-import { exists, notSelf } from '../shared/checks.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, notOwnGuestChecks } from '../shared/checks.ts'
+import {
+  displayName,
+  requireGuest,
+  readGuest,
+  guestTitleParams,
+  Vmid,
+  type GuestReadings,
+} from '../shared/read-guest.ts'
 
 export const Upid = z
   .string()
@@ -58,9 +65,9 @@ export const guestEndTask = defineRunbook<Wanted, Readings>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readTask,
   title: ({ vmid, upid }, { guest }) =>
-    say('end.title', { ...titleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),
-  checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
-  steps: ({ upid }, readings) => [endStep(readings, upid), leftOvers(present(readings))],
+    say('end.title', { ...guestTitleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),
+  checks: (input, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  steps: ({ upid }, readings) => [endStep(readings, upid), leftOvers(requireGuest(readings))],
   impact: (_, { task }) => impactOf(task),
   confirm: ({ vmid }, { guest, task, lastPhase }) =>
     task && (lastPhase || workOf(task) === 'making') ? displayName(vmid, guest) : null,
@@ -107,11 +114,11 @@ function checksFor({ vmid }: Wanted, readings: Readings): RunCheck[] {
     ...(task.id === '' ? [warn('many', say('end.job-of-many'))] : []),
     ...(work === 'backup' ? [ok('way', say(politely ? 'end.politely' : 'end.by-signal'))] : []),
     ...(own ? [ok('own', say('rescue.own'))] : []),
-    ...notSelf(readings),
+    ...notOwnGuestChecks(readings),
   ]
 }
 
-const leaves: Readonly<Record<Work, RunKey | null>> = {
+const leaves: Readonly<Record<Work, RunMessageKey | null>> = {
   backup: null,
   migration: 'end.migration',
   making: 'end.making',
@@ -132,7 +139,7 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
   return {
     id: 'end',
     title: say('end.step', { type: task?.type ?? '?' }),
-    act: politely ? stopBackup(node) : endAct(node, upid),
+    act: politely ? stopBackup(node) : stopTaskAct(node, upid),
     isAlreadyDone: async (pve) => !(await isAlive(pve)),
     verify: async (pve) => ((await isAlive(pve)) ? say('end.still-lives') : null),
     waitSec: 30,
@@ -140,7 +147,7 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
   }
 }
 
-export const endAct = (node: string, upid: string): PveAct =>
+export const stopTaskAct = (node: string, upid: string): PveAct =>
   pveAct('DELETE', path`/nodes/${node}/tasks/${upid}`, {
     node,
     shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
@@ -161,7 +168,7 @@ const leftOvers = ({ vmid }: GuestNow): Step => ({
   verify: (pve) => whatIsLeft(pve, vmid),
 })
 
-async function whatIsLeft(pve: PveReader, vmid: number): Promise<Said | null> {
+async function whatIsLeft(pve: PveReader, vmid: number): Promise<TranslatableMessage | null> {
   const now = await pve.guest.find(vmid)
   if (!now) return null
   if (now.lock !== null) return say('end.left-lock', { lock: now.lock })
@@ -171,7 +178,7 @@ async function whatIsLeft(pve: PveReader, vmid: number): Promise<Said | null> {
 
 /** The next run for the lock that remains. PVE usually cleans up itself, and then nothing is left to do. */
 function nextAfter(vmid: number, guest: GuestNow | null, task: LiveTask | null): NextRun[] {
-  const name = titleParams(vmid, guest)
+  const name = guestTitleParams(vmid, guest)
   const work = task ? workOf(task) : 'other'
   if (work === 'making') return [{ runbook: 'guest-delete', input: { vmid }, title: say('delete.title', name) }]
   return work === 'backup' || work === 'migration' || work === 'snapshot' || work === 'disk'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from '../../engine/record.ts'
+import { outputLookupFor } from '../../engine/record.ts'
 import { permissionsForPlan } from '../../permissions.ts'
 import { guest } from '../testing/guest.ts'
 import { guestForceStop } from './force-stop.ts'
@@ -18,7 +18,7 @@ const readings = {
 const input = { vmid: 101, after: 'off' }
 const planned = (more: object) => ({
   blocked: guestForceStop.checks(input, { ...readings, ...more }).some(({ level }) => level === 'block'),
-  steps: guestForceStop.steps(input, { ...readings, ...more }, knownTo({ steps: [] })).map(({ id }) => id),
+  steps: guestForceStop.steps(input, { ...readings, ...more }, outputLookupFor({ steps: [] })).map(({ id }) => id),
   needs: permissionsForPlan(guestForceStop, input, { ...readings, ...more }).map(({ privilege }) => privilege),
 })
 

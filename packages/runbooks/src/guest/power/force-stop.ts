@@ -1,5 +1,5 @@
-import type { RunCheck, Said } from '@steward/contracts'
-import { agentIsOn, isAtLeast } from '@steward/pve-format'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { isAgentEnabled, isVersionAtLeast } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
@@ -8,10 +8,10 @@ import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
-import { exists, lockFileChecks } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { endAct } from './end-task.ts'
-import { powerStep, stillThere, stopOf } from './power.ts'
+import { guestExistsCheck, lockFileChecks } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { stopTaskAct } from './end-task.ts'
+import { powerStep, guestMovedReason, stopRequestFor } from './power.ts'
 
 const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
 
@@ -45,10 +45,10 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   replaces: ['guest-power', 'guest-agent'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForceStop,
-  title: ({ vmid }, { guest }) => say('rescue.title', titleParams(vmid, guest)),
-  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  title: ({ vmid }, { guest }) => say('rescue.title', guestTitleParams(vmid, guest)),
+  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
   steps: ({ after }, readings) => {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const { waiting } = readings
     if (!waiting && !isFrozen(guest)) return []
     return [
@@ -79,7 +79,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
           {
             runbook: 'guest-power' as const,
             input: { vmid, action: 'start' as const },
-            title: say('power.title-start', titleParams(vmid, guest)),
+            title: say('power.title-start', guestTitleParams(vmid, guest)),
           },
         ]
       : []),
@@ -88,7 +88,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
           {
             runbook: 'guest-agent' as const,
             input: { vmid },
-            title: say('rescue.next-agent', titleParams(vmid, guest)),
+            title: say('rescue.next-agent', guestTitleParams(vmid, guest)),
           },
         ]
       : []),
@@ -111,14 +111,15 @@ async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): P
       waiting !== null &&
       overruled.has(waiting.type) &&
       !guest.ha.managed &&
-      isAtLeast((await pve.node.version(guest.node)) ?? '', '8.2'),
-    agentOn: guest.kind === 'qemu' && agentIsOn((await pve.guest.config(guest)).values['agent']),
+      isVersionAtLeast((await pve.node.version(guest.node)) ?? '', '8.2'),
+    agentOn: guest.kind === 'qemu' && isAgentEnabled((await pve.guest.config(guest)).values['agent']),
   }
 }
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   const { waiting, others, own, overrule: oneCall } = readings
-  if (!waiting && !isFrozen(guest)) return [{ ...block('task', say('rescue.no-task')), instead: stopOf(guest.vmid) }]
+  if (!waiting && !isFrozen(guest))
+    return [{ ...block('task', say('rescue.no-task')), instead: stopRequestFor(guest.vmid) }]
   return [
     ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
     ...others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
@@ -148,7 +149,7 @@ const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
 })
 
 /** Accepts only the task that the plan has shown: a later one may be a new attempt by another user. */
-async function changedSince(pve: PveReader, guest: GuestNow, waiting: LiveTask): Promise<Said | null> {
+async function changedSince(pve: PveReader, guest: GuestNow, waiting: LiveTask): Promise<TranslatableMessage | null> {
   const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(guest.vmid))
   const otherTask = tasks.find((task) => task.upid !== waiting.upid && !/proxy|shell/.test(task.type))
   if (otherTask) return say('rescue.other-task', { type: otherTask.type, user: otherTask.user })
@@ -156,9 +157,9 @@ async function changedSince(pve: PveReader, guest: GuestNow, waiting: LiveTask):
 }
 
 /** The run may have waited for hours: a guest that was started again meanwhile must not be forced off. */
-async function startedAnew(pve: PveReader, guest: GuestNow): Promise<Said | null> {
+async function startedAnew(pve: PveReader, guest: GuestNow): Promise<TranslatableMessage | null> {
   const now = await pve.guest.find(guest.vmid)
-  if (now?.node !== guest.node) return stillThere(pve, guest)
+  if (now?.node !== guest.node) return guestMovedReason(pve, guest)
   return now.status === 'running' && now.uptime + clockSlackSec < guest.uptime ? say('rescue.started-anew') : null
 }
 
@@ -173,7 +174,7 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
   return {
     ...stop,
     id: 'overrule',
-    title: say('rescue.step-overrule', titleParams(vmid, guest)),
+    title: say('rescue.step-overrule', guestTitleParams(vmid, guest)),
     // Checked again right before, because the run may have been paused since the last check.
     guard: (pve) => changedSince(pve, guest, waiting),
     act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/stop`, {
@@ -188,7 +189,7 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
 const endTask = ({ node }: GuestNow, waiting: LiveTask): Step => ({
   id: 'end-task',
   title: say('rescue.step-end-task'),
-  act: endAct(node, waiting.upid),
+  act: stopTaskAct(node, waiting.upid),
   isAlreadyDone: async (pve) => !(await isAlive(pve, node, waiting)),
   verify: async (pve) => ((await isAlive(pve, node, waiting)) ? say('rescue.still-waits') : null),
   undo: { notPossible: say('rescue.undo') },
@@ -206,7 +207,7 @@ function staysOff(guest: GuestNow, after: 'off' | 'start'): Step {
   let seenOff = 0
   return {
     id: 'stays-off',
-    title: say('rescue.step-off', titleParams(vmid, guest)),
+    title: say('rescue.step-off', guestTitleParams(vmid, guest)),
     act: null,
     undo: 'nothing-to-undo',
     async verify(pve) {

@@ -3,13 +3,13 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
-import { isGone } from '../../repair/off.ts'
-import { placed } from '../../repair/start-elsewhere.ts'
+import { seemsOff } from '../../repair/off.ts'
+import { guestOnTarget } from '../../repair/start-elsewhere.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
-import { exists, quorum } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, quorateCheck } from '../shared/checks.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid, wanted: z.enum(['started', 'stopped']) })
 type Wanted = z.infer<typeof Input>
@@ -27,9 +27,9 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
     const guest = await onOfflineNode(pve, vmid)
     return guest ? { guest, quorate: await pve.cluster.quorate(), self: false, stuck: null } : readGuest(vmid, pve)
   },
-  title: ({ vmid }, { guest }) => say('ha-error.title', titleParams(vmid, guest)),
-  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
-  steps: ({ wanted }, readings) => [disableStep(present(readings)), wantedStep(present(readings), wanted)],
+  title: ({ vmid }, { guest }) => say('ha-error.title', guestTitleParams(vmid, guest)),
+  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: ({ wanted }, readings) => [disableStep(requireGuest(readings)), wantedStep(requireGuest(readings), wanted)],
   impact: ({ wanted }, { guest }) => ({
     downtime: guest?.status === 'running' ? (wanted === 'started' ? 'restart' : 'off') : 'none',
     data: 'none',
@@ -41,7 +41,7 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
 function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[] {
   if (!ha.managed || ha.state !== 'error') return [block('ha', say('ha-error.none'))]
   return [
-    quorum(readings),
+    quorateCheck(readings),
     ok('ha', say('ha-error.is')),
     warn('cause', say('ha-error.cause')),
     // Disabling stops a guest that is still running.
@@ -63,7 +63,7 @@ async function onOfflineNode(pve: PveReader, vmid: number): Promise<GuestNow | n
   const filed = offline.length === 0 ? null : await pve.guest.filed(vmid)
   if (!filed || !offline.some(({ name }) => name === filed.node)) return null
   // A node whose statistics have stopped still answers.
-  return isGone(await pve.node.life(filed.node)) ? placed(filed, filed.node) : null
+  return seemsOff(await pve.node.life(filed.node)) ? guestOnTarget(filed, filed.node) : null
 }
 const find = async (pve: PveReader, vmid: number) => (await onOfflineNode(pve, vmid)) ?? pve.guest.find(vmid)
 const stateOf = async (pve: PveReader, vmid: number) => (await find(pve, vmid))?.ha.state ?? null

@@ -7,9 +7,16 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
-import { exists, quorum } from '../shared/checks.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { guestExistsCheck, quorateCheck } from '../shared/checks.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import {
+  displayName,
+  requireGuest,
+  readGuest,
+  guestTitleParams,
+  Vmid,
+  type GuestReadings,
+} from '../shared/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
 type Readings = GuestReadings & { digest: string; volume: string | null }
@@ -28,9 +35,9 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Read
     const { digest, values } = await pve.guest.config(readings.guest)
     return { ...readings, digest, volume: values['vmstate'] ?? null }
   },
-  title: ({ vmid }, { guest }) => say('hibernation.title', titleParams(vmid, guest)),
-  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
-  steps: (_, readings) => [discardStep(readings, present(readings))],
+  title: ({ vmid }, { guest }) => say('hibernation.title', guestTitleParams(vmid, guest)),
+  checks: (_, readings) => [guestExistsCheck(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => [discardStep(readings, requireGuest(readings))],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hibernation.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   permissions: [
@@ -41,7 +48,7 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Read
     {
       runbook: 'guest-power',
       input: { vmid, action: 'start' },
-      title: say('power.title-start', titleParams(vmid, guest)),
+      title: say('power.title-start', guestTitleParams(vmid, guest)),
     },
   ],
 })
@@ -49,7 +56,7 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Read
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (guest.lock !== 'suspended' || guest.kind !== 'qemu') return [block('lock', say('hibernation.none'))]
   return [
-    quorum(readings),
+    quorateCheck(readings),
     readings.volume === null
       ? block('state', say('hibernation.no-state'))
       : ok('state', say('hibernation.state', { volume: readings.volume })),
@@ -73,7 +80,7 @@ function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNo
     ],
     // If it was started meanwhile, its memory was restored, and there is nothing to discard.
     isAlreadyDone: async (pve) => !(await isHibernated(pve)),
-    retry: afterCleanUp({ node, vmid }),
+    retry: retryAfterCleanUp({ node, vmid }),
     verify: async (pve) => ((await isHibernated(pve)) ? say('lock.still-there') : null),
     undo: { notPossible: say('hibernation.undo') },
   }

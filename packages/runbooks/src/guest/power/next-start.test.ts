@@ -1,16 +1,16 @@
-import { readInterface, type ConfigValues, type Interface } from '@steward/pve-format'
+import { parseNodeInterface, type ConfigValues, type NodeInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
-import { cardsIn } from '../config/network-devices.ts'
+import { networkCardProblems } from '../config/network-devices.ts'
 import { guest } from '../testing/guest.ts'
-import { readGoneDisks, readNextStart } from './next-start.ts'
+import { readMissingDisks, readNextStartProblems } from './next-start.ts'
 
-const bridge = (iface: string, more: object = {}): Interface =>
-  readInterface({ iface, type: 'bridge', active: 1, ...more })
+const bridge = (iface: string, more: object = {}): NodeInterface =>
+  parseNodeInterface({ iface, type: 'bridge', active: 1, ...more })
 const interfaces = [
-  readInterface({ iface: 'enp2s0', type: 'eth', active: 1, exists: 1 }),
-  readInterface({ iface: 'enx00e04c680001', type: 'eth', active: 1, exists: 1 }),
-  readInterface({ iface: 'enp9s0', type: 'eth', exists: 0 }),
+  parseNodeInterface({ iface: 'enp2s0', type: 'eth', active: 1, exists: 1 }),
+  parseNodeInterface({ iface: 'enx00e04c680001', type: 'eth', active: 1, exists: 1 }),
+  parseNodeInterface({ iface: 'enp9s0', type: 'eth', exists: 0 }),
   bridge('vmbr0', { bridge_ports: 'enp2s0' }),
   bridge('vmbr1', { bridge_ports: 'none' }),
   bridge('vmbr2', { bridge_ports: '', bridge_vlan_aware: 1 }),
@@ -19,7 +19,7 @@ const interfaces = [
 ]
 
 const said = (line: string, kind: 'qemu' | 'lxc' = 'qemu') =>
-  cardsIn({ net0: line }, { kind, node: 'alder' }, interfaces).map(({ says, isSure }) => [says.key, isSure])
+  networkCardProblems({ net0: line }, { kind, node: 'alder' }, interfaces).map(({ says, isSure }) => [says.key, isSure])
 
 test('a VLAN requires a port of its bridge, unless the bridge is VLAN aware', () => {
   expect(said('virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=20')).toEqual([])
@@ -46,7 +46,7 @@ test('a container’s network card that is disabled is not connected', () => {
   expect(said(`${line},link_down=1`, 'lxc')).toEqual([])
 })
 
-async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = readNextStart) {
+async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = readNextStartProblems) {
   const pve: ReaderOverrides = {
     guest: {
       atNextStart: async () => lines,
@@ -108,7 +108,7 @@ test('a start requires the guest’s disks and images, but not its cloud-init dr
 
 test('a backup, a snapshot and a migration require the disks, but no images', async () => {
   const lines = { scsi1: 'local:101/vm-101-gone-1.qcow2', ide0: 'local:iso/gone.iso,media=cdrom', sata0: 'nas:there' }
-  expect(await missed(lines, {}, readGoneDisks)).toEqual([['scsi1', 'power.no-volume', true]])
+  expect(await missed(lines, {}, readMissingDisks)).toEqual([['scsi1', 'power.no-volume', true]])
 })
 
 test('a start requires the guest’s script, and cloud-init files only if it has a drive for them', async () => {

@@ -1,30 +1,30 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { parseDisks, parseProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { readCards, type DeviceProblem } from '../config/network-devices.ts'
-import { readDevices } from '../shared/devices.ts'
-import { readHostPaths } from '../shared/host-paths.ts'
+import { readNetworkCardProblems, type DeviceProblem } from '../config/network-devices.ts'
+import { readPassthroughProblems } from '../shared/devices.ts'
+import { readHostPathProblems } from '../shared/host-paths.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** Finds what is missing for the next start of an existing guest. */
-export async function readNextStart(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
+export async function readNextStartProblems(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const lines = await pve.guest.atNextStart(guest)
-  return lines === null ? [] : readStart(lines, guest, pve)
+  return lines === null ? [] : readStartProblems(lines, guest, pve)
 }
 
 /**
  * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start
  * (qemu-server: src/PVE/QemuServer.pm, vm_start_nolock). Items that cannot be checked are left out.
  */
-export async function readStart(lines: ConfigValues, guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
+export async function readStartProblems(lines: ConfigValues, guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const found = await Promise.all([
     readDisks(guest, lines, pve),
     readFiles(guest, lines, pve),
-    readCards(lines, guest, pve),
-    readDevices(guest, lines, pve),
-    readHostPaths(guest.node, lines, pve),
+    readNetworkCardProblems(lines, guest, pve),
+    readPassthroughProblems(guest, lines, pve),
+    readHostPathProblems(guest.node, lines, pve),
   ])
   return found.flat()
 }
@@ -33,7 +33,7 @@ export async function readStart(lines: ConfigValues, guest: Place, pve: PveReade
  * Disks that certainly do not exist: PVE reads the size of each for a backup, a snapshot and a migration, and fails
  * there.
  */
-export async function readGoneDisks(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
+export async function readMissingDisks(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const lines = await pve.guest.atNextStart(guest)
   const found = lines === null ? [] : await readDisks(guest, lines, pve)
   return found.filter(({ isSure, says }) => isSure && says.key !== 'power.no-media')
@@ -68,7 +68,7 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
   return problems.filter(({ says }, at) => problems.findIndex((one) => isSameSaid(one.says, says)) === at)
 }
 
-const isSameSaid = (a: Said, b: Said): boolean => JSON.stringify(a) === JSON.stringify(b)
+const isSameSaid = (a: TranslatableMessage, b: TranslatableMessage): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** A script that PVE runs before each start, and the files for the cloud-init drive. */
 async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {

@@ -1,18 +1,30 @@
-import { type RunRequest, shutdownPatienceSec, type RunCheck, type RunImpact, type Said } from '@steward/contracts'
+import {
+  type RunRequest,
+  shutdownHangAfterSec,
+  type RunCheck,
+  type RunImpact,
+  type TranslatableMessage,
+} from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type ActValue, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
-import { say, type RunKey } from '../../say.ts'
+import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path, type Json } from '../../text.ts'
-import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from '../shared/checks.ts'
-import { heldByCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { readStateStorage, type StateStorage } from '../snapshot/vmstate.ts'
+import {
+  configLockChecks,
+  guestExistsCheck,
+  lockFileChecks,
+  notTemplateChecks,
+  quorateCheck,
+} from '../shared/checks.ts'
+import { isLockHeldByCleanUp } from '../shared/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { readVmStateStorage, type VmStateStorage } from '../snapshot/vmstate.ts'
 
 export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
 export type PowerAction = (typeof powerActions)[number]
@@ -25,7 +37,7 @@ type Readings = GuestReadings & {
   /** How long that task has been running. */
   atWorkSec: number | null
   /** Only for hibernating. */
-  state?: StateStorage
+  state?: VmStateStorage
 }
 
 type Way = {
@@ -55,7 +67,7 @@ const restarted = (guest: GuestNow, { at }: Before, now: number) =>
 /** Uptimes are rounded, and read a moment after the clock. */
 const hasStartedSince = (guest: GuestNow, before: Before, now: number) =>
   before.at > 0 && guest.status === 'running' && now - guest.uptime > before.at + 2
-const cannotGoBack = (key: RunKey): Step['undo'] => ({ notPossible: say(key) })
+const cannotGoBack = (key: RunMessageKey): Step['undo'] => ({ notPossible: say(key) })
 const quiet: RunImpact = { downtime: 'none', data: 'none', says: null }
 
 const ways: Readonly<Record<PowerAction, Way>> = {
@@ -144,17 +156,17 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
       atWork,
       // The node's clock may be ahead.
       atWorkSec: atWork && Math.max(0, pve.now() - atWork.startedAt),
-      ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStateStorage(guest, pve) }),
+      ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readVmStateStorage(guest, pve) }),
     }
   },
-  stored: withDefaults(2, { atWorkSec: null }),
-  title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, titleParams(vmid, guest)),
+  stored: upgradeWithDefaults(2, { atWorkSec: null }),
+  title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, guestTitleParams(vmid, guest)),
   checks: ({ action }, readings) => [
-    exists(readings),
+    guestExistsCheck(readings),
     ...(readings.guest ? checksFor(action, readings, readings.guest) : []),
   ],
   steps({ action }, readings) {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
     // Steward cannot see itself paused.
     return [readings.self && action === 'pause' ? { ...step, provenByTask: true, verify: async () => null } : step]
@@ -173,7 +185,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
           {
             runbook: 'guest-power',
             input: { vmid, action: 'start' },
-            title: say('power.title-start', titleParams(vmid, guest)),
+            title: say('power.title-start', guestTitleParams(vmid, guest)),
           },
         ]
       : [],
@@ -183,7 +195,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
           {
             runbook: 'guest-power',
             input: { vmid, action: 'stop' },
-            title: say('power.title-stop', titleParams(vmid, guest)),
+            title: say('power.title-stop', guestTitleParams(vmid, guest)),
           },
         ]
       : [],
@@ -207,8 +219,8 @@ function lockedAllowed(action: PowerAction, { status, kind, lock }: GuestNow): r
 function checksFor(action: PowerAction, readings: Readings, guest: GuestNow): RunCheck[] {
   const starts = action === 'start' || action === 'resume'
   return [
-    ...(starts || action === 'hibernate' ? [quorum(readings)] : []),
-    ...notATemplate(readings),
+    ...(starts || action === 'hibernate' ? [quorateCheck(readings)] : []),
+    ...notTemplateChecks(readings),
     ...configLockChecks(readings, lockedAllowed(action, guest)),
     ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(readings)),
     // PVE would shut the container down first and then find that it cannot start it.
@@ -238,7 +250,7 @@ function busyChecks(action: PowerAction, { atWork, atWorkSec }: Readings, { ha, 
   if (
     request !== undefined &&
     atWorkSec !== null &&
-    atWorkSec < shutdownPatienceSec &&
+    atWorkSec < shutdownHangAfterSec &&
     action !== 'stop' &&
     action !== 'reset'
   )
@@ -284,21 +296,24 @@ function stateFits(action: PowerAction, readings: Readings, guest: GuestNow): Ru
 }
 
 /** The run that stops a guest, which messages refer to with “Use Stop”. */
-export const stopOf = (vmid: number): RunRequest => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })
+export const stopRequestFor = (vmid: number): RunRequest => ({
+  runbook: 'guest-power',
+  input: { vmid, action: 'stop' },
+})
 
 /** If the process does not respond, PVE waits 60 s for it and 10 s after SIGTERM before it kills the process. */
 const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
   action === 'stop'
     ? [warn('answers', say('rescue.qemu-frozen'))]
     : byQemu.includes(action)
-      ? [{ ...block('answers', say('power.frozen')), instead: stopOf(vmid) }]
+      ? [{ ...block('answers', say('power.frozen')), instead: stopRequestFor(vmid) }]
       : []
 
 /** PVE reports "running" although the guest is paused, or was paused by QEMU because of a write error. */
 function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: GuestNow): RunCheck[] {
   const state = qmp ?? ''
   if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
-    return [{ ...block('state', say('power.incoming')), instead: stopOf(vmid) }]
+    return [{ ...block('state', say('power.incoming')), instead: stopRequestFor(vmid) }]
   if (action === 'start')
     return [block('state', say(state === 'prelaunch' ? 'power.left-process' : 'power.stands-still', { state }))]
   if (action === 'resume' && state === 'prelaunch') return [warn('state', say('power.never-ran'))]
@@ -342,7 +357,7 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
   let since = Infinity
   return {
     id: action,
-    title: say(`power.title-${action}`, titleParams(vmid, guest)),
+    title: say(`power.title-${action}`, guestTitleParams(vmid, guest)),
     act: powerAct(way, guest),
     effects: effectsOf(action, guest, start),
     isAlreadyDone: async (pve) => {
@@ -350,7 +365,7 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
       const now = await pve.guest.find(vmid)
       return now !== null && way.reached(now, { uptime: 0, at: 0 }, pve.now())
     },
-    guard: (pve) => stillThere(pve, guest),
+    guard: (pve) => guestMovedReason(pve, guest),
     capture: async (pve) => ({ uptime: (await pve.guest.find(vmid))?.uptime ?? 0, at: pve.now() }),
     ...(action === 'reset' && { neverRepeat: say('power.once-reset') }),
     ...(action === 'reboot' && { neverRepeat: say('power.once-reboot') }),
@@ -407,7 +422,7 @@ function powerAct(way: Way, { vmid, node, kind }: GuestNow): PveAct {
 }
 
 /** Checks that the guest was neither moved nor removed since the plan was made. */
-export async function stillThere(pve: PveReader, planned: GuestNow): Promise<Said | null> {
+export async function guestMovedReason(pve: PveReader, planned: GuestNow): Promise<TranslatableMessage | null> {
   const now = await pve.guest.find(planned.vmid)
   if (!now) return say('power.gone')
   return now.node === planned.node ? null : say('power.moved', { node: now.node })
@@ -427,9 +442,9 @@ type Failed = { end: TaskEndNow; pve: PveReader; before: Json; node: string; vmi
  * A request within seconds of a start is lost, and PVE waits for its whole timeout; a second request works
  * (docs/pve-behaviour.md §4.17). The same applies after PVE's own clean-up.
  */
-async function sentTooEarly({ end, pve, before, node, vmid }: Failed): ReturnType<typeof heldByCleanUp> {
+async function sentTooEarly({ end, pve, before, node, vmid }: Failed): ReturnType<typeof isLockHeldByCleanUp> {
   const { uptime } = toBefore(before)
   if (/powerdown failed - got timeout/.test(end.words) && uptime > 0 && uptime < 20)
     return { says: say('power.again-too-early'), afterSec: 0 }
-  return heldByCleanUp(end, pve, { node, vmid })
+  return isLockHeldByCleanUp(end, pve, { node, vmid })
 }

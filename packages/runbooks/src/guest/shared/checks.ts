@@ -5,7 +5,7 @@ import { say } from '../../say.ts'
 import type { GuestReadings } from './read-guest.ts'
 
 /** Checks that the guest exists, and that the user may see it. */
-export function exists(readings: GuestReadings): RunCheck {
+export function guestExistsCheck(readings: GuestReadings): RunCheck {
   const { guest } = readings
   if (!guest) return block('exists', say('check.guest-missing'))
   // Only the process is left, after a backup of a guest that was off, or a failed start.
@@ -16,7 +16,7 @@ export function exists(readings: GuestReadings): RunCheck {
 }
 
 /** PVE refuses most writes without quorum, and aborts some after they have begun (docs/pve-behaviour.md §6.2). */
-export function quorum({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
+export function quorateCheck({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
   if (quorate === null) return warn('quorum', say('check.quorum-unknown'))
   return quorate ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('check.quorum-lost'))
 }
@@ -25,7 +25,7 @@ export function quorum({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
  * Checks the config lock and the lock file. `allowed`: locks that do not prevent this run (a hibernated guest may be
  * started).
  */
-export const unlocked = (readings: GuestReadings, allowed: readonly string[] = []): RunCheck[] => [
+export const unlockedChecks = (readings: GuestReadings, allowed: readonly string[] = []): RunCheck[] => [
   ...configLockChecks(readings, allowed),
   ...lockFileChecks(readings),
 ]
@@ -50,18 +50,18 @@ export function configLockChecks({ guest, stuck }: GuestReadings, allowed: reado
  * Checks that QEMU responds, for changes that it carries out itself. Otherwise PVE would time out, and leave its lock
  * behind.
  */
-export const responsive = ({ guest }: GuestReadings): RunCheck[] =>
+export const qemuRespondsChecks = ({ guest }: GuestReadings): RunCheck[] =>
   guest?.status === 'running' && !guest.qemuAnswers ? [block('answers', say('power.frozen'))] : []
 
-export const notATemplate = ({ guest }: GuestReadings): RunCheck[] =>
+export const notTemplateChecks = ({ guest }: GuestReadings): RunCheck[] =>
   guest?.template ? [block('template', say('check.template', { name: guest.name }))] : []
 
 /** PVE does not remove disks from a protected guest, or add them to a protected container. */
-export const unprotected = (isProtected: boolean): RunCheck[] =>
+export const unprotectedChecks = (isProtected: boolean): RunCheck[] =>
   isProtected ? [block('protection', say('hardware.protected'))] : []
 
 /** HA accepts requests for a guest in its error state but ignores them (docs/pve-behaviour.md §14.1). */
-export function haHealthy({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): RunCheck[] {
+export function haStateChecks({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): RunCheck[] {
   if (!guest?.ha.managed) return []
   const state = guest.ha.state ?? '?'
   if (state === 'error') return [block('ha', say('check.ha-error'))]
@@ -70,5 +70,5 @@ export function haHealthy({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): Ru
   return [ok('ha', say('check.ha-way', { state }))]
 }
 
-export const notSelf = ({ self, guest }: GuestReadings): RunCheck[] =>
+export const notOwnGuestChecks = ({ self, guest }: GuestReadings): RunCheck[] =>
   self ? [warn('self', say('check.self', { name: guest?.name ?? '' }))] : []

@@ -6,7 +6,11 @@ import type { DeviceProblem } from '../config/network-devices.ts'
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** Devices of the node that a VM would not get at its start. It starts without a USB device that is not mapped. */
-export async function readDevices(guest: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+export async function readPassthroughProblems(
+  guest: Place,
+  lines: ConfigValues,
+  pve: PveReader,
+): Promise<DeviceProblem[]> {
   const [missing, unmapped, taken] = await Promise.all([
     readMissing(guest, lines, pve),
     readUnmapped(guest, lines, pve),

@@ -1,5 +1,5 @@
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { pathTypesIn, type PathType } from '../../channel/answers.ts'
+import { parsePathTypes, type PathType } from '../../channel/answers.ts'
 import { isPathList } from '../../channel/commands.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -42,7 +42,11 @@ const requiredSources = (entries: string): string[] =>
   })
 
 /** Bind mounts, disks and devices that the node lacks. Only SSH access shows them. */
-export async function readHostPaths(node: string, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+export async function readHostPathProblems(
+  node: string,
+  lines: ConfigValues,
+  pve: PveReader,
+): Promise<DeviceProblem[]> {
   const needed = hostPathsIn(lines)
   if (needed.length === 0) return []
   const types = await readTypes(needed, node, pve)
@@ -70,5 +74,5 @@ export async function readHostPaths(node: string, lines: ConfigValues, pve: PveR
 async function readTypes(needed: readonly HostPath[], node: string, pve: PveReader): Promise<PathType[] | null> {
   const content = needed.map(({ path }) => `${path}\n`).join('')
   const printed = isPathList(content) ? await pve.node.printed({ name: 'path-types', content }, node) : null
-  return printed?.status === 0 ? pathTypesIn(printed.output) : null
+  return printed?.status === 0 ? parsePathTypes(printed.output) : null
 }

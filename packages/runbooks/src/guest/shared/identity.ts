@@ -1,17 +1,17 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { parseNetworks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { say } from '../../say.ts'
 
 /** Values that must be unique: MAC addresses, and for VMs the UUID in their firmware. */
-export type Identity = { macs: readonly string[]; uuid: string | null }
+export type GuestIdentity = { macs: readonly string[]; uuid: string | null }
 
-export const identityIn = (config: ConfigValues): Identity => ({
+export const identityIn = (config: ConfigValues): GuestIdentity => ({
   macs: parseNetworks(config).flatMap(({ mac }) => mac?.toUpperCase() ?? []),
   uuid: parseProperty(config['smbios1'] ?? '').options['uuid'] ?? null,
 })
 
 /** The values that a guest still shares with its original although it was to get new ones; null: none. */
-export function keptIdentity(config: ConfigValues, before: Identity): Said | null {
+export function sharedIdentityProblem(config: ConfigValues, before: GuestIdentity): TranslatableMessage | null {
   const now = identityIn(config)
   const mac = now.macs.find((one) => before.macs.includes(one))
   if (mac !== undefined) return say('restore.same-mac', { mac })
@@ -25,14 +25,14 @@ export const identifyingLines = (config: ConfigValues): Record<string, string> =
   Object.fromEntries(Object.entries(config).filter(([key]) => telling.test(key)))
 
 /** A guest at the moment when its removal was decided. */
-export type BeforeRemoval = { digest: string; lines: Readonly<Record<string, string>> }
+export type GuestFingerprint = { digest: string; lines: Readonly<Record<string, string>> }
 
-export const beforeRemoval = ({ digest, values }: { digest: string; values: ConfigValues }): BeforeRemoval => ({
+export const guestFingerprint = ({ digest, values }: { digest: string; values: ConfigValues }): GuestFingerprint => ({
   digest,
   lines: identifyingLines(values),
 })
 
-export const isStill = ({ lines }: BeforeRemoval, config: ConfigValues): boolean => {
+export const matchesFingerprint = ({ lines }: GuestFingerprint, config: ConfigValues): boolean => {
   const now = identifyingLines(config)
   const keys = new Set([...Object.keys(lines), ...Object.keys(now)])
   return [...keys].every((key) => lines[key] === now[key])

@@ -1,4 +1,4 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -9,11 +9,11 @@ type Place = { node: string; vmid: number }
  * After a stop or a rollback, PVE's own clean-up may hold the guest's lock file for up to 30 s although no task is
  * running (docs/pve-behaviour.md §5.2). Only in that case is it right to repeat the request.
  */
-export async function heldByCleanUp(
+export async function isLockHeldByCleanUp(
   { words }: Pick<TaskEndNow, 'words'>,
   pve: PveReader,
   { node, vmid }: Place,
-): Promise<{ says: Said; afterSec: number } | null> {
+): Promise<{ says: TranslatableMessage; afterSec: number } | null> {
   if (!/can't lock file .* - got timeout/.test(words)) return null
   const holders = (await pve.node.activeTasks(node)).filter((task) => task.id === String(vmid))
   return holders.length === 0 ? { says: say('power.again-clean-up'), afterSec: 20 } : null
@@ -22,7 +22,7 @@ export async function heldByCleanUp(
 /**
  * A `retry` for steps whose request fails, before it has changed anything, while PVE's clean-up holds the lock file.
  */
-export const afterCleanUp =
+export const retryAfterCleanUp =
   (place: Place): NonNullable<Step['retry']> =>
   (end, pve) =>
-    heldByCleanUp(end, pve, place)
+    isLockHeldByCleanUp(end, pve, place)

@@ -27,7 +27,7 @@ export async function readGuest(vmid: number, pve: PveReader): Promise<GuestRead
 }
 
 /** Returns the guest of the readings, for use in steps. The checks have found it: a plan without it has no steps. */
-export function present({ guest }: GuestReadings): GuestNow {
+export function requireGuest({ guest }: GuestReadings): GuestNow {
   if (!guest) throw new TypeError('steps were requested for a guest that does not exist')
   return guest
 }
@@ -43,12 +43,12 @@ export const displayName = (vmid: number, guest: Pick<GuestNow, 'name' | 'namesa
 export const nameWithVmid = (vmid: number, guest: Pick<GuestNow, 'name'> | null): string =>
   guest ? `${guest.name} (${vmid})` : String(vmid)
 
-export const titleParams = (vmid: number, guest: GuestNow | null): { name: string; vmid: number } => ({
+export const guestTitleParams = (vmid: number, guest: GuestNow | null): { name: string; vmid: number } => ({
   name: displayName(vmid, guest),
   vmid,
 })
 
-export const listOf = (guests: readonly Pick<GuestNow, 'name'>[]): string => {
+export const joinGuestNames = (guests: readonly Pick<GuestNow, 'name'>[]): string => {
   const names = guests.map((guest) => guest.name)
   return names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
 }

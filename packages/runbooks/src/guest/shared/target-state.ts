@@ -6,7 +6,7 @@ import type { TargetState } from '../../step.ts'
  * The `targetState` of steps that remove or overwrite a guest. A restored guest may have the same configuration as
  * before.
  */
-export const guestStake = ({ vmid, name }: Pick<GuestNow, 'vmid' | 'name'>): TargetState => ({
+export const guestTargetState = ({ vmid, name }: Pick<GuestNow, 'vmid' | 'name'>): TargetState => ({
   says: say('engine.other-guest', { name }),
   async now(pve: PveReader) {
     const now = await pve.guest.find(vmid)

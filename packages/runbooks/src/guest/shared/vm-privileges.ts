@@ -16,7 +16,7 @@ export const createVmPrivileges = [
  * PVE requires permission for the current bridge of a card and for its new one, or only for the VLAN if it has one
  * (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). The server replaces the zone for a VNet.
  */
-export const bridgeNeeds = (cards: readonly (string | null | undefined)[]): Permission[] =>
+export const bridgePermissions = (cards: readonly (string | null | undefined)[]): Permission[] =>
   cards.flatMap((card) => {
     const { bridge, tag } = parseProperty(card ?? '').options
     if (bridge === undefined) return []
@@ -37,14 +37,14 @@ const devicesIn = (config: ConfigValues) =>
   })
 
 /** Only root@pam may clone a guest with a device that is not mapped. */
-export const isRootsCopy = (config: ConfigValues): boolean =>
+export const needsRootToCopy = (config: ConfigValues): boolean =>
   devicesIn(config).some(({ mapping }) => mapping === undefined)
 
-export const mappingNeeds = (config: ConfigValues): Permission[] =>
+export const mappingPermissions = (config: ConfigValues): Permission[] =>
   devicesIn(config).flatMap(({ kind, mapping }) =>
     mapping === undefined ? [] : [{ path: `/mapping/${kind}/${mapping}`, privilege: 'Mapping.Use' }],
   )
 
-export const unlike = (needs: readonly Permission[]): Permission[] => [
+export const uniquePermissions = (needs: readonly Permission[]): Permission[] => [
   ...new Map(needs.map((need) => [`${need.path} ${need.privilege}`, need])).values(),
 ]

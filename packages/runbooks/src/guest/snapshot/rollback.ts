@@ -7,23 +7,23 @@ import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { powerStep } from '../power/power.ts'
-import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { displayName, nameWithVmid, present, Vmid } from '../shared/read-guest.ts'
-import { guestStake } from '../shared/target-state.ts'
+import { guestExistsCheck, quorateCheck, unlockedChecks } from '../shared/checks.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { displayName, nameWithVmid, requireGuest, Vmid } from '../shared/read-guest.ts'
+import { guestTargetState } from '../shared/target-state.ts'
 import {
   guestSubject,
-  noTemplate,
+  noTemplateSnapshotChecks,
   readSnapshots,
-  snapshotExists,
+  snapshotExistsCheck,
   SnapshotName,
   snapshotsPath,
-  tasksOf,
-  toolOf,
-  unreadSnapshot,
+  expectedTasksOf,
+  cliToolOf,
+  snapshotReadingDefaults,
   type SnapshotReadings,
 } from './snapshot.ts'
 
@@ -37,12 +37,16 @@ export type RollbackReadings = SnapshotReadings & {
 }
 
 /** The readings of a rollback that version 1 may lack. */
-export const unreadRollback = { ...unreadSnapshot, byHa: null, replication: null } satisfies Partial<RollbackReadings>
+export const rollbackReadingDefaults = {
+  ...snapshotReadingDefaults,
+  byHa: null,
+  replication: null,
+} satisfies Partial<RollbackReadings>
 
 export async function readRollback(vmid: number, pve: PveReader): Promise<RollbackReadings> {
   const readings = await readSnapshots(vmid, pve)
   const { guest, quorate } = readings
-  if (!guest) return { ...unreadRollback, ...readings }
+  if (!guest) return { ...rollbackReadingDefaults, ...readings }
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
   return {
@@ -56,11 +60,11 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
 }
 
 export const rollbackChecks = ({ name }: { name: string }, readings: RollbackReadings): RunCheck[] => [
-  exists(readings),
-  quorum(readings),
-  ...unlocked(readings),
-  ...noTemplate(readings),
-  snapshotExists(readings, name),
+  guestExistsCheck(readings),
+  quorateCheck(readings),
+  ...unlockedChecks(readings),
+  ...noTemplateSnapshotChecks(readings),
+  snapshotExistsCheck(readings, name),
   ...(readings.snapshots.some((one) => one.name === name && one.state !== null)
     ? [block('unfinished', say('savepoint.unfinished'))]
     : []),
@@ -80,7 +84,7 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
   input: Input,
   subject: guestSubject,
   read: ({ vmid }, pve) => readRollback(vmid, pve),
-  stored: withDefaults(2, unreadRollback),
+  stored: upgradeWithDefaults(2, rollbackReadingDefaults),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-rollback', { name: nameWithVmid(vmid, guest), vmid, snapshot: name }),
   checks: rollbackChecks,
@@ -116,7 +120,7 @@ const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running'
  * resource is in its error state (pve-ha-manager: src/PVE/HA/LRM.pm).
  */
 export function rollbackSteps(input: Input, readings: RollbackReadings): Step[] {
-  const guest = present(readings)
+  const guest = requireGuest(readings)
   const { name } = input
   const { byHa, replication } = readings
   const starts = { config: { snapshot: name }, optional: true } as const
@@ -164,13 +168,13 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
     act: pveAct('POST', `${snapshotsPath(guest)}${path`/${name}`}/rollback`, {
       node: guest.node,
       parameters: start ? { start: true } : {},
-      shell: [toolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
-      task: tasksOf(guest, 'qmrollback', 'vzrollback'),
+      shell: [cliToolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
+      task: expectedTasksOf(guest, 'qmrollback', 'vzrollback'),
     }),
     effects: [{ kind: 'rolls-back-snapshot', guest, name }, ...more],
     neverRepeat: say('snapshot.once-rollback'),
-    targetState: guestStake(guest),
-    retry: afterCleanUp(guest),
+    targetState: guestTargetState(guest),
+    retry: retryAfterCleanUp(guest),
     explainFailure: ({ words }) =>
       /is not most recent snapshot/.test(words) ? say('snapshot.newer-on-storage') : null,
     async verify(pve) {

@@ -1,6 +1,6 @@
-import type { GuestKind, Said } from '@steward/contracts'
+import type { GuestKind, TranslatableMessage } from '@steward/contracts'
 import { parseDisks, type Disk } from '@steward/pve-format'
-import type { About } from '../../form/fields.ts'
+import type { FormContext } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
@@ -34,16 +34,19 @@ export async function readSnapshotObstacles(
 }
 
 /** Explains which disks prevent a snapshot; null if no disk does. */
-export function sayObstacles(kind: GuestKind, { unable, ofNode }: SnapshotObstacles): Said | null {
+export function snapshotObstacleMessage(
+  kind: GuestKind,
+  { unable, ofNode }: SnapshotObstacles,
+): TranslatableMessage | null {
   if (ofNode.length > 0)
     return say(kind === 'lxc' ? 'snapshot.not-able-bind' : 'snapshot.not-able-host', { disks: ofNode.join(', ') })
   return unable.length > 0 ? say('snapshot.not-able-disks', { disks: unable.join(', ') }) : null
 }
 
 /** Why the form's guest cannot have a snapshot, so that the form can say so when it opens. */
-export function whyNoSnapshot({ guest, config, storages }: About): Said | null {
+export function whyNoSnapshot({ guest, config, storages }: FormContext): TranslatableMessage | null {
   const kinds = new Map(storages.filter(({ node }) => node === guest?.node).map((row) => [row.storage, row.kind]))
-  return sayObstacles(
+  return snapshotObstacleMessage(
     guest?.kind ?? 'qemu',
     obstaclesIn(parseDisks(config ?? {}), (id) => kinds.get(id) ?? null),
   )

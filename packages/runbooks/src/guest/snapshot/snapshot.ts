@@ -4,20 +4,20 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, text, toggle } from '../../form/fields.ts'
-import { wrong } from '../../form/form.ts'
+import { refinementError } from '../../form/form.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
-import { momentOf, say } from '../../say.ts'
+import { timeParameter, say } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { withDefaults } from '../../stored-readings.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
-import { readGoneDisks } from '../power/next-start.ts'
-import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
-import { readSnapshotObstacles, sayObstacles, whyNoSnapshot } from './snapshot-storages.ts'
-import { unsavedIn } from './vmstate.ts'
+import { readMissingDisks } from '../power/next-start.ts'
+import { guestExistsCheck, quorateCheck, qemuRespondsChecks, unlockedChecks } from '../shared/checks.ts'
+import { retryAfterCleanUp } from '../shared/lock-file.ts'
+import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { readSnapshotObstacles, snapshotObstacleMessage, whyNoSnapshot } from './snapshot-storages.ts'
+import { devicesBlockingStateSave } from './vmstate.ts'
 
 /** PVE's names for the current state and for pending changes (PVE/AbstractConfig.pm). */
 const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
@@ -34,7 +34,7 @@ export const SnapshotName = text({
   byConfig: true,
   remark: (_, about) => whyNoSnapshot(about),
 })
-  .refine((name) => !reserved.has(name), wrong(say('snapshot.name-reserved')))
+  .refine((name) => !reserved.has(name), refinementError(say('snapshot.name-reserved')))
   .refine(isSnapshotName)
 
 export type SnapshotReadings = GuestReadings & {
@@ -54,12 +54,18 @@ export type SnapshotReadings = GuestReadings & {
 type Readings = SnapshotReadings
 
 /** The readings that only taking a snapshot needs. Version 1 may lack them. */
-export const unreadSnapshot = { able: null, gone: [], unable: [], ofNode: [], unsaved: [] } satisfies Partial<Readings>
+export const snapshotReadingDefaults = {
+  able: null,
+  gone: [],
+  unable: [],
+  ofNode: [],
+  unsaved: [],
+} satisfies Partial<Readings>
 
 export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readings> {
   const readings = await readGuest(vmid, pve)
   const snapshots = readings.guest ? await pve.guest.snapshots(readings.guest) : []
-  return { ...readings, ...unreadSnapshot, snapshots: snapshots.map((one) => ({ ...one })) }
+  return { ...readings, ...snapshotReadingDefaults, snapshots: snapshots.map((one) => ({ ...one })) }
 }
 
 export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
@@ -69,8 +75,11 @@ const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<b
 const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((one) => one.name === name)
 export const snapshotsPath = ({ node, kind, vmid }: GuestNow) => path`/nodes/${node}/${kind}/${vmid}/snapshot`
-export const toolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
-export const tasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({ types: [qemu, lxc], id: String(guest.vmid) })
+export const cliToolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
+export const expectedTasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({
+  types: [qemu, lxc],
+  id: String(guest.vmid),
+})
 
 const Take = z.object({
   vmid: guestField(),
@@ -85,11 +94,11 @@ const Take = z.object({
 })
 type Take = z.infer<typeof Take>
 
-export async function readToTake({ vmid, memory, within }: Take, pve: PveReader): Promise<Readings> {
+export async function readForSnapshot({ vmid, memory, within }: Take, pve: PveReader): Promise<Readings> {
   const readings = await readSnapshots(vmid, pve)
   const { guest } = readings
   if (!guest) return readings
-  const gone = await readGoneDisks(guest, pve)
+  const gone = await readMissingDisks(guest, pve)
   // PVE cannot answer this for a disk on a storage that is gone.
   if (gone.length > 0) return { ...readings, gone }
   const able = await pve.guest.canSnapshot(guest)
@@ -98,17 +107,18 @@ export async function readToTake({ vmid, memory, within }: Take, pve: PveReader)
     able,
     gone,
     ...(!able && (await readSnapshotObstacles(guest, parseDisks((await pve.guest.config(guest)).values), pve))),
-    ...(memory && guest.kind === 'qemu' && { unsaved: unsavedIn((await pve.guest.config(guest)).values) }),
+    ...(memory &&
+      guest.kind === 'qemu' && { unsaved: devicesBlockingStateSave((await pve.guest.config(guest)).values) }),
     ...(within !== undefined && { readAt: pve.now() }),
   }
 }
 
-export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] => [
-  exists(readings),
-  quorum(readings),
-  ...unlocked(readings),
-  ...responsive(readings),
-  ...noTemplate(readings),
+export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] => [
+  guestExistsCheck(readings),
+  quorateCheck(readings),
+  ...unlockedChecks(readings),
+  ...qemuRespondsChecks(readings),
+  ...noTemplateSnapshotChecks(readings),
   ...(readings.able === false ? [notAble(readings)] : []),
   ...deviceProblemChecks(readings.gone),
   ...(readings.snapshots.some((one) => one.name === name)
@@ -123,11 +133,12 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
   input: Take,
   form: { title: 'snapshot.form' },
   subject: guestSubject,
-  read: readToTake,
-  stored: withDefaults(2, unreadSnapshot),
-  title: ({ vmid, name }, { guest }) => say('snapshot.title-take', { ...titleParams(vmid, guest), snapshot: name }),
-  checks: checksToTake,
-  steps: (wanted, readings) => [takeStep(present(readings), wanted, readings)],
+  read: readForSnapshot,
+  stored: upgradeWithDefaults(2, snapshotReadingDefaults),
+  title: ({ vmid, name }, { guest }) =>
+    say('snapshot.title-take', { ...guestTitleParams(vmid, guest), snapshot: name }),
+  checks: takeSnapshotChecks,
+  steps: (wanted, readings) => [takeStep(requireGuest(readings), wanted, readings)],
   impact: ({ memory }) => ({
     downtime: memory ? 'maybe' : 'none',
     data: 'none',
@@ -137,7 +148,7 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
 })
 
 const notAble = ({ guest, unable, ofNode }: Readings): RunCheck =>
-  block('able', sayObstacles(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
+  block('able', snapshotObstacleMessage(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
 
 function memoryChecks({ guest, unsaved }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]
@@ -158,21 +169,21 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
         ...(withMemory && { vmstate: true }),
       },
       shell: [
-        toolOf(guest),
+        cliToolOf(guest),
         'snapshot',
         String(guest.vmid),
         name,
         ...(description === '' ? [] : ['--description', description]),
         ...(withMemory ? ['--vmstate', '1'] : []),
       ],
-      task: tasksOf(guest, 'qmsnapshot', 'vzsnapshot'),
+      task: expectedTasksOf(guest, 'qmsnapshot', 'vzsnapshot'),
     }),
     effects: [{ kind: 'takes-snapshot', guest }],
     isAlreadyDone: (pve) => isWhole(pve, guest, name),
     ...(readAt !== undefined && {
       guard: async (pve: PveReader) => (pve.now() > readAt + within ? say('snapshot.too-late') : null),
     }),
-    retry: afterCleanUp(guest),
+    retry: retryAfterCleanUp(guest),
     verify: async (pve) => ((await isWhole(pve, guest, name)) ? null : say('snapshot.not-there')),
     undo: {
       says: say('snapshot.undo-take'),
@@ -191,25 +202,28 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
 
 function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null {
   const found = snapshots.find((one) => one.name === name)
-  return found ? momentOf(found.takenAt) : null
+  return found ? timeParameter(found.takenAt) : null
 }
 
 const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
   pveAct('DELETE', `${snapshotsPath(guest)}${path`/${name}`}`, {
     node: guest.node,
     parameters: force ? { force: true } : {},
-    shell: [toolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
-    task: tasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
+    shell: [cliToolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
+    task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
   })
 
 const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
 
-export const checksToDelete = ({ name, force }: { name: string; force: boolean }, readings: Readings): RunCheck[] => [
-  exists(readings),
-  quorum(readings),
-  ...unlocked(readings),
-  ...responsive(readings),
-  snapshotExists(readings, name),
+export const deleteSnapshotChecks = (
+  { name, force }: { name: string; force: boolean },
+  readings: Readings,
+): RunCheck[] => [
+  guestExistsCheck(readings),
+  quorateCheck(readings),
+  ...unlockedChecks(readings),
+  ...qemuRespondsChecks(readings),
+  snapshotExistsCheck(readings, name),
   ...(force ? [warn('force', say('snapshot.force'))] : []),
 ]
 
@@ -218,11 +232,12 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   input: Delete,
   subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
-  stored: withDefaults(2, unreadSnapshot),
-  title: ({ vmid, name }, { guest }) => say('snapshot.title-delete', { ...titleParams(vmid, guest), snapshot: name }),
-  checks: checksToDelete,
+  stored: upgradeWithDefaults(2, snapshotReadingDefaults),
+  title: ({ vmid, name }, { guest }) =>
+    say('snapshot.title-delete', { ...guestTitleParams(vmid, guest), snapshot: name }),
+  checks: deleteSnapshotChecks,
   steps: ({ name, force }, readings) => {
-    const guest = present(readings)
+    const guest = requireGuest(readings)
     return [
       {
         id: 'delete',
@@ -239,7 +254,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
             return is === null ? null : { is, by: null }
           },
         },
-        retry: afterCleanUp(guest),
+        retry: retryAfterCleanUp(guest),
         verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
         isUnchanged: (pve) => isWhole(pve, guest, name),
         undo: { notPossible: say('snapshot.undo-delete') },
@@ -250,10 +265,10 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })
 
-export const snapshotExists = ({ snapshots }: Readings, name: string): RunCheck =>
+export const snapshotExistsCheck = ({ snapshots }: Readings, name: string): RunCheck =>
   snapshots.some((one) => one.name === name)
     ? ok('snapshot', say('snapshot.there', { snapshot: name }))
     : block('snapshot', say('snapshot.missing', { snapshot: name }))
 
-export const noTemplate = ({ guest }: Readings): RunCheck[] =>
+export const noTemplateSnapshotChecks = ({ guest }: Readings): RunCheck[] =>
   guest?.template ? [block('template', say('snapshot.template'))] : []

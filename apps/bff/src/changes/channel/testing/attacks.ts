@@ -1,5 +1,5 @@
 /** Commands that must never run. All of them are refused before anything is started. */
-export const attacks: readonly string[] = [
+export const forbiddenCommands: readonly string[] = [
   // other programs
   'id',
   'sh',

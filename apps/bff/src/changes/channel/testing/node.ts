@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { commandInput, commandWords, type ShellCommand } from '@steward/runbooks'
-import { dispatcherPath, dispatcherText } from '../dispatcher.ts'
+import { commandInput, dispatcherArguments, type ShellCommand } from '@steward/runbooks'
+import { dispatcherPath, dispatcherScript } from '../dispatcher.ts'
 
 /**
  * A fake node for the dispatcher: a directory stands in for `/`, and stubs that record their calls stand in for PVE's
@@ -57,7 +57,7 @@ const programs = [
 ]
 
 /** A corosync.conf in PVE's format (pve-cluster: src/PVE/Corosync.pm). */
-export const corosyncConf = `logging {
+export const sampleCorosyncConf = `logging {
   debug: off
   to_syslog: yes
 }
@@ -100,14 +100,14 @@ totem {
 }
 `
 /** /etc/pve/.members in pmxcfs's format (pve-cluster: src/pmxcfs/status.c); `online` by node. */
-export const membersText = (online: Readonly<Record<string, boolean>>, quorate = true): string => {
+export const renderMembersFile = (online: Readonly<Record<string, boolean>>, quorate = true): string => {
   const rows = Object.entries(online).map(
     ([name, on], at) => `  "${name}": { "id": ${at + 1}, "online": ${Number(on)}, "ip": "192.0.2.${at + 1}"}`,
   )
   const cluster = `{ "name": "house", "version": 3, "nodes": ${rows.length}, "quorate": ${Number(quorate)} }`
   return `{\n"nodename": "attic",\n"version": 5,\n"cluster": ${cluster},\n"nodelist": {\n${rows.join(',\n')}\n  }\n}\n`
 }
-export const interfaces = `auto lo\niface lo inet loopback\n`
+export const sampleInterfacesFile = `auto lo\niface lo inet loopback\n`
 
 export function fakeNode(): FakeNode {
   const folder = mkdtempSync(join(tmpdir(), 'steward-node-'))
@@ -136,7 +136,7 @@ export function fakeNode(): FakeNode {
       return { status: result.status, out: result.stdout.toString(), err: result.stderr.toString() }
     },
     send: (command, options) =>
-      node.ask(commandWords(command).join(' '), { input: commandInput(command) ?? '', ...options }),
+      node.ask(dispatcherArguments(command).join(' '), { input: commandInput(command) ?? '', ...options }),
     calls: () => (existsSync(callsFile) ? readFileSync(callsFile, 'utf8').split('\n').slice(0, -1) : []),
     syslog: () => (existsSync(logFile) ? readFileSync(logFile, 'utf8') : ''),
     write(path, text) {
@@ -155,16 +155,16 @@ export function fakeNode(): FakeNode {
     forget: () => rmSync(callsFile, { force: true }),
     remove: () => rmSync(folder, { recursive: true, force: true }),
   }
-  script(dispatcher, dispatcherText)
+  script(dispatcher, dispatcherScript)
   node.change('PATH=/usr/sbin:/usr/bin:/sbin:/bin\n', `PATH=${bin}:/usr/bin:/bin\n`)
   node.change('\nroot=\n', `\nroot=${root}\n`)
   for (const name of programs) node.program(name, `echo "${name} says hello"`)
   script(join(bin, 'logger'), `#!/bin/sh\nprintf '%s\\n' "$*" >>${logFile}\n`)
-  node.write(dispatcherPath, dispatcherText)
-  node.write('/etc/pve/corosync.conf', corosyncConf)
-  node.write('/etc/corosync/corosync.conf', corosyncConf)
-  node.write('/etc/pve/.members', membersText({ attic: true, barn: false, cellar: true }))
-  node.write('/etc/network/interfaces', interfaces)
+  node.write(dispatcherPath, dispatcherScript)
+  node.write('/etc/pve/corosync.conf', sampleCorosyncConf)
+  node.write('/etc/corosync/corosync.conf', sampleCorosyncConf)
+  node.write('/etc/pve/.members', renderMembersFile({ attic: true, barn: false, cellar: true }))
+  node.write('/etc/network/interfaces', sampleInterfacesFile)
   node.write('/etc/apt/sources.list.d/pve.sources', 'URIs: http://download.proxmox.com/debian/pve\n')
   node.write('/etc/apt/auth.conf.d/secret.conf', 'password never-shown\n')
   for (const folder of ['/var/backups', '/var/log', '/boot', '/proc']) node.write(`${folder}/.keep`, '')
@@ -174,7 +174,7 @@ export function fakeNode(): FakeNode {
 const digest = '0'.repeat(64)
 
 /** At least one sample of each command. */
-export const samples: { [N in ShellCommand['name']]: readonly Extract<ShellCommand, { name: N }>[] } = {
+export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<ShellCommand, { name: N }>[] } = {
   'guest-unlock': [
     { name: 'guest-unlock', kind: 'qemu', vmid: 100 },
     { name: 'guest-unlock', kind: 'lxc', vmid: 999_999_999 },
@@ -209,10 +209,10 @@ export const samples: { [N in ShellCommand['name']]: readonly Extract<ShellComma
   'ghost-keys': [{ name: 'ghost-keys', node: 'gone' }],
   'ghost-keys-remove': [{ name: 'ghost-keys-remove', node: 'gone' }],
   'corosync-read': [{ name: 'corosync-read' }, { name: 'corosync-read', local: true }],
-  'corosync-replace': [{ name: 'corosync-replace', digest, content: corosyncConf }],
+  'corosync-replace': [{ name: 'corosync-replace', digest, content: sampleCorosyncConf }],
   'corosync-replace-local': [
-    { name: 'corosync-replace-local', digest, content: corosyncConf },
-    { name: 'corosync-replace-local', digest: 'none', content: corosyncConf },
+    { name: 'corosync-replace-local', digest, content: sampleCorosyncConf },
+    { name: 'corosync-replace-local', digest: 'none', content: sampleCorosyncConf },
   ],
   'interfaces-read': [{ name: 'interfaces-read' }],
   'interfaces-append': [{ name: 'interfaces-append', digest, content: 'auto vmbr1\n' }],

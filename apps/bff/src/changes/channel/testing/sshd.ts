@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { findProgram } from '@steward/testing/find-program'
 import { freePort } from '../../../testing/listen.ts'
 import { pollInRealTime } from '../../../testing/steward.ts'
-import { channelCommands } from '../install.ts'
+import { sshSetupCommands } from '../install.ts'
 import { makeKeyPair } from '../keys.ts'
 import { fingerprintOf, type SshTarget } from '../ssh.ts'
 import type { FakeNode } from './node.ts'
 
 /** Whether sshd is installed. Throws if it is missing although STEWARD_REQUIRE names it. */
-export const sshdIsHere = (): boolean => {
+export const isSshdInstalled = (): boolean => {
   if (findProgram('sshd') !== null) return true
   if ((process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('sshd'))
     throw new Error('sshd is missing, but STEWARD_REQUIRE requires it: node tools/find-sshd.ts')
@@ -134,7 +134,7 @@ function newHostKey(folder: string): string {
  * files too.
  */
 function install({ folder, config, user, ownKeys }: Place, node: FakeNode, publicKey: string) {
-  const shown = channelCommands(publicKey).install
+  const shown = sshSetupCommands(publicKey).install
   const script = shown
     .replace(/^(install -m \d+ \/dev\/stdin )/gm, `$1${folder}`)
     .replace('sshd -t && systemctl reload ssh', `${findProgram('sshd')} -t -f ${config}`)

@@ -1,6 +1,6 @@
 import { findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/runs.ts'
-import { seconds } from '../../../runtime/clock.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
 
 type Ended = { record: RunRecord; children: readonly StoredRun[]; total: number }
@@ -46,7 +46,7 @@ function setResult(ended: Ended, at: number): void {
 export async function finishBatch(ended: Ended, deps: BatchDeps) {
   const { record } = ended
   const { clock, store } = deps
-  const at = seconds(clock)
+  const at = unixSeconds(clock)
   setResult(ended, at)
   await store.save(record)
   await store.note(record.id, at, record.user, { step: null, kind: 'state', text: record.state })
@@ -54,7 +54,10 @@ export async function finishBatch(ended: Ended, deps: BatchDeps) {
 }
 
 /** Recomputes the result of a batch after the user has continued one of its child runs. */
-export async function countAgain(child: RunRecord, { store, findCluster }: Pick<BatchDeps, 'store' | 'findCluster'>) {
+export async function recountBatchResult(
+  child: RunRecord,
+  { store, findCluster }: Pick<BatchDeps, 'store' | 'findCluster'>,
+) {
   const parent = child.parent === null ? null : await store.find(child.cluster, child.parent)
   if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return
   const { record } = parent

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { step } from '../../../testing/time.ts'
+import { advanceOneTick } from '../../../testing/time.ts'
 import { openWorld, params, pressKey, type RunWorld } from '../testing/world.ts'
 
 /** Many simultaneous runs on 32 nodes, counted where the requests arrive. */
@@ -22,8 +22,8 @@ const tasksOf = async (type: RegExp): Promise<Task[]> =>
 /** Advances Steward's time as fast as the simulated one, and calls `look` after each step until it returns a value. */
 async function passing<T>(pve: () => Promise<T | null>): Promise<T> {
   for (let turn = 0; turn < 1200; turn += 1) {
-    await step()
-    await step()
+    await advanceOneTick()
+    await advanceOneTick()
     world.steward.clock.jump((speed - 1) / 10)
     const found = await pve()
     if (found !== null) return found

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto'
-import type { PausedFor, PlannedAct, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
+import type { PausedFor, PlannedAction, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
 import {
-  fillInput,
-  isOver,
+  resolveInputRefs,
+  hasRunEnded,
   batchRunbookId,
-  PveAway,
+  PveUnreachable,
   say,
-  TicketGone,
+  TicketExpired,
   transition,
   wasSent,
   worstImpact,
@@ -20,13 +20,13 @@ import {
 import type { RunStore, StoredRun } from '../../../data/store/tables/runs.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { seconds } from '../../../runtime/clock.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
 import { finishBatch } from './batch-end.ts'
 
 const turnMs = 500
 /** In a batch of up to this many child runs, each reads PVE by itself, as a single run does. */
-export const handful = 20
+export const smallBatchSize = 20
 /**
  * The pause between two rounds of a small batch. Each round reads all child runs, which costs almost nothing for a few.
  */
@@ -84,7 +84,7 @@ export function planBatch({ book, own, input, readings, atOnce }: Whole, childre
   const kept = isLoose ? asRuns(able, atOnce) : input
   // In a large batch, the data comes from a list that may be ten seconds old, so child runs that look done are checked
   // again.
-  const promised = isLoose && changed.length > 0 && children.length <= handful ? changed : able
+  const promised = isLoose && changed.length > 0 && children.length <= smallBatchSize ? changed : able
   const saves = blocked ? [] : [...new Set(able.flatMap((child) => child.plan.saves ?? []))]
   const rollback = able.find((child) => child.plan.rollback)?.plan.rollback
   const impacts = able.map((child) => child.plan.impact)
@@ -163,7 +163,7 @@ function stepsOf(children: readonly ChildPlan[], { withLooks }: { withLooks: boo
   return steps
 }
 
-function renumbered(act: PlannedAct, numberOf: (step: number) => number): PlannedAct {
+function renumbered(act: PlannedAction, numberOf: (step: number) => number): PlannedAction {
   if (act.kind !== 'pve') return act
   const text = (given: PlannedText): PlannedText =>
     typeof given === 'string'
@@ -206,7 +206,7 @@ export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchD
     const children = await store.childrenOf(record.id)
     const begun = new Set(children.map((child) => childIndexOf(child)))
     const waiting = runs.flatMap((_, at) => (begun.has(at) || failedToStart.has(at) || record.cancelling ? [] : [at]))
-    const working = children.filter((child) => !isOver(child.record))
+    const working = children.filter((child) => !hasRunEnded(child.record))
     if (waiting.length === 0 && working.every((child) => child.record.state === 'needs-attention'))
       return finishBatch({ record, children, total: runs.length }, deps)
     const cluster = deps.findCluster(record.cluster)
@@ -215,7 +215,7 @@ export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchD
     heldUpBy =
       (await startSome({ record, batch, children, waiting, working, cluster, failedToStart }, deps)) ??
       commonPause(working)
-    await clock.sleep(runs.length > handful ? turnMs : quickTurnMs)
+    await clock.sleep(runs.length > smallBatchSize ? turnMs : quickTurnMs)
   }
 }
 
@@ -254,7 +254,7 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
   const { runs, atOnce, together } = batch
   const poller = cluster.clusterView(record.user)?.poller
   const lanesOf = (run: ChildRun | undefined) =>
-    run?.lanes ?? [`node/${poller?.picture().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
+    run?.lanes ?? [`node/${poller?.clusterState().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
   const busy = new Map<string, number>()
   // A child run that waits for a user may do so for days, and uses no resources meanwhile.
   const busyNow = working.filter((child) => child.record.state !== 'needs-attention')
@@ -267,7 +267,7 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
     const run = runs[at]
     if (!run) continue
     const until = record.planned?.until ?? null
-    if (until !== null && seconds(deps.clock) > until) {
+    if (until !== null && unixSeconds(deps.clock) > until) {
       await refuse(turn, deps, { at, words: 'skipped: the latest scheduled start has passed' })
       continue
     }
@@ -277,7 +277,7 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
     const lanes = lanesOf(run)
     if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
     // A few child runs count like single clicks of a user; only a large batch has to wait for the request budget.
-    if (runs.length > handful && room < requestsPerChild) return null
+    if (runs.length > smallBatchSize && room < requestsPerChild) return null
     room -= requestsPerChild
     const result = await startOne(turn, deps, { at, run })
     if (result === 'begun') for (const lane of lanes) count(busy, lane)
@@ -295,8 +295,8 @@ async function startOne(
 ): Promise<'begun' | 'refused' | 'cancelled' | PausedFor> {
   const { record, batch, children } = turn
   const found = (of: string) => outputsOf(children.find((child) => nameOf(batch.runs, childIndexOf(child)) === of))
-  const input = fillInput(run.input, found)
-  const forecast = run.forecast === undefined ? {} : { forecast: toJson(fillInput(run.forecast, found)) }
+  const input = resolveInputRefs(run.input, found)
+  const forecast = run.forecast === undefined ? {} : { forecast: toJson(resolveInputRefs(run.forecast, found)) }
   try {
     const child = {
       runbook: run.runbook,
@@ -308,8 +308,8 @@ async function startOne(
     await deps.startChild(record, child)
     return 'begun'
   } catch (error) {
-    if (error instanceof TicketGone) return 'sign-in'
-    if (error instanceof PveAway) return 'pve'
+    if (error instanceof TicketExpired) return 'sign-in'
+    if (error instanceof PveUnreachable) return 'pve'
     // The child run was cancelled while its plan was made, so it is left out and did not fail.
     if (record.cancelling) return 'cancelled'
     await refuse(turn, deps, { at, words: error instanceof AppError ? error.message : String(error) })
@@ -324,17 +324,17 @@ async function refuse(
 ): Promise<void> {
   failedToStart.add(at)
   const line = { step: nameOf(batch.runs, at), kind: 'answer' as const, text: words }
-  await deps.store.note(record.id, seconds(deps.clock), record.user, line)
+  await deps.store.note(record.id, unixSeconds(deps.clock), record.user, line)
 }
 
 /** Plans the child runs and then starts them at the same moment, or leaves them out once that moment has passed. */
 async function startTogether(turn: Turn & { withinSec: number }, deps: BatchDeps): Promise<PausedFor | null> {
   const { record, batch, waiting, withinSec } = turn
-  if (seconds(deps.clock) > record.startedAt + withinSec) {
+  if (unixSeconds(deps.clock) > record.startedAt + withinSec) {
     for (const at of waiting) await refuse(turn, deps, { at, words: 'skipped: the others started too long ago' })
     return null
   }
-  const next = waiting.slice(0, handful).flatMap((at) => (batch.runs[at] ? [{ at, run: batch.runs[at] }] : []))
+  const next = waiting.slice(0, smallBatchSize).flatMap((at) => (batch.runs[at] ? [{ at, run: batch.runs[at] }] : []))
   const all = Promise.withResolvers<void>()
   let open = next.length
   const arrive = () => void ((open -= 1) === 0 && all.resolve())
@@ -370,7 +370,7 @@ function standingOf({ after = [] }: ChildRun, { runs, children, failedToStart }:
     if (state?.state === 'succeeded') return 'done'
     // The node may never return, and the run would keep its subject from the repair.
     const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
-    return failedToStart.has(at) || (state && isOver(state)) || isCutOff ? 'lost' : 'open'
+    return failedToStart.has(at) || (state && hasRunEnded(state)) || isCutOff ? 'lost' : 'open'
   })
   return each.find((one) => one === 'lost') ?? each.find((one) => one === 'open') ?? 'done'
 }

@@ -1,15 +1,15 @@
 import { PveError } from '@steward/pve-client'
-import { TicketGone, type RunRecord } from '@steward/runbooks'
+import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import type { Rights } from '../../../users/access/visibility.ts'
-import { createFollowers } from './followers.ts'
+import type { PermissionMap } from '../../../users/access/visibility.ts'
+import { createReadOnlyFollowers } from './followers.ts'
 
 const all = { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }
-const whole: Rights = { '/': all, '/vms': all, '/nodes': all, '/storage': all }
+const whole: PermissionMap = { '/': all, '/vms': all, '/nodes': all, '/storage': all }
 
 /** A cluster whose reading account has these permissions. */
-function clusterWith(rights: Rights, token: string | null = 'one') {
+function clusterWith(rights: PermissionMap, token: string | null = 'one') {
   const call = async (name: string) => {
     if (name === 'accessPermissions') return { data: rights, via: 'alder' }
     throw new PveError({ kind: 'forbidden', reason: 'Permission check failed', call: name, path: '/' })
@@ -22,8 +22,8 @@ const runAt = (state: 'doing' | 'waiting') => ({ cluster: 'home', steps: [{ stat
 const clock = { now: () => 0, monotonic: () => 0, sleep: async () => {} }
 
 test('the reading account follows only sent calls, and only where nothing is hidden from it', async () => {
-  const follows = async (rights: Rights, state: 'doing' | 'waiting' = 'doing') =>
-    (await createFollowers(clock)(runAt(state), clusterWith(rights))) !== null
+  const follows = async (rights: PermissionMap, state: 'doing' | 'waiting' = 'doing') =>
+    (await createReadOnlyFollowers(clock)(runAt(state), clusterWith(rights))) !== null
   expect(await follows(whole)).toBe(true)
   expect(await follows(whole, 'waiting')).toBe(false)
   expect(await follows({ ...whole, '/vms/101': { 'VM.PowerMgmt': 1 } })).toBe(false)
@@ -33,13 +33,13 @@ test('the reading account follows only sent calls, and only where nothing is hid
 })
 
 test('another token is checked for its own permissions', async () => {
-  const followerOf = createFollowers(clock)
+  const followerOf = createReadOnlyFollowers(clock)
   expect(await followerOf(runAt('doing'), clusterWith(whole))).not.toBeNull()
   expect(await followerOf(runAt('doing'), clusterWith({ '/': { 'Sys.Audit': 1 } }, 'two'))).toBeNull()
   expect(await followerOf(runAt('doing'), clusterWith(whole, null))).toBeNull()
 })
 
 test('data that only the user may read waits for them', async () => {
-  const api = await createFollowers(clock)(runAt('doing'), clusterWith(whole))
-  await expect(api?.call('clusterTasks', {})).rejects.toBeInstanceOf(TicketGone)
+  const api = await createReadOnlyFollowers(clock)(runAt('doing'), clusterWith(whole))
+  await expect(api?.call('clusterTasks', {})).rejects.toBeInstanceOf(TicketExpired)
 })

@@ -1,5 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { TicketGone, type RunRecord } from '@steward/runbooks'
+import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { accessFilterOf, fullAccess } from '../../../users/access/visibility.ts'
@@ -13,7 +13,7 @@ const isUnderWay = ({ steps }: Pick<RunRecord, 'steps'>): boolean => steps.some(
  * to see the result. It never writes, and is only used if it sees everything, because hidden objects would look
  * removed.
  */
-export function createFollowers(clock: Clock) {
+export function createReadOnlyFollowers(clock: Clock) {
   const known = new Map<string, { token: string; sees: boolean; until: number }>()
 
   async function seesAll({ id, token }: { id: string; token: string }, api: PveApi): Promise<boolean> {
@@ -36,7 +36,7 @@ export function createFollowers(clock: Clock) {
           return await api.call(...asked)
         } catch (error) {
           // Data that only the user may read waits for their sign-in.
-          if (error instanceof PveError && error.kind === 'forbidden') throw new TicketGone(error.reason)
+          if (error instanceof PveError && error.kind === 'forbidden') throw new TicketExpired(error.reason)
           throw error
         }
       },

@@ -1,8 +1,8 @@
-import { PveAway } from '@steward/runbooks'
+import { PveUnreachable } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../http/app-error.ts'
 import { createHangGuard } from '../../../pve/readers/scheduler/hang-guard.ts'
-import { asTrouble, throwUnavailable } from './errors.ts'
+import { toEngineError, throwUnavailable } from './errors.ts'
 
 test('a run waits while calls to its node are paused after a hang, and does not fail', async () => {
   const guard = createHangGuard({ now: () => 0, known: [], save: () => {} })
@@ -10,13 +10,13 @@ test('a run waits while calls to its node are paused after a hang, and does not 
   await guard.run({ ...call, hung: () => true })
   const refusal: unknown = await guard.run({ ...call, hung: () => false }).catch((error: unknown) => error)
   expect(refusal).toBeInstanceOf(AppError)
-  const trouble = asTrouble(refusal)
-  expect(trouble).toBeInstanceOf(PveAway)
+  const trouble = toEngineError(refusal)
+  expect(trouble).toBeInstanceOf(PveUnreachable)
   // For a user who asks for a plan, the error names that node instead of saying that none is reachable.
   expect(() => throwUnavailable(trouble)).toThrow(expect.objectContaining({ code: 'pve-resting', node: 'attic' }))
 })
 
 test('other errors remain unchanged', () => {
   const defect = new AppError('internal', 'broken')
-  expect(asTrouble(defect)).toBe(defect)
+  expect(toEngineError(defect)).toBe(defect)
 })

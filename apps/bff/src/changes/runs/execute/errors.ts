@@ -1,5 +1,5 @@
-import { PveError, unresolvedNode } from '@steward/pve-client'
-import { ReadRefused, PveAway, TicketGone } from '@steward/runbooks'
+import { PveError, unresolvedNodeName } from '@steward/pve-client'
+import { ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
 import { AppError, toAppError } from '../../../http/app-error.ts'
 
 /** Failures before the call was sent, so that PVE has changed nothing. */
@@ -12,41 +12,41 @@ const heldBack = new Set<string>(['pve-resting', 'too-many-requests'])
 /** Failures without an answer, after which a write may have been carried out. */
 const noAnswer = new Set(['timeout', 'reset', 'node-unreachable', 'aborted', 'bad-reply', 'too-large'])
 
-export const wasNotSent = (error: PveError) => notSent.has(error.kind) || unresolvedNode(error) !== null
-export const isDoubtful = (error: PveError) => noAnswer.has(error.kind)
+export const wasNotSent = (error: PveError) => notSent.has(error.kind) || unresolvedNodeName(error) !== null
+export const isOutcomeUnknown = (error: PveError) => noAnswer.has(error.kind)
 
 /** PVE's error message: the reason, followed by its messages about single parameters. */
-export const wordsOf = ({ reason, fields }: PveError): string =>
+export const pveErrorMessage = ({ reason, fields }: PveError): string =>
   [reason, ...Object.entries(fields ?? {}).map(([name, words]) => `${name}: ${words}`)].join('\n')
 
 /**
- * Converts a connection error to `PveAway`. For a cluster-wide call, it names a node only if PVE could not find that
+ * Converts a connection error to `PveUnreachable`. For a cluster-wide call, it names a node only if PVE could not find that
  * node's address.
  */
-export const awayOf = (error: PveError): PveAway =>
-  new PveAway(error.reason, {
+export const toUnreachableError = (error: PveError): PveUnreachable =>
+  new PveUnreachable(error.reason, {
     cause: error,
-    node: unresolvedNode(error) ?? /^\/nodes\/([^/]+)\//.exec(error.path)?.[1] ?? null,
+    node: unresolvedNodeName(error) ?? /^\/nodes\/([^/]+)\//.exec(error.path)?.[1] ?? null,
   })
 
 /**
  * Converts the error of a read into the run's reaction: wait for PVE, wait for the user, or stop with PVE's message.
  */
-export function asTrouble(error: unknown): unknown {
+export function toEngineError(error: unknown): unknown {
   if (error instanceof AppError && heldBack.has(error.code))
-    return new PveAway(error.message, { cause: error, node: error.node ?? null })
+    return new PveUnreachable(error.message, { cause: error, node: error.node ?? null })
   if (!(error instanceof PveError)) return error
-  if (error.kind === 'unauthorized') return new TicketGone(error.reason)
-  if (wasNotSent(error) || isDoubtful(error)) return awayOf(error)
-  return new ReadRefused(wordsOf(error))
+  if (error.kind === 'unauthorized') return new TicketExpired(error.reason)
+  if (wasNotSent(error) || isOutcomeUnknown(error)) return toUnreachableError(error)
+  return new ReadRefused(pveErrorMessage(error))
 }
 
 /** Throws an API error with the reason, in cases where a run would wait but a request for a plan cannot. */
 export function throwUnavailable(error: unknown): never {
-  if (error instanceof PveAway) {
+  if (error instanceof PveUnreachable) {
     const cause = toAppError(error.cause)
     throw new AppError(cause?.code ?? 'pve-away', error.message, { node: cause?.node, cause: error })
   }
-  if (error instanceof TicketGone) throw new AppError('signed-out', error.message)
+  if (error instanceof TicketExpired) throw new AppError('signed-out', error.message)
   throw error
 }

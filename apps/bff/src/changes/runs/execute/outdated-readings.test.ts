@@ -1,6 +1,6 @@
-import { newStep, type Act, type PveAct } from '@steward/runbooks'
+import { newStepRecord, type Act, type PveAct } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { outdatedBy } from './outdated-readings.ts'
+import { readingsOutdatedBy } from './outdated-readings.ts'
 
 const call = (path: string, method: PveAct['method'] = 'PUT', parameters: PveAct['parameters'] = {}): Act => ({
   kind: 'pve',
@@ -13,9 +13,9 @@ const call = (path: string, method: PveAct['method'] = 'PUT', parameters: PveAct
   task: null,
 })
 const after = (act: Act, untouched = false) =>
-  outdatedBy([{ steps: [{ ...newStep('one'), tries: 1, untouched, intent: { act, at: 0, user: 'root@pam' } }] }]).map(
-    ({ round, target }) => `${round} ${target}`,
-  )
+  readingsOutdatedBy([
+    { steps: [{ ...newStepRecord('one'), tries: 1, untouched, intent: { act, at: 0, user: 'root@pam' } }] },
+  ]).map(({ round, target }) => `${round} ${target}`)
 
 test('a change outdates the readings of its own node or guest', () => {
   expect(after(call('/nodes/ash/network'))).toEqual(['nodeNetwork ash'])

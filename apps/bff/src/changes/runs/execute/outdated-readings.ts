@@ -1,7 +1,7 @@
 import { mayHaveChanged, type Act, type PveAct, type RunRecord } from '@steward/runbooks'
 import { readingDefinitions, type ReadingName } from '../../../pve/readers/reading-definitions.ts'
-import { whole } from '../../../pve/readers/reading-store.ts'
-import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
+import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'
 
 /** The rarely polled data that a write changes, by the call's path or the shell command's name. */
 const changes: readonly (readonly [RegExp, readonly ReadingName[]])[] = [
@@ -34,13 +34,13 @@ function freesSpace({ method, path, parameters }: PveAct): boolean {
 
 const nameIn = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? [String(value)] : [])
 
-function outdatedByAct(act: Act): OutOfTurn[] {
+function outdatedByAct(act: Act): RefreshRequest[] {
   if (act.kind === 'person' || (act.kind === 'pve' && act.at && !('node' in act.at))) return []
   const what = act.kind === 'shell' ? act.command.name : act.path
   if (typeof what !== 'string') return []
   const parameters = act.kind === 'pve' ? act.parameters : {}
   const targets = {
-    cluster: [whole],
+    cluster: [clusterWideKey],
     // A migration also takes the guest's disks and replication jobs to its target.
     node: [...nameIn(act.node), ...(what.endsWith('/migrate') ? nameIn(parameters['target']) : [])],
     guest: nameIn(/\/(?:qemu|lxc)\/(\d+)/.exec(what)?.[1] ?? parameters['vmid']),
@@ -59,7 +59,7 @@ function outdatedByAct(act: Act): OutOfTurn[] {
 /**
  * The polled data that these runs have made outdated. Unless it is read again, a repaired problem would stay for hours.
  */
-export function outdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): OutOfTurn[] {
+export function readingsOutdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): RefreshRequest[] {
   const sent = runs.flatMap(({ steps }) => steps).flatMap((step) => (mayHaveChanged(step) && step.intent?.act) || [])
   return [...new Map(sent.flatMap(outdatedByAct).map((one) => [`${one.round} ${one.target}`, one])).values()]
 }

@@ -2,40 +2,40 @@ import type { PausedFor } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { parseUpid } from '@steward/pve-format'
 import {
-  isOver,
-  PveAway,
+  hasRunEnded,
+  PveUnreachable,
   ReadRefused,
-  targetOf,
-  TicketGone,
+  callTargetOf,
+  TicketExpired,
   type Act,
   type GuestNow,
-  type Outside,
-  type Ports,
+  type ExternalClient,
+  type EnginePorts,
   type PveAct,
   type RunRecord,
-  type Sent,
+  type WriteResult,
   type ShellAct,
-  type Target,
+  type CallTarget,
 } from '@steward/runbooks'
 import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { mayBoardSend } from '../../../users/boards/account.ts'
-import type { ChannelService } from '../../channel/service.ts'
-import { mayUseChannel } from '../actor.ts'
-import { countAgain } from '../batch/batch-end.ts'
-import { treeOf } from '../batch/tree.ts'
+import type { SshAccessService } from '../../channel/service.ts'
+import { mayUseSsh } from '../actor.ts'
+import { recountBatchResult } from '../batch/batch-end.ts'
+import { rootRunId } from '../batch/tree.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { OpenSecrets } from '../secrets.ts'
-import { createReach, wayInto, type DirectConnections } from './reach.ts'
+import { createTargetConnector, userConnection, type DirectConnections } from './reach.ts'
 import type { RootTickets } from './root-tickets.ts'
 import { sendCall } from './send.ts'
 import type { createTaskWatch } from './task-watch.ts'
-import { findTask } from './wait-task.ts'
-import { answerText, callText, shellText, type WireLog } from './wire-log.ts'
+import { findTaskOfIntent } from './wait-task.ts'
+import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
 
 export type PortDeps = {
   clock: Clock
@@ -43,8 +43,8 @@ export type PortDeps = {
   wire: WireLog
   roots: RootTickets
   directConnections: DirectConnections
-  channel: Pick<ChannelService, 'send' | 'ask' | 'provenNodes'>
-  outside: Outside
+  channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
+  outside: ExternalClient
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
@@ -68,19 +68,19 @@ type Taken = {
 }
 
 /** Gives the engine its functions for one run: reading, writing, waiting and logging. */
-export function createPorts(deps: PortDeps, taken: Taken): Ports {
+export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
   const { clock, store } = deps
   const { record, secrets, overtaken } = taken
   const cluster = deps.findCluster(record.cluster)
-  if (!cluster) throw new PveAway('this cluster is not connected any more')
+  if (!cluster) throw new PveUnreachable('this cluster is not connected any more')
   const ways = waysOf(deps, cluster, taken)
   const { proof, pve, seen } = readersOf(deps, taken, ways)
   const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
-    now: () => seconds(clock),
+    now: () => unixSeconds(clock),
     monotonic: () => clock.monotonic() / 1000,
     async sleep(ms) {
-      if (deps.isStopping()) throw new PveAway('Steward is stopping; the run is taken up at its next start')
+      if (deps.isStopping()) throw new PveUnreachable('Steward is stopping; the run is taken up at its next start')
       await unlessOvertaken(overtaken, clock.sleep(ms, overtaken))
     },
     proof,
@@ -91,23 +91,23 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
       tell()
     },
     async note(run, line) {
-      await store.note(run.id, seconds(clock), run.user, line)
+      await store.note(run.id, unixSeconds(clock), run.user, line)
       // Earlier readings show an intermediate state. Child runs do not trigger a new one, or a large batch would cause
       // one every second.
       if (record.parent === null && (line.text === 'step-done' || line.text === 'step-undone'))
         for (const { vmid, status, qmp } of seen.values())
           cluster.noteGuest({ vmid, status: status === 'running' ? (qmp ?? status) : status })
-      if (line.kind === 'state' && isOver(run) && line.text === run.state) {
+      if (line.kind === 'state' && hasRunEnded(run) && line.text === run.state) {
         await deps.onEnd(run)
-        await countAgain(run, deps)
+        await recountBatchResult(run, deps)
       }
       tell()
     },
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }),
     async findTask(intent) {
-      const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(targetOf(intent.act)))
-      return findTask(api(), intent, seconds(clock))
+      const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(callTargetOf(intent.act)))
+      return findTaskOfIntent(api(), intent, unixSeconds(clock))
     },
     async waitTask(upid, cancelled, at) {
       const asRoot = ways.ofRootTask(actOf(record, upid))
@@ -136,7 +136,7 @@ function actOf({ steps }: RunRecord, upid: string): Act | undefined {
 function offlineOf(cluster: Cluster, record: RunRecord, upid: string): string | null {
   const act = actOf(record, upid)
   const target = act?.kind === 'pve' ? act.parameters['target'] : undefined
-  const nodes = cluster.clusterView(record.user)?.poller.picture().nodes
+  const nodes = cluster.clusterView(record.user)?.poller.clusterState().nodes
   const needed = [parseUpid(upid)?.node, target].filter((name) => typeof name === 'string')
   const lost = new Set(new Set(needed).size > 1 ? ['offline', 'cut-off'] : ['offline'])
   return needed.find((name) => lost.has(nodes?.get(name)?.state ?? '')) ?? null
@@ -153,38 +153,38 @@ type Ways = ReturnType<typeof waysOf>
 
 /** The connections and accounts with which PVE is read and changed. */
 function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }: Taken) {
-  const tree = treeOf(record)
+  const tree = rootRunId(record)
   const userApi = () => deps.apiOf(record, tree)
   const isSignedIn = () => deps.authOf(record, tree) !== null
-  const own = wayInto(cluster, record.user, () => (follower && !isSignedIn() ? follower : userApi()))
-  const reach = createReach({
-    own: wayInto(cluster, record.user, userApi),
+  const own = userConnection(cluster, record.user, () => (follower && !isSignedIn() ? follower : userApi()))
+  const reach = createTargetConnector({
+    own: userConnection(cluster, record.user, userApi),
     secrets,
     directConnections: deps.directConnections,
     address: record.address,
     into(id) {
       const [there, user] = [deps.findCluster(id), record.elsewhere[id]]
       if (!there || user === undefined) throw new ReadRefused('a cluster that the run uses is no longer connected')
-      return wayInto(there, user, () => deps.apiOf({ cluster: id, user, actor: record.actor }, tree))
+      return userConnection(there, user, () => deps.apiOf({ cluster: id, user, actor: record.actor }, tree))
     },
   })
-  const apiAt = async (at: Target | null) => (at ? await reach(at) : own).api
+  const apiAt = async (at: CallTarget | null) => (at ? await reach(at) : own).api
   return {
     own,
     reach,
     apiAt,
     /** PVE shows a task of root@pam only to users who may audit its node, so it is followed with root's ticket. */
     ofRootTask(act: Act | undefined): (() => PveApi) | null {
-      const root = act?.kind === 'pve' && act.asRoot && !targetOf(act) ? deps.roots.of(tree, record.user) : null
+      const root = act?.kind === 'pve' && act.asRoot && !callTargetOf(act) ? deps.roots.of(tree, record.user) : null
       // A long task outlasts the ticket, which is renewed meanwhile.
       return root && (() => cluster.api(deps.roots.of(tree, record.user) ?? root))
     },
     async forWriting(act: PveAct): Promise<PveApi> {
-      const at = targetOf(act)
+      const at = callTargetOf(act)
       if (at) return (await apiAt(at))()
       if (!act.asRoot || record.user === 'root@pam') return userApi()
       const root = deps.roots.of(tree, record.user)
-      if (!root) throw new TicketGone('the ticket of root@pam has ended')
+      if (!root) throw new TicketExpired('the ticket of root@pam has ended')
       return cluster.api(root)
     },
   }
@@ -215,7 +215,7 @@ function readersOf(deps: PortDeps, { record, secrets }: Taken, { own, reach }: W
 
 type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }
 
-async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }: Sending): Promise<Sent> {
+async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }: Sending): Promise<WriteResult> {
   const { wire } = deps
   taken.overtaken.throwIfAborted()
   if (run.actor.kind === 'token' && run.actor.scope === 'power' && !mayBoardSend(act))
@@ -227,7 +227,7 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
   const { status, ...sent } = await sendCall(api, act, taken.secrets)
   const guest = /^\S+ \S*?\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(callText(act))?.[1]
   if (guest !== undefined) cluster.noteWritten(guest)
-  await wire.answer(run, status, answerText(sent))
+  await wire.answer(run, status, responseText(sent))
   return sent
 }
 
@@ -235,25 +235,25 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
  * Runs a shell command over SSH if the plan said so. If certainly nothing was sent, the user can still run the command
  * by hand.
  */
-async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<Sent> {
+async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<WriteResult> {
   // Another user may have taken over the run since it was planned.
-  if (!run.viaSsh.includes(act.node) || !mayUseChannel(run.user)) return { kind: 'by-hand' }
+  if (!run.viaSsh.includes(act.node) || !mayUseSsh(run.user)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))
   const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)
-  const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : answerText(sent)
+  const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : responseText(sent)
   await wire.answer(run, status, words)
   return sent
 }
 
 /** The reason why a run must wait before it writes; null if there is none. */
 function gateOf(deps: PortDeps, cluster: Cluster, run: RunRecord, act: Act): PausedFor | null {
-  const at = targetOf(act)
+  const at = callTargetOf(act)
   const there = at && 'cluster' in at ? at.cluster : null
   if (cluster.freeze || (there !== null && deps.findCluster(there)?.freeze)) return 'freeze'
-  if (!deps.authOf(run, treeOf(run))) return 'sign-in'
-  if (there !== null && !deps.authOf({ ...run, cluster: there, user: run.elsewhere[there] ?? '' }, treeOf(run)))
+  if (!deps.authOf(run, rootRunId(run))) return 'sign-in'
+  if (there !== null && !deps.authOf({ ...run, cluster: there, user: run.elsewhere[there] ?? '' }, rootRunId(run)))
     return 'sign-in'
   if (at && !('node' in at)) return null
   const needsRoot = act.kind === 'pve' && act.asRoot && run.user !== 'root@pam'
-  return needsRoot && !deps.roots.of(treeOf(run), run.user) ? 'root-sign-in' : null
+  return needsRoot && !deps.roots.of(rootRunId(run), run.user) ? 'root-sign-in' : null
 }

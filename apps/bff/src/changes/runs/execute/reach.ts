@@ -7,20 +7,20 @@ import {
   type PveApi,
   type PveTransport,
 } from '@steward/pve-client'
-import { PveAway, ReadRefused, TicketGone, type UnconnectedPve } from '@steward/runbooks'
+import { PveUnreachable, ReadRefused, TicketExpired, type UnconnectedPve } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { createUserAccess } from '../../../pve/clusters/user-access.ts'
 import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { fullAccess } from '../../../users/access/visibility.ts'
-import { createGuessing } from '../../../users/sessions/guessing.ts'
-import { lookQuickly } from '../plan/quick-look.ts'
-import type { Way, Reach } from '../reader/look.ts'
+import { createAccountLockout } from '../../../users/sessions/guessing.ts'
+import { readMinimalClusterView } from '../plan/quick-look.ts'
+import type { PveConnection, TargetConnector } from '../reader/look.ts'
 import type { OpenSecrets } from '../secrets.ts'
-import { asTrouble } from './errors.ts'
+import { toEngineError } from './errors.ts'
 
 /** A user's connection to a cluster. Each call uses their newest ticket there. */
-export function wayInto(cluster: Cluster, user: string, api: () => PveApi): Way {
+export function userConnection(cluster: Cluster, user: string, api: () => PveApi): PveConnection {
   const entry = cluster.record.endpoints.find(({ fingerprint, removedAt }) => fingerprint && removedAt === undefined)
   return {
     cluster,
@@ -29,29 +29,29 @@ export function wayInto(cluster: Cluster, user: string, api: () => PveApi): Way 
     entry: entry?.fingerprint ? { address: entry.host, port: entry.port, fingerprint: entry.fingerprint } : null,
     clusterView() {
       const clusterView = cluster.clusterView(user)
-      if (!clusterView) throw new TicketGone('this cluster is read with each user’s own sign-in')
+      if (!clusterView) throw new TicketExpired('this cluster is read with each user’s own sign-in')
       return clusterView
     },
   }
 }
 
 type ReachDeps = {
-  own: Way
-  /** @throws TicketGone when the user is not signed in there */
-  into: (cluster: string) => Way
+  own: PveConnection
+  /** @throws TicketExpired when the user is not signed in there */
+  into: (cluster: string) => PveConnection
   directConnections: DirectConnections
   secrets: OpenSecrets
   /** The user's address, for counting refused sign-ins. */
   address: string
 }
 
-export const createReach =
-  ({ own, into, directConnections, secrets, address }: ReachDeps): Reach =>
+export const createTargetConnector =
+  ({ own, into, directConnections, secrets, address }: ReachDeps): TargetConnector =>
   async (target) => {
     if ('cluster' in target) return into(target.cluster)
     if ('node' in target) return { ...own, api: () => onlyVia(own.api(), target.node) }
     // Users who may not change the cluster cannot add nodes to it, and must not make Steward call addresses.
-    if (!own.cluster.userAccess.get(own.user)?.rights['/']?.['Sys.Modify'])
+    if (!own.cluster.userAccess.get(own.user)?.permissions['/']?.['Sys.Modify'])
       throw new ReadRefused('Permission check failed (/, Sys.Modify)')
     return directConnections.reach(target.stranger, secrets, address)
   }
@@ -65,7 +65,7 @@ const onlyVia = (api: PveApi, via: string): PveApi => ({
 
 /** Nodes that are in no connected cluster: signed in to for one run, with tickets only in memory. */
 export type DirectConnections = {
-  reach(unconnected: UnconnectedPve, secrets: OpenSecrets, address: string): Promise<Way>
+  reach(unconnected: UnconnectedPve, secrets: OpenSecrets, address: string): Promise<PveConnection>
   /** Closes connections that were not used for a while. */
   prune(): Promise<void>
   close(): Promise<void>
@@ -84,13 +84,13 @@ type Held = {
   api: PveApi
   /** The permissions there, read at sign-in. */
   rights: CallReply<'accessPermissions'> | null
-  view: Promise<Way> | null
+  view: Promise<PveConnection> | null
   viewAtMs: number
 }
 
 export function createDirectConnections(clock: Clock): DirectConnections {
   const held = new Map<string, Held>()
-  const guessing = createGuessing(clock)
+  const guessing = createAccountLockout(clock)
 
   async function open(
     { address: host, port, fingerprint, user, password }: UnconnectedPve,
@@ -116,17 +116,17 @@ export function createDirectConnections(clock: Clock): DirectConnections {
       return { transport, api: createApi(transport, result.auth) }
     } catch (error) {
       await transport.close()
-      if (!(error instanceof PveError) || error.kind !== 'unauthorized') throw asTrouble(error)
+      if (!(error instanceof PveError) || error.kind !== 'unauthorized') throw toEngineError(error)
       guessing.refused(account)
       throw new ReadRefused(`${host} did not accept the password of ${user}`)
     }
   }
 
-  async function look(one: Held, user: string): Promise<Way> {
+  async function look(one: Held, user: string): Promise<PveConnection> {
     const { api } = one
     try {
       const rights = (one.rights ??= (await api.call('accessPermissions', {})).data)
-      const poller = await lookQuickly(api, clock)
+      const poller = await readMinimalClusterView(api, clock)
       return {
         user,
         api: () => api,
@@ -135,11 +135,11 @@ export function createDirectConnections(clock: Clock): DirectConnections {
           poller,
           view: { access: fullAccess },
           diagnosis: { lockSince: () => 0 },
-          facts: () => ({ quorum: poller.picture().quorum }),
+          status: () => ({ quorum: poller.clusterState().quorum }),
         }),
       }
     } catch (error) {
-      throw asTrouble(error)
+      throw toEngineError(error)
     }
   }
 
@@ -158,12 +158,12 @@ export function createDirectConnections(clock: Clock): DirectConnections {
       if (!one.view || now - one.viewAtMs > viewMs)
         Object.assign(one, { view: look(one, unconnected.user), viewAtMs: now })
       try {
-        if (!one.view) throw new PveAway('the node is asked again')
+        if (!one.view) throw new PveUnreachable('the node is asked again')
         return await one.view
       } catch (error) {
         one.view = null
         // The node may have a new certificate and new tickets, as after it has joined a cluster.
-        if (error instanceof TicketGone) one.signedInAtMs = 0
+        if (error instanceof TicketExpired) one.signedInAtMs = 0
         throw error
       }
     },

@@ -1,15 +1,15 @@
-import { changesMembership, isOver, type RunRecord } from '@steward/runbooks'
+import { changesMembership, hasRunEnded, type RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { ConnectionService } from '../../../pve/connections/service.ts'
-import type { ChannelService } from '../../channel/service.ts'
+import type { SshAccessService } from '../../channel/service.ts'
 import { confirmWebPage } from '../confirm-web-page.ts'
-import { outdatedBy } from './outdated-readings.ts'
+import { readingsOutdatedBy } from './outdated-readings.ts'
 
 type Deps = {
   store: Pick<RunStore, 'childrenOf'>
-  channel: Pick<ChannelService, 'forgetNode'>
+  channel: Pick<SshAccessService, 'forgetNode'>
   service: Pick<ConnectionService, 'update'>
 }
 
@@ -21,8 +21,12 @@ const mostReadings = 24
 const Named = z.object({ node: z.string().optional(), name: z.string().optional() })
 
 /** Refreshes the cluster state after a run has ended or stopped. */
-export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, channel, service }: Deps): Promise<void> {
-  if (!isOver(run) && run.state !== 'needs-attention') return
+export async function refreshAfterRun(
+  run: RunRecord,
+  cluster: Cluster,
+  { store, channel, service }: Deps,
+): Promise<void> {
+  if (!hasRunEnded(run) && run.state !== 'needs-attention') return
   const { node, name } = (changesMembership(run) && Named.safeParse(run.input).data) || {}
   const { id, name: shown, endpoints } = cluster.record
   if (run.runbook === 'node-remove' && node !== undefined && run.steps.some((one) => one.id === 'remove' && one.proven))
@@ -34,6 +38,6 @@ export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, ch
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)
-  const outdated = outdatedBy([run, ...children.map(({ record }) => record)]).slice(0, mostReadings)
+  const outdated = readingsOutdatedBy([run, ...children.map(({ record }) => record)]).slice(0, mostReadings)
   if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
 }

@@ -2,7 +2,7 @@ import { renewTicket, signIn, type TicketAuth } from '@steward/pve-client'
 import { AppError, toAppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { createGuessing } from '../../../users/sessions/guessing.ts'
+import { createAccountLockout } from '../../../users/sessions/guessing.ts'
 
 export type RootSignIn = { password: string; otp?: string | undefined }
 
@@ -31,7 +31,7 @@ type Ticket = { user: string; auth: TicketAuth; untilMs: number; renewedAtMs: nu
 export function createRootTickets(clock: Clock): RootTickets {
   const held = new Map<number, Ticket>()
   const isOver = ({ untilMs }: Ticket) => clock.now() >= untilMs
-  const guessing = createGuessing(clock)
+  const guessing = createAccountLockout(clock)
   return {
     async signIn(cluster, { password, otp }, address) {
       const account = `root@pam ${cluster.record.id}`

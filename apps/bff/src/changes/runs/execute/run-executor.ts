@@ -1,27 +1,27 @@
 import {
-  advance,
+  advanceRun,
   findRunbook,
   isActive,
-  isOver,
-  Overtaken,
-  PveAway,
+  hasRunEnded,
+  RunReplaced,
+  PveUnreachable,
   say,
-  TicketGone,
+  TicketExpired,
   transition,
-  type Outside,
+  type ExternalClient,
   type RunRecord,
 } from '@steward/runbooks'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
-import { areInTheWay, type RunStore, type StoredPlan, type StoredRun } from '../../../data/store/tables/runs.ts'
+import { runsConflict, type RunStore, type StoredPlan, type StoredRun } from '../../../data/store/tables/runs.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
-import type { ChannelService } from '../../channel/service.ts'
+import type { SshAccessService } from '../../channel/service.ts'
 import { executeBatch } from '../batch/batch.ts'
 import type { StartedChild } from '../batch/batch-deps.ts'
-import { createFollowers } from '../batch/followers.ts'
-import { treeOf } from '../batch/tree.ts'
+import { createReadOnlyFollowers } from '../batch/followers.ts'
+import { rootRunId } from '../batch/tree.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { RunSecrets } from '../secrets.ts'
@@ -40,8 +40,8 @@ export type ExecutorDeps = {
   roots: RootTickets
   secrets: RunSecrets
   directConnections: DirectConnections
-  channel: Pick<ChannelService, 'send' | 'ask' | 'provenNodes'>
-  outside: Outside
+  channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
+  outside: ExternalClient
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
   /** Removes the sign-in that was kept for the run. */
@@ -97,7 +97,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   const beginListeners: typeof listeners = []
   const watch = createTaskWatch(clock)
   const wire = createWireLog(deps)
-  const followerOf = createFollowers(clock)
+  const followerOf = createReadOnlyFollowers(clock)
   /** Shared readings, by batch and user. */
   const shared = new Map<string, SharedGuests>()
   let stopping = false
@@ -116,14 +116,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
             .startChild(parent, child, sharedOf(parent.id, parent))
             .catch((error: unknown) => refuseOffline(parent, error)),
       })
-      return isOver(record) ? auditEnd(record, plan) : undefined
+      return hasRunEnded(record) ? auditEnd(record, plan) : undefined
     }
     if (record.steps.every(({ state }) => state === 'waiting')) for (const listen of beginListeners) listen(record)
     const secrets = await deps.secrets.open(record.input)
     do {
       entry.again = null
       const cluster = deps.findCluster(record.cluster)
-      const isGone = cluster !== null && !deps.authOf(record, treeOf(record))
+      const isGone = cluster !== null && !deps.authOf(record, rootRunId(record))
       const follower = isGone ? await followerOf(record, cluster) : null
       const ports = createPorts(
         {
@@ -138,14 +138,15 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
         },
         { record, plan, secrets, overtaken: overtaken.signal, follower },
       )
-      await advance(record, book, ports)
+      await advanceRun(record, book, ports)
     } while (goesOn(entry))
   }
 
   /** A child run that needs an offline node is left out: the run must not wait for a node that may never return. */
   function refuseOffline({ cluster, user }: RunRecord, error: unknown): never {
-    const node = error instanceof PveAway ? error.node : null
-    const row = node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.picture().nodes.get(node)
+    const node = error instanceof PveUnreachable ? error.node : null
+    const row =
+      node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.clusterState().nodes.get(node)
     if (row?.state === 'offline' || row?.state === 'cut-off')
       throw new AppError('run-blocked', `${row.name} is offline.`, {
         reason: { key: 'node-offline', params: { node: row.name } },
@@ -158,12 +159,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     if (record.state !== 'running') return
     transition(record, { kind: 'pause', reason: 'pve' })
     await store.save(record)
-    await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
+    await store.note(record.id, unixSeconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
   }
 
   /** A run that waits for a user's decision never continues for another reason. */
   const goesOn = ({ record, again }: Held) =>
-    !stopping && !isOver(record) && (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
+    !stopping &&
+    !hasRunEnded(record) &&
+    (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
 
   /** Readings that the child runs of a batch share, for each user with their own ticket. */
   function sharedOf(parent: number, { cluster, user, actor }: RunOwner): SharedGuests {
@@ -177,9 +180,9 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
 
   function apiOf(owner: RunOwner, run: number) {
     const cluster = deps.findCluster(owner.cluster)
-    if (!cluster) throw new PveAway('this cluster is no longer connected')
+    if (!cluster) throw new PveUnreachable('this cluster is no longer connected')
     const auth = deps.authOf(owner, run)
-    if (!auth) throw new TicketGone(`${owner.user} is not signed in`)
+    if (!auth) throw new TicketExpired(`${owner.user} is not signed in`)
     return cluster.api(auth)
   }
 
@@ -194,7 +197,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   function release(record: RunRecord) {
     held.delete(record.id)
     // The readings are kept while the batch is active; a child run that waits for a user may end long after it.
-    const together = treeOf(record)
+    const together = rootRunId(record)
     if (held.has(together)) return
     deps.roots.drop(together)
     deps
@@ -213,7 +216,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     entry.again = null
     entry.work = work(entry)
       .catch((error: unknown) => {
-        if (!stopping && !(error instanceof Overtaken))
+        if (!stopping && !(error instanceof RunReplaced))
           deps.log.error({ err: error, run: record.id }, 'a run stopped unexpectedly')
       })
       .finally(() => settled(entry))
@@ -224,7 +227,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     entry.work = null
     // Another run has replaced this one under the same id.
     if (held.get(record.id) !== entry) return
-    if (isOver(record)) release(record)
+    if (hasRunEnded(record)) release(record)
     else if (goesOn(entry)) return go(record, plan)
     for (const listen of listeners) listen(record)
   }
@@ -235,7 +238,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
 
   /** A run that waited for a user held no locks, so another one may have its subject now. */
   const othersAtWork = ({ record, plan }: StoredRun): boolean =>
-    [...held.values()].some((other) => isActive(other.record) && areInTheWay({ record, plan }, other))
+    [...held.values()].some((other) => isActive(other.record) && runsConflict({ record, plan }, other))
 
   /** Writes a run to the audit log and removes its secrets. */
   async function auditEnd(run: RunRecord, plan: StoredPlan) {
@@ -246,19 +249,19 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   return {
     go: (record, plan) => go(record, plan),
     own({ record, plan }, reopen = false) {
-      if (isOver(record) && !reopen) return { record, plan }
+      if (hasRunEnded(record) && !reopen) return { record, plan }
       const entry = hold(record, plan)
       return { record: entry.record, plan: entry.plan }
     },
     async overtake(stored, by) {
       const entry = held.get(stored.record.id)
-      entry?.overtaken.abort(new Overtaken('another run took its place'))
+      entry?.overtaken.abort(new RunReplaced('another run took its place'))
       // The record is copied, because the old loop may still change it before it stops.
       const record = structuredClone(entry?.record ?? stored.record)
-      transition(record, { kind: 'replace', problem: say('engine.overtaken', { id: by }), at: seconds(clock) })
+      transition(record, { kind: 'replace', problem: say('engine.overtaken', { id: by }), at: unixSeconds(clock) })
       release(record)
       await store.save(record)
-      await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'cancelled' })
+      await store.note(record.id, unixSeconds(clock), record.user, { step: null, kind: 'state', text: 'cancelled' })
       await auditEnd(record, stored.plan)
       tell(record)
     },
@@ -271,13 +274,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       // A batch may be about to start another child run.
       for (let own = ofCluster(); own.length > 0; own = ofCluster()) {
         for (const { record, overtaken } of own) {
-          overtaken.abort(new Overtaken('its cluster is not connected any more'))
+          overtaken.abort(new RunReplaced('its cluster is not connected any more'))
           release(record)
         }
         await Promise.all(own.flatMap(({ work }) => work ?? []))
       }
       for (const { record, plan } of await store.unfinished())
-        if (record.cluster === cluster) await auditEnd({ ...record, state: 'given-up', endedAt: seconds(clock) }, plan)
+        if (record.cluster === cluster)
+          await auditEnd({ ...record, state: 'given-up', endedAt: unixSeconds(clock) }, plan)
     },
     live: (id) => held.get(id)?.record ?? null,
     stoppingNodes: createStoppingNodes(() => [...held.values()].map(({ record }) => record)),

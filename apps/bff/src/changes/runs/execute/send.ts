@@ -1,7 +1,7 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { mapParameters, TicketGone, toWire, type PveAct, type Sent } from '@steward/runbooks'
+import { mapParameters, TicketExpired, toWireRequest, type PveAct, type WriteResult } from '@steward/runbooks'
 import type { OpenSecrets } from '../secrets.ts'
-import { awayOf, isDoubtful, wasNotSent, wordsOf } from './errors.ts'
+import { toUnreachableError, isOutcomeUnknown, wasNotSent, pveErrorMessage } from './errors.ts'
 
 /**
  * Sends one write and returns its result. If it is not known whether the write was carried out, the result says so, and
@@ -11,8 +11,8 @@ export async function sendCall(
   api: PveApi,
   act: PveAct,
   secrets: OpenSecrets,
-): Promise<Sent & { status: number | null }> {
-  const { path, parameters } = toWire(act, secrets.textOf)
+): Promise<WriteResult & { status: number | null }> {
+  const { path, parameters } = toWireRequest(act, secrets.textOf)
   const args = mapParameters<string, string | string[]>(
     { parameters, lists: act.lists },
     { value: String, list: (items) => items },
@@ -24,8 +24,12 @@ export async function sendCall(
       : { kind: 'done', status: 200 }
   } catch (error) {
     if (!(error instanceof PveError)) throw error
-    if (error.kind === 'unauthorized') throw new TicketGone(error.reason)
-    if (wasNotSent(error)) throw awayOf(error)
-    return { kind: isDoubtful(error) ? 'doubt' : 'refused', words: secrets.hide(wordsOf(error)), status: error.status }
+    if (error.kind === 'unauthorized') throw new TicketExpired(error.reason)
+    if (wasNotSent(error)) throw toUnreachableError(error)
+    return {
+      kind: isOutcomeUnknown(error) ? 'doubt' : 'refused',
+      words: secrets.hide(pveErrorMessage(error)),
+      status: error.status,
+    }
   }
 }

@@ -1,8 +1,8 @@
-import { toTaskEnd, type PveApi } from '@steward/pve-client'
-import { PveAway, type TaskEndNow } from '@steward/runbooks'
+import { parseTaskResult, type PveApi } from '@steward/pve-client'
+import { PveUnreachable, type TaskEndNow } from '@steward/runbooks'
 import type { Clock } from '../../../runtime/clock.ts'
-import { asTrouble } from './errors.ts'
-import { taskEnd } from './wait-task.ts'
+import { toEngineError } from './errors.ts'
+import { readTaskResult } from './wait-task.ts'
 
 type Waiter = {
   upid: string
@@ -47,7 +47,7 @@ export type WaitOptions = {
  * because users may always see their own tasks.
  */
 export type TaskWatch = {
-  /** @throws PveAway when the node cannot be asked, or Steward stops. */
+  /** @throws PveUnreachable when the node cannot be asked, or Steward stops. */
   wait(requestAuth: string, upid: string, options: WaitOptions): Promise<TaskEndNow | 'cancelled'>
   stop(): void
 }
@@ -59,12 +59,12 @@ export function createTaskWatch(clock: Clock): TaskWatch {
   async function lookAfter(key: string, group: Set<Waiter>) {
     while (group.size > 0) {
       const alone = group.size <= fewWaiters
-      if (stopping) for (const waiter of group) waiter.fail(new PveAway('Steward is stopping'))
+      if (stopping) for (const waiter of group) waiter.fail(new PveUnreachable('Steward is stopping'))
       else await (alone ? askEach(group) : askList(group, clock.monotonic()))
       for (const waiter of group) if (waiter.cancelled()) waiter.done('cancelled')
       for (const waiter of group) {
         const node = waiter.offline()
-        if (node !== null) waiter.fail(new PveAway(`${node} is offline`, { node }))
+        if (node !== null) waiter.fail(new PveUnreachable(`${node} is offline`, { node }))
       }
       const most = alone ? fewMs : busyPollMs
       const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
@@ -107,7 +107,7 @@ async function askEach(group: Iterable<Waiter>) {
 
 async function askOne(waiter: Waiter) {
   try {
-    const end = await taskEnd(waiter.api(), waiter.upid)
+    const end = await readTaskResult(waiter.api(), waiter.upid)
     if (end) waiter.done(end)
   } catch (error) {
     waiter.fail(error)
@@ -128,10 +128,10 @@ async function askList(group: ReadonlySet<Waiter>, now: number) {
     for (const waiter of waiters) {
       const status = rows.get(waiter.upid)
       if (status === undefined || status === 'RUNNING') continue
-      const { outcome, exitStatus, warnings } = toTaskEnd(status)
+      const { outcome, exitStatus, warnings } = parseTaskResult(status)
       waiter.done({ outcome, words: exitStatus, warnings })
     }
   } catch (error) {
-    for (const waiter of waiters) waiter.fail(asTrouble(error))
+    for (const waiter of waiters) waiter.fail(toEngineError(error))
   }
 }

@@ -1,7 +1,7 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import type { Intent } from '@steward/runbooks'
+import type { WriteIntent } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { findTask } from './wait-task.ts'
+import { findTaskOfIntent } from './wait-task.ts'
 
 const upid = 'UPID:alder:0000ABCD:00001234:00000000:qmstop:101:lena@pve:'
 const task = (starttime: number, more: object = {}) => ({
@@ -13,7 +13,7 @@ const task = (starttime: number, more: object = {}) => ({
   starttime,
   ...more,
 })
-const intent: Intent = {
+const intent: WriteIntent = {
   at: 1000,
   user: 'lena@pve',
   act: {
@@ -38,18 +38,18 @@ function apiWith(tasks: object[], time: number | PveError): PveApi {
 const forbidden = new PveError({ kind: 'forbidden', reason: 'no', call: 'nodeTime', path: '/' })
 
 test('finds the task of a request without an answer by the clock of its node', async () => {
-  expect(await findTask(apiWith([task(1001)], 1003), intent, 1003)).toBe(upid)
+  expect(await findTaskOfIntent(apiWith([task(1001)], 1003), intent, 1003)).toBe(upid)
   // The first node is a minute behind, the second a minute ahead with an older task of the same type.
-  expect(await findTask(apiWith([task(941)], 943), intent, 1003)).toBe(upid)
-  expect(await findTask(apiWith([task(1030)], 1063), intent, 1003)).toBeNull()
+  expect(await findTaskOfIntent(apiWith([task(941)], 943), intent, 1003)).toBe(upid)
+  expect(await findTaskOfIntent(apiWith([task(1030)], 1063), intent, 1003)).toBeNull()
 })
 
 test("without permission to read the node's time, the clocks are assumed to agree", async () => {
-  expect(await findTask(apiWith([task(1001)], forbidden), intent, 1003)).toBe(upid)
+  expect(await findTaskOfIntent(apiWith([task(1001)], forbidden), intent, 1003)).toBe(upid)
 })
 
 test('ignores tasks of another user, guest or type', async () => {
   const unknownHosts = [task(1001, { user: 'mia@pve' }), task(1001, { id: '102' }), task(1001, { type: 'qmstart' })]
-  expect(await findTask(apiWith(unknownHosts, 1003), intent, 1003)).toBeNull()
-  expect(await findTask(apiWith([task(1001, { user: 'lena@pve!laptop' })], 1003), intent, 1003)).toBe(upid)
+  expect(await findTaskOfIntent(apiWith(unknownHosts, 1003), intent, 1003)).toBeNull()
+  expect(await findTaskOfIntent(apiWith([task(1001, { user: 'lena@pve!laptop' })], 1003), intent, 1003)).toBe(upid)
 })

@@ -1,7 +1,7 @@
-import { PveError, toTaskEnd, type PveApi } from '@steward/pve-client'
+import { PveError, parseTaskResult, type PveApi } from '@steward/pve-client'
 import { parseUpid } from '@steward/pve-format'
-import type { Intent, TaskEndNow } from '@steward/runbooks'
-import { asTrouble } from './errors.ts'
+import type { WriteIntent, TaskEndNow } from '@steward/runbooks'
+import { toEngineError } from './errors.ts'
 
 /**
  * Times are whole seconds and clocks differ slightly; a task that started earlier than this does not belong to the
@@ -10,18 +10,18 @@ import { asTrouble } from './errors.ts'
 const clockSlackSec = 2
 
 /** The result of a task; null while it is running. */
-export async function taskEnd(api: PveApi, upid: string): Promise<TaskEndNow | null> {
+export async function readTaskResult(api: PveApi, upid: string): Promise<TaskEndNow | null> {
   const node = parseUpid(upid)?.node ?? ''
   try {
     const { data } = await api.call('taskStatus', { node, upid })
     if (data.status !== 'stopped') return null
-    const { outcome, exitStatus, warnings } = toTaskEnd(data.exitstatus ?? 'unexpected status')
+    const { outcome, exitStatus, warnings } = parseTaskResult(data.exitstatus ?? 'unexpected status')
     return { outcome, words: exitStatus, warnings }
   } catch (error) {
     // If the node no longer knows the task, its result cannot be found.
     if (error instanceof PveError && error.kind === 'bad-request')
       return { outcome: 'lost', words: error.reason, warnings: 0 }
-    throw asTrouble(error)
+    throw toEngineError(error)
   }
 }
 
@@ -29,7 +29,7 @@ export async function taskEnd(api: PveApi, upid: string): Promise<TaskEndNow | n
  * The task that a call has started although its answer was lost: same node, type, id and user, and not older than the
  * call. Tasks have the time of their node, whose clock may differ from Steward's.
  */
-export async function findTask(api: PveApi, intent: Intent, now: number): Promise<string | null> {
+export async function findTaskOfIntent(api: PveApi, intent: WriteIntent, now: number): Promise<string | null> {
   const { act, at, user } = intent
   if (act.kind !== 'pve' || act.task === null || act.node === null) return null
   const { types, id } = act.task
@@ -48,7 +48,7 @@ export async function findTask(api: PveApi, intent: Intent, now: number): Promis
     for (const { upid } of found) if (await hasLogged(api, upid, act.task.logs)) return upid
     return null
   } catch (error) {
-    throw asTrouble(error)
+    throw toEngineError(error)
   }
 }
 

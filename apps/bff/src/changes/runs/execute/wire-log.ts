@@ -1,19 +1,26 @@
-import { commandText, toWire, type PveAct, type RunRecord, type Sent, type ShellAct } from '@steward/runbooks'
+import {
+  commandText,
+  toWireRequest,
+  type PveAct,
+  type RunRecord,
+  type WriteResult,
+  type ShellAct,
+} from '@steward/runbooks'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
 import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 
 const shellMethod = 'SHELL'
 
 /** A sent call as text, with its secrets hidden. */
 export function callText(act: PveAct): string {
-  const { path, parameters } = toWire(act, () => '****')
+  const { path, parameters } = toWireRequest(act, () => '****')
   return `${act.method} ${path} ${new URLSearchParams(parameters).toString()}`.trim()
 }
 
 export const shellText = ({ node, command }: ShellAct): string => `${shellMethod} ${node} ${commandText(command)}`
 
-export const answerText = (sent: Sent): string =>
+export const responseText = (sent: WriteResult): string =>
   sent.kind === 'task' ? sent.upid : 'words' in sent ? (sent.words ?? '') : ''
 
 /** The call in the format of the audit log, made from the line in the run's record. */
@@ -28,7 +35,7 @@ export type WireLog = ReturnType<typeof createWireLog>
 /** Records each call of a run with its answer, and adds them to the audit log when the run ends. */
 export function createWireLog({ clock, store, audit }: { clock: Clock; store: RunStore; audit: AuditLog }) {
   const note = (run: RunRecord, kind: 'call' | 'answer', text: string) =>
-    store.note(run.id, seconds(clock), run.user, { step: null, kind, text })
+    store.note(run.id, unixSeconds(clock), run.user, { step: null, kind, text })
 
   async function callsOf(run: RunRecord) {
     const lines = await store.log(run.id)
@@ -47,7 +54,7 @@ export function createWireLog({ clock, store, audit }: { clock: Clock; store: Ru
       note(run, 'answer', `${status ?? '–'} ${text}`.trim()),
     async end(run: RunRecord, { subject, title }: StoredPlan) {
       await audit.append({
-        at: seconds(clock),
+        at: unixSeconds(clock),
         cluster: run.cluster,
         user: run.user,
         address: run.address,

@@ -1,12 +1,12 @@
 import type { RunPlan } from '@steward/contracts'
-import { findRunbook, newStep, readingsVersionOf } from '@steward/runbooks'
+import { findRunbook, newStepRecord, readingsVersionOf } from '@steward/runbooks'
 import type { StoredPlan } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan } from '../../../data/store/tables/schedules.ts'
 import { overridesIn } from './override.ts'
 import type { PreparedPlan } from './plans.ts'
 
 /** The fields of a run's record that come from its plan. */
-export function fromPlan({ plan, input, readings, locks, elsewhere }: PreparedPlan): {
+export function recordFromPlan({ plan, input, readings, locks, elsewhere }: PreparedPlan): {
   plan: StoredPlan
   record: RecordFromPlan
 } {
@@ -22,7 +22,7 @@ export function fromPlan({ plan, input, readings, locks, elsewhere }: PreparedPl
       elsewhere,
       viaSsh: nodesViaSsh(plan),
       ...(overrides.length > 0 && { overrides }),
-      steps: steps.map((step) => newStep(step.id)),
+      steps: steps.map((step) => newStepRecord(step.id)),
     },
   }
 }

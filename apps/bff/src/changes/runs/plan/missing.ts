@@ -1,16 +1,16 @@
 import type { RunPlan } from '@steward/contracts'
 import type { ReadRefused, Permission } from '@steward/runbooks'
-import { grantLines, heldAt, readRoles } from '../../../users/access/grants.ts'
+import { grantCommands, privilegesAtPath, readRoles } from '../../../users/access/grants.ts'
 import { hasPrivilege, type Actor } from '../actor.ts'
-import { asTrouble } from '../execute/errors.ts'
+import { toEngineError } from '../execute/errors.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
-import { inItsZone } from './vnet-needs.ts'
+import { withVnetZone } from './vnet-needs.ts'
 
 const inZones = ({ clusterView }: Actor, needs: readonly Permission[]): Permission[] =>
-  needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
+  needs.flatMap((need) => withVnetZone(need, clusterView.poller.gathered().inputs) ?? [])
 
 /** The permissions that a run's actor lacks, each with the commands that grant it without removing others. */
-export async function missingOf(
+export async function findMissingPermissions(
   actor: Actor,
   needs: readonly Permission[],
   shared?: SharedGuests,
@@ -20,26 +20,26 @@ export async function missingOf(
   const api = actor.cluster.api(actor.auth)
   try {
     const roles = await (shared ? shared.roles() : readRoles(api))
-    const known = actor.cluster.userAccess.get(actor.user)?.rights ?? {}
+    const known = actor.cluster.userAccess.get(actor.user)?.permissions ?? {}
     const found = await Promise.all(
       missing.map(async ({ path, privilege, or }) => {
         // Permissions through a pool are visible only if PVE is asked about this exact path.
         const rights = shared ? null : (await api.call('accessPermissions', { path })).data[path]
-        const held = rights ? new Set(Object.keys(rights)) : heldAt(known, path)
+        const held = rights ? new Set(Object.keys(rights)) : privilegesAtPath(known, path)
         // The permission was granted since the last reading, probably with the commands shown here.
         if (held.has(privilege) || (or !== undefined && held.has(or))) return []
-        const lines = grantLines({ identity: actor.user, path, privilege, held, roles })
+        const lines = grantCommands({ identity: actor.user, path, privilege, held, roles })
         return [{ path, privilege, command: lines.join('\n') }]
       }),
     )
     return found.flat()
   } catch (error) {
-    throw asTrouble(error)
+    throw toEngineError(error)
   }
 }
 
 /** Whether PVE grants the user all these permissions now. */
-export async function hasNow(actor: Actor, needs: readonly Permission[]): Promise<boolean> {
+export async function hasPermissionsNow(actor: Actor, needs: readonly Permission[]): Promise<boolean> {
   const api = actor.cluster.api(actor.auth)
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
   const held = await Promise.all(
@@ -53,7 +53,7 @@ export async function hasNow(actor: Actor, needs: readonly Permission[]): Promis
 }
 
 /** The permission that is missing according to PVE's refusal; the first one if PVE names alternatives. */
-export function needIn({ message }: ReadRefused): Permission | null {
+export function permissionInRefusal({ message }: ReadRefused): Permission | null {
   const [, path, privilege] = /Permission check failed \((\/[^,\s]*), ([A-Za-z.]+)/.exec(message) ?? []
   return path === undefined || privilege === undefined ? null : { path, privilege }
 }

@@ -1,16 +1,16 @@
 import type { RunCheck, RunPlan } from '@steward/contracts'
 import { AppError } from '../../../http/app-error.ts'
 import { isAdmin, type Actor } from '../actor.ts'
-import { asTrouble } from '../execute/errors.ts'
-import { hasNow } from './missing.ts'
+import { toEngineError } from '../execute/errors.ts'
+import { hasPermissionsNow } from './missing.ts'
 
 /** Throws unless the actor may override checks. PVE is queried, because stored permissions may be a minute old. */
-export async function refuseOverride(actor: Actor): Promise<void> {
+export async function assertMayOverride(actor: Actor): Promise<void> {
   const need = { path: '/', privilege: 'Sys.Modify' }
   const isAllowed =
     actor.kind === 'user' &&
-    (await hasNow(actor, [need]).catch((error: unknown) => {
-      throw asTrouble(error)
+    (await hasPermissionsNow(actor, [need]).catch((error: unknown) => {
+      throw toEngineError(error)
     }))
   if (!isAllowed)
     throw new AppError('forbidden', 'Only a signed-in user with Sys.Modify on / can override a block.', {
@@ -37,7 +37,7 @@ export function withOverrideKeys(plan: RunPlan, children: readonly RunPlan[] = [
 }
 
 /** Offers the override only to users who may use it, and requires the typed name once it is used. */
-export function forOverride(plan: RunPlan, actor: Actor): RunPlan {
+export function withOverrideOffer(plan: RunPlan, actor: Actor): RunPlan {
   const { mayOverride, ...rest } = plan
   const isUsed = overridesIn(plan.checks).length > 0
   return {
@@ -48,6 +48,6 @@ export function forOverride(plan: RunPlan, actor: Actor): RunPlan {
 }
 
 function nameOf({ subject: { kind, id } }: RunPlan, { cluster, clusterView }: Actor): string {
-  if (kind === 'guest') return clusterView.poller.picture().guests.get(id)?.name ?? id
+  if (kind === 'guest') return clusterView.poller.clusterState().guests.get(id)?.name ?? id
   return kind === 'node' || kind === 'storage' ? id : cluster.record.name
 }

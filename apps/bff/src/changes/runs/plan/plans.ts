@@ -1,44 +1,44 @@
 import { createHash } from 'node:crypto'
 import type { RunCheck, RunLock, RunPlan, VersionKind } from '@steward/contracts'
 import {
-  byHand,
+  alwaysManual,
   findRunbook,
   ReadRefused,
   makePlan,
   batchRunbookId,
-  planOf,
-  planWithout,
-  problemsIn,
+  planFromReadings,
+  planMissingPermission,
+  validationMessages,
   say,
   type Json,
   type Permission,
-  type Outside,
+  type ExternalClient,
   type ChildRun,
   type PveReader,
   type BuiltPlan,
   type Runbook,
-  type WayOf,
+  type ShellModeOf,
 } from '@steward/runbooks'
-import type { Moment, RunStore } from '../../../data/store/tables/runs.ts'
+import type { RunCheckpoint, RunStore } from '../../../data/store/tables/runs.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { AppError } from '../../../http/app-error.ts'
 import { reasonForIssue } from '../../../http/invalid-field.ts'
-import { isOfPresent } from '../../../pve/clusters/guest-identities.ts'
+import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { may } from '../../../users/access/visibility.ts'
-import type { ChannelService } from '../../channel/service.ts'
-import { isHidden, mayUseChannel, type Actor } from '../actor.ts'
-import { handful, planBatch } from '../batch/batch.ts'
-import { createReach, wayInto, type DirectConnections } from '../execute/reach.ts'
+import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import type { SshAccessService } from '../../channel/service.ts'
+import { isGuestHidden, mayUseSsh, type Actor } from '../actor.ts'
+import { smallBatchSize, planBatch } from '../batch/batch.ts'
+import { createTargetConnector, userConnection, type DirectConnections } from '../execute/reach.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
-import type { Way } from '../reader/look.ts'
+import type { PveConnection } from '../reader/look.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { storedSavePoints } from '../stored-save-points.ts'
 import { inEnglish } from '../words.ts'
-import { missingOf, needIn } from './missing.ts'
-import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
+import { findMissingPermissions, permissionInRefusal } from './missing.ts'
+import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
 
 /** `override`: keys of the blocks that the user overrides. */
 export type PlanRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
@@ -51,7 +51,7 @@ export type PreparedPlan = {
   /** The user's user name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
   /** The moment before the first reading for the plan. */
-  since: Moment
+  since: RunCheckpoint
 }
 
 /** Makes plans: reads, checks and lists, but never changes anything. */
@@ -63,8 +63,8 @@ type Deps = {
   versions: Pick<VersionStore, 'find' | 'versions'>
   secrets: RunSecrets
   directConnections: DirectConnections
-  channel: Pick<ChannelService, 'ask' | 'provenNodes'>
-  outside: Outside
+  channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
+  outside: ExternalClient
   /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
   keyOf: (cluster: string) => Promise<string>
   trustFor: PveReader['trustFor']
@@ -81,16 +81,16 @@ export function createPlanner({
   keyOf,
   trustFor,
 }: Deps): Planner {
-  async function waysFor({ user, cluster }: Actor): Promise<WayOf> {
-    if (!mayUseChannel(user)) return byHand
+  async function waysFor({ user, cluster }: Actor): Promise<ShellModeOf> {
+    if (!mayUseSsh(user)) return alwaysManual
     const proven = await channel.provenNodes(cluster.record.id)
     return (node) => (proven.has(node) ? 'ssh' : 'hand')
   }
 
   /** Users who may not change the cluster do not get the key, not even encrypted. */
   async function withOwnKey({ cluster, user }: Actor, { ownKey }: Runbook, input: unknown): Promise<unknown> {
-    const rights = cluster.userAccess.get(user)?.rights ?? {}
-    if (ownKey === undefined || !may(rights, '/', 'Sys.Modify')) return input
+    const rights = cluster.userAccess.get(user)?.permissions ?? {}
+    if (ownKey === undefined || !hasPrivilegeAt(rights, '/', 'Sys.Modify')) return input
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
   }
 
@@ -132,7 +132,7 @@ export function createPlanner({
     await secrets.check(owner, parsed)
     const opened = await secrets.open(parsed)
     const elsewhere = new Map<string, Actor>()
-    const reach = createReach({
+    const reach = createTargetConnector({
       own: wayOf(actor),
       directConnections,
       secrets: opened,
@@ -155,7 +155,7 @@ export function createPlanner({
       }
     const changesOf = async (kind: VersionKind, subject: string) => {
       const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
-      return kept && isOfPresent(actor.clusterView, { kind, subject, since: kept.since })
+      return kept && belongsToCurrentObject(actor.clusterView, { kind, subject, since: kept.since })
         ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
         : []
     }
@@ -163,7 +163,7 @@ export function createPlanner({
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
-    const seen = kind === 'guest' && isHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
+    const seen = kind === 'guest' && isGuestHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
     const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, hasSiblings }).catch(
       (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
@@ -197,7 +197,7 @@ export function createPlanner({
     )
     return finish(actor, book, {
       input,
-      made: planOf(book, input, child.forecast, { wayOf: await waysFor(actor), siblings }),
+      made: planFromReadings(book, input, child.forecast, { wayOf: await waysFor(actor), siblings }),
       shared,
     })
   }
@@ -215,7 +215,7 @@ export function createPlanner({
     const { runs, atOnce } = book.batch(input, readings)
     const all = createSharedGuests(() => actor.cluster.api(actor.auth), clock)
     // PVE's list may show a guest's earlier state for up to ten seconds after a task.
-    const together = runs.length > handful ? all : { ...all, guest: null, isHandful: true }
+    const together = runs.length > smallBatchSize ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
     const children = []
     for (const child of runs)
@@ -238,9 +238,9 @@ export function createPlanner({
 
   return async (actor, wanted, shared) => {
     const since = await store.moment()
-    if (wanted.override?.length) await refuseOverride(actor)
+    if (wanted.override?.length) await assertMayOverride(actor)
     const made = await planAll(actor, wanted, shared)
-    return { ...made, plan: forOverride(made.plan, actor), since }
+    return { ...made, plan: withOverrideOffer(made.plan, actor), since }
   }
 }
 
@@ -253,8 +253,8 @@ function bookOf(id: string): Runbook {
   return book
 }
 
-const wayOf = ({ cluster, user, auth, clusterView }: Actor): Way => ({
-  ...wayInto(cluster, user, () => cluster.api(auth)),
+const wayOf = ({ cluster, user, auth, clusterView }: Actor): PveConnection => ({
+  ...userConnection(cluster, user, () => cluster.api(auth)),
   clusterView: () => clusterView,
 })
 
@@ -267,9 +267,9 @@ async function missingIn(
   const places = Map.groupBy(needs, ({ cluster }) => cluster ?? null)
   const found = await Promise.all(
     [...places].map(async ([cluster, own]) => {
-      if (cluster === null) return missingOf(actor, own, shared)
+      if (cluster === null) return findMissingPermissions(actor, own, shared)
       const there = actor.elsewhere(cluster)
-      return (await missingOf(there, own)).map((one) => ({ ...one, on: there.cluster.record.name }))
+      return (await findMissingPermissions(there, own)).map((one) => ({ ...one, on: there.cluster.record.name }))
     }),
   )
   return found.flat()
@@ -285,7 +285,7 @@ async function planUnread(
   { error, pve }: { error: unknown; pve: PveReader },
 ): Promise<BuiltPlan> {
   if (!(error instanceof ReadRefused)) throw error
-  const need = needIn(error)
+  const need = permissionInRefusal(error)
   // PVE begins the message of every 403 like this; its other errors have nothing to do with permissions.
   const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
   if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
@@ -294,13 +294,13 @@ async function planUnread(
   if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
     throw new AppError('pve-refused', 'You lack permission to read everything that this plan needs.')
   const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null
-  return planWithout(book, input, { guest: guest && { ...guest }, need })
+  return planMissingPermission(book, input, { guest: guest && { ...guest }, need })
 }
 
 function parse(schema: Runbook['input'], input: unknown): unknown {
   const parsed = schema.safeParse(input)
   if (parsed.success) return parsed.data
-  const says = problemsIn(schema, parsed.error)
+  const says = validationMessages(schema, parsed.error)
   const fields = Object.fromEntries(
     parsed.error.issues.map(({ path, message }) => {
       const name = path.map(String).join('.')

@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../../runtime/clock.ts'
-import { lookQuickly } from './quick-look.ts'
+import { readMinimalClusterView } from './quick-look.ts'
 
 test('reading a joining node takes two calls, which show its guests, its storages and that it is in no cluster', async () => {
   const asked: string[] = []
@@ -25,7 +25,7 @@ test('reading a joining node takes two calls, which show its guests, its storage
     return { data: answers[name], via: 'solo' }
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the calls of this test exist
-  const picture = (await lookQuickly({ call } as unknown as PveApi, systemClock)).picture()
+  const picture = (await readMinimalClusterView({ call } as unknown as PveApi, systemClock)).clusterState()
   expect(asked).toEqual(['clusterResources', 'clusterStatus'])
   expect([...picture.guests.values()].map(({ name, node }) => [name, node])).toEqual([['paper', 'solo']])
   expect([...picture.storages.values()].map(({ storage }) => storage)).toEqual(['vault'])

@@ -1,17 +1,17 @@
 import type { PveApi } from '@steward/pve-client'
-import { assemble, emptyClusterState } from '@steward/cluster-state'
-import { nothingGathered } from '../../../pve/readers/gathered.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
+import { emptyRoundResults } from '../../../pve/readers/gathered.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { ReaderView } from '../reader/look.ts'
 
 /**
  * The guests, storages and nodes of a PVE, read in two calls. A run reads everything else when it needs it: the guests
  * of a joining node are off while its steps check the node again and again.
  */
-export async function lookQuickly(api: Pick<PveApi, 'call'>, clock: Clock): Promise<ReaderView['poller']> {
+export async function readMinimalClusterView(api: Pick<PveApi, 'call'>, clock: Clock): Promise<ReaderView['poller']> {
   const [resources, status] = await Promise.all([api.call('clusterResources', {}), api.call('clusterStatus', {})])
-  const gathered = nothingGathered()
-  const now = seconds(clock)
+  const gathered = emptyRoundResults()
+  const now = unixSeconds(clock)
   const node = status.data.find((row) => row.type === 'node' && row.local)?.name ?? status.via
   const readings = {
     now,
@@ -26,6 +26,6 @@ export async function lookQuickly(api: Pick<PveApi, 'call'>, clock: Clock): Prom
     guestConfigs: gathered.guestConfigs,
     reportedAddresses: gathered.reportedAddresses,
   }
-  const picture = assemble(readings, emptyClusterState)
-  return { picture: () => picture, readings: () => readings, gathered: () => gathered }
+  const picture = buildClusterState(readings, emptyClusterState)
+  return { clusterState: () => picture, readings: () => readings, gathered: () => gathered }
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { createReadingStore, noteRead, whole } from '../../../pve/readers/reading-store.ts'
-import { inItsZone } from './vnet-needs.ts'
+import { createReadingStore, recordReading, clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import { withVnetZone } from './vnet-needs.ts'
 
 const polled = createReadingStore()
 const read = <Value>(value: Value) => ({ value, readAt: 0, call: '' })
-noteRead(polled.vnets, whole, read([{ vnet: 'dmz', zone: 'office' }]))
-noteRead(polled.nodeNetwork, 'pve', read({ interfaces: [{ iface: 'lan', type: 'bridge' }], changes: null }))
+recordReading(polled.vnets, clusterWideKey, read([{ vnet: 'dmz', zone: 'office' }]))
+recordReading(polled.nodeNetwork, 'pve', read({ interfaces: [{ iface: 'lan', type: 'bridge' }], changes: null }))
 
 test.each([
   ['/sdn/zones/localnetwork/dmz', '/sdn/zones/office/dmz'],
@@ -15,5 +15,5 @@ test.each([
   ['/sdn/zones/localnetwork/hidden', undefined],
   ['/vms/100', '/vms/100'],
 ])('the permission on %s is checked on %s', (path, checked) => {
-  expect(inItsZone({ path, privilege: 'SDN.Use' }, polled)?.path).toBe(checked)
+  expect(withVnetZone({ path, privilege: 'SDN.Use' }, polled)?.path).toBe(checked)
 })

@@ -1,7 +1,7 @@
 import type { QuorumView } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import { readLife } from './away.ts'
+import { readNodeLiveness } from './away.ts'
 
 const view = (notAsked: QuorumView['notAsked']): QuorumView => ({
   node: 'beech',
@@ -21,8 +21,8 @@ test('a node whose machine accepts connections is not off, even if none of its s
   // No other call is used.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const api = { call } as unknown as PveApi
-  expect(await readLife(api, 'beech', [view('silent')])).toBe('answers')
-  expect(await readLife(api, 'beech', [view('no-file-system')])).toBe('answers')
-  expect(await readLife(api, 'beech', [view('offline')])).toBe('silent')
-  expect(await readLife(api, 'beech', [])).toBe('silent')
+  expect(await readNodeLiveness(api, 'beech', [view('silent')])).toBe('answers')
+  expect(await readNodeLiveness(api, 'beech', [view('no-file-system')])).toBe('answers')
+  expect(await readNodeLiveness(api, 'beech', [view('offline')])).toBe('silent')
+  expect(await readNodeLiveness(api, 'beech', [])).toBe('silent')
 })

@@ -1,8 +1,15 @@
-import { isCloudInitVolume, isEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isCloudInitVolume, isSettingEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
-import { stoppedIn } from '@steward/cluster-state'
+import { guestsStoppedByTasks } from '@steward/cluster-state'
 import type { GuestRow, QuorumView } from '@steward/contracts'
-import type { ClusterSide, FiledDisk, FiledGuest, GuestNow, NodeLife, ReplicaNow } from '@steward/runbooks'
+import type {
+  ClusterPartition,
+  ConfiguredDisk,
+  ConfiguredGuest,
+  GuestNow,
+  NodeLiveness,
+  ReplicaNow,
+} from '@steward/runbooks'
 import type { ReaderView } from './look.ts'
 import { isReinstalled, type Address } from './reinstalled.ts'
 
@@ -13,12 +20,12 @@ const aliveMs = 5000
  * Whether a node is on, according to the cluster and the node itself. `silent` leaves this open: no program can
  * distinguish a node that is off from one without network.
  */
-export async function readLife(
+export async function readNodeLiveness(
   api: PveApi,
   node: string,
   views: readonly QuorumView[],
   endpoints: readonly (Address & { node: string | null })[] = [],
-): Promise<NodeLife> {
+): Promise<NodeLiveness> {
   const { data } = await askAbout(api, node, views)
   if (data.some((row) => row.type === 'node' && row.name === node && row.online)) return 'online'
   try {
@@ -52,7 +59,7 @@ const isOn = ({ notAsked }: QuorumView): boolean =>
  * The cluster as one node sees it; only that node is queried. The HA manager shows whether it has quorum, because
  * `/cluster/status` keeps its old response after `pvecm expected` (docs/pve-behaviour.md §6.4).
  */
-export async function readSide(api: PveApi, node: string): Promise<ClusterSide | null> {
+export async function readClusterPartition(api: PveApi, node: string): Promise<ClusterPartition | null> {
   const there = { via: node, timeoutMs: aliveMs, evenIfPaused: true }
   try {
     const [status, ha, votes] = await Promise.all([
@@ -79,13 +86,13 @@ export async function readSide(api: PveApi, node: string): Promise<ClusterSide |
   }
 }
 
-export type Filed = { name: string | null; disks: FiledDisk[] }
+export type GuestConfigSummary = { name: string | null; disks: ConfiguredDisk[] }
 
 /**
  * Names and disks of guests by VMID. Every node can read them from the cluster file system through backup jobs, even if
  * the guest's own node does not answer. Empty without permission to read the jobs.
  */
-export async function readFiledGuests(api: PveApi): Promise<Map<number, Filed>> {
+export async function readGuestConfigSummaries(api: PveApi): Promise<Map<number, GuestConfigSummary>> {
   try {
     const jobs = (await api.call('clusterBackup', {})).data
     const found = await Promise.all(jobs.map(async ({ id }) => (await api.call('clusterBackupVolumes', { id })).data))
@@ -112,36 +119,43 @@ export async function readFiledGuests(api: PveApi): Promise<Map<number, Filed>> 
 }
 
 /** The volumes in a configuration, without a cloud-init drive, which is created again at each start. */
-export const disksOfConfig = (values: ConfigValues): FiledDisk[] =>
+export const disksOfConfig = (values: ConfigValues): ConfiguredDisk[] =>
   parseDisks(values)
     .filter(({ role, volume }) => role !== 'cloudinit' && role !== 'unused' && volume !== 'none' && volume !== '')
     .map(({ key, volume, role }) => ({ key, volid: volume, cdrom: role === 'cdrom' }))
 
 /** A guest's data in the cluster file system, also available while its node does not answer. */
-export const readFiled = async (api: PveApi, view: ReaderView, vmid: number): Promise<FiledGuest | null> =>
-  markNamesake(view, (await readFiledWhere(api, view, (row) => row.vmid === vmid))[0] ?? null)
+export const readConfiguredGuest = async (
+  api: PveApi,
+  view: ReaderView,
+  vmid: number,
+): Promise<ConfiguredGuest | null> =>
+  markDuplicateName(view, (await readFiledWhere(api, view, (row) => row.vmid === vmid))[0] ?? null)
 
 /** Marks a guest if another one has the same name. Guests that the user may not see do not count. */
-export function markNamesake<Found extends Pick<GuestNow, 'vmid' | 'name' | 'namesake'>>(
+export function markDuplicateName<Found extends Pick<GuestNow, 'vmid' | 'name' | 'namesake'>>(
   { poller, view }: ReaderView,
   guest: Found | null,
 ): Found | null {
   const isOther = (row: GuestRow) => row.name === guest?.name && row.vmid !== guest.vmid
-  const others = guest ? [...poller.picture().guests.values()].filter(isOther) : []
+  const others = guest ? [...poller.clusterState().guests.values()].filter(isOther) : []
   return guest && others.some((row) => view.access.row.guests(row) !== null) ? { ...guest, namesake: true } : guest
 }
 
-export const readFiledOn = (api: PveApi, view: ReaderView, node: string): Promise<FiledGuest[]> =>
+export const readGuestsConfiguredOn = (api: PveApi, view: ReaderView, node: string): Promise<ConfiguredGuest[]> =>
   readFiledWhere(api, view, (row) => row.node === node)
 
-export const readFiledElsewhere = (api: PveApi, view: ReaderView, node: string): Promise<FiledGuest[]> =>
-  readFiledWhere(api, view, (row) => row.node !== node)
+export const readGuestsConfiguredElsewhere = (
+  api: PveApi,
+  view: ReaderView,
+  node: string,
+): Promise<ConfiguredGuest[]> => readFiledWhere(api, view, (row) => row.node !== node)
 
 /**
  * Whether a guest was running when its node was lost. If that is not known, its start at boot decides. PVE itself calls
  * all of them "unknown" after five minutes.
  */
-export function ranBefore(row: GuestRow | undefined, startsAtBoot: boolean | undefined): boolean | null {
+export function ranBeforeNodeLoss(row: GuestRow | undefined, startsAtBoot: boolean | undefined): boolean | null {
   if (row?.lostWithNode) return true
   if (!row || row.rawState === 'unknown') return startsAtBoot ?? null
   // A backup starts the process of a guest that is off.
@@ -152,12 +166,14 @@ export function ranBefore(row: GuestRow | undefined, startsAtBoot: boolean | und
  * Tells whether guests were running, taking their tasks into account. PVE shows a guest as running for up to ten
  * seconds after its end, and permanently if its node is lost meanwhile.
  */
-export function ranReads(poller: ReaderView['poller']): (id: string) => boolean | null {
-  const { guests, tasks } = poller.picture()
+export function createWasRunningLookup(poller: ReaderView['poller']): (id: string) => boolean | null {
+  const { guests, tasks } = poller.clusterState()
   // A stop on a former node is outdated, and the start on the lost node may be missing from the list.
-  const stopped = stoppedIn([...tasks.values()].filter(({ subject, node }) => guests.get(subject)?.node === node))
+  const stopped = guestsStoppedByTasks(
+    [...tasks.values()].filter(({ subject, node }) => guests.get(subject)?.node === node),
+  )
   const { guestConfigs } = poller.gathered()
-  return (id) => (stopped.has(id) ? false : ranBefore(guests.get(id), guestConfigs.get(id)?.startsAtBoot))
+  return (id) => (stopped.has(id) ? false : ranBeforeNodeLoss(guests.get(id), guestConfigs.get(id)?.startsAtBoot))
 }
 
 type Resource = CallReply<'clusterResources'>[number]
@@ -166,14 +182,17 @@ async function readFiledWhere(
   api: PveApi,
   view: ReaderView,
   isWanted: (row: Resource) => boolean,
-): Promise<FiledGuest[]> {
-  const [{ data }, filed] = await Promise.all([api.call('clusterResources', { type: 'vm' }), readFiledGuests(api)])
-  const ran = ranReads(view.poller)
+): Promise<ConfiguredGuest[]> {
+  const [{ data }, filed] = await Promise.all([
+    api.call('clusterResources', { type: 'vm' }),
+    readGuestConfigSummaries(api),
+  ])
+  const ran = createWasRunningLookup(view.poller)
   return data.flatMap((row) => {
     const { vmid, node, type } = row
     if (!isWanted(row) || vmid === undefined || !node || (type !== 'qemu' && type !== 'lxc')) return []
-    const known = view.poller.picture().guests.get(String(vmid))
-    const last = view.poller.gathered().facts.guestConfigs.read.get(String(vmid))?.value.values
+    const known = view.poller.clusterState().guests.get(String(vmid))
+    const last = view.poller.gathered().inputs.guestConfigs.read.get(String(vmid))?.value.values
     const media = last ? disksOfConfig(last) : null
     const { name = null, disks } = filed.get(vmid) ?? {}
     return {
@@ -188,7 +207,7 @@ async function readFiledWhere(
       ha: { managed: row.hastate !== undefined && row.hastate !== 'ignored', state: row.hastate ?? null },
       disks: disks ? [...disks, ...(media ?? []).filter(({ cdrom }) => cdrom)] : media,
       ran: ran(String(vmid)),
-      isProtected: isEnabled(last ?? {}, 'protection'),
+      isProtected: isSettingEnabled(last ?? {}, 'protection'),
     }
   })
 }
@@ -196,7 +215,7 @@ async function readFiledWhere(
 /** Replication jobs by guest. Only the guest's own node knows their progress, so the last known state is used. */
 export async function readReplicas(api: PveApi, view: ReaderView): Promise<Map<number, ReplicaNow[]>> {
   const { data } = await api.call('clusterReplication', {})
-  const last = [...view.poller.gathered().facts.nodeReplication.read.values()].flatMap(({ value }) => value)
+  const last = [...view.poller.gathered().inputs.nodeReplication.read.values()].flatMap(({ value }) => value)
   const jobs = data.map(({ id, guest, target }) => ({
     guest,
     job: id,

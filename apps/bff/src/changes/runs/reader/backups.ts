@@ -1,5 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { isSameGuest, readConfigText, type ConfigValues } from '@steward/pve-format'
+import { isSameGuest, parseGuestConfigFile, type ConfigValues } from '@steward/pve-format'
 import type { BackupNow } from '@steward/runbooks'
 import type { ReaderView } from './look.ts'
 
@@ -21,7 +21,7 @@ const mostKnown = 500
 const mostCompared = 10
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
-  const picture = () => clusterView().poller.picture()
+  const picture = () => clusterView().poller.clusterState()
 
   /** The configuration in a backup; null if PVE cannot or may not show it. */
   async function config({ node, volid }: { node: string; volid: string }): Promise<ConfigValues | null> {
@@ -31,7 +31,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     const before = kept.get(key)
     if (before) return before
     try {
-      const values = readConfigText((await api().call('backupConfig', { node, volume: volid })).data)
+      const values = parseGuestConfigFile((await api().call('backupConfig', { node, volume: volid })).data)
       const [oldest] = kept.keys()
       if (kept.size >= mostKnown && oldest !== undefined) kept.delete(oldest)
       kept.set(key, values)
@@ -76,7 +76,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
      */
     async newestOf(vmid: number, from?: string): Promise<BackupNow | null> {
       const node = from ?? picture().guests.get(String(vmid))?.node
-      const own = clusterView().poller.gathered().facts.guestConfigs.read.get(String(vmid))?.value.values
+      const own = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))?.value.values
       for (const backup of (await listed(vmid, node)).slice(0, mostCompared)) {
         const held = own && node !== undefined ? await config({ node, volid: backup.volid }) : null
         if (!held || !own || isSameGuest(held, own) !== false) return backup

@@ -1,18 +1,23 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephNow, SafetyReader } from '@steward/runbooks'
-import { whole } from '../../../pve/readers/reading-store.ts'
-import { whenUnread, type Look } from './look.ts'
+import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import { nullIfUnreadable, type ReaderContext } from './look.ts'
 
 /** Whether the error means that Ceph was never installed on the node, or never set up. */
 const isAbsent = (error: unknown): boolean =>
   error instanceof PveError && /binary not installed|configuration not (?:initialized|enabled)/.test(error.reason)
 
-export function cephReads({ api, asked, clusterView, picture }: Look): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
+export function cephReads({
+  api,
+  asked,
+  clusterView,
+  picture,
+}: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
   return {
     async ceph(node) {
-      const now = await asked(() => readCeph(api(), node, [...picture().nodes.keys()])).catch(whenUnread)
+      const now = await asked(() => readCeph(api(), node, [...picture().nodes.keys()])).catch(nullIfUnreadable)
       // The user may lack the permission to ask.
-      const polled = clusterView().poller.gathered().facts.ceph.read.get(whole)
+      const polled = clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)
       return now ?? (polled?.value === null ? 'none' : null)
     },
     cephMayStop: (node, { osds, monitors, metadataServers = [] }) =>
@@ -27,7 +32,7 @@ export function cephReads({ api, asked, clusterView, picture }: Look): Pick<Safe
           if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }
         }
         return { reason: null }
-      }).catch(whenUnread),
+      }).catch(nullIfUnreadable),
   }
 }
 

@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import { readMembership, readSharedVersion } from './cluster-reads.ts'
+import { readMembership, readCorosyncFileVersion } from './cluster-reads.ts'
 
 /** Three nodes, of which `birch` is cut off and is asked first. */
 function splitCluster() {
@@ -29,5 +29,5 @@ test('the side with quorum shows which nodes are online, whichever node is asked
 })
 
 test('reads the version of the file on the side with quorum', async () => {
-  expect(await readSharedVersion(splitCluster())).toBe(9)
+  expect(await readCorosyncFileVersion(splitCluster())).toBe(9)
 })

@@ -1,4 +1,4 @@
-import { PveError, unresolvedNode, type CallReply, type PveApi } from '@steward/pve-client'
+import { PveError, unresolvedNodeName, type CallReply, type PveApi } from '@steward/pve-client'
 import type {
   AddressNow,
   BackupJobNow,
@@ -73,7 +73,7 @@ function whenSilent(error: unknown): null {
 }
 
 /** The version of the cluster's file, which corosync may not have loaded yet. */
-export async function readSharedVersion(api: PveApi): Promise<number | null> {
+export async function readCorosyncFileVersion(api: PveApi): Promise<number | null> {
   const { there } = await askQuorum(api)
   const version = (await api.call('clusterConfigTotem', {}, there)).data?.config_version
   return version === undefined ? null : Number(version)
@@ -89,7 +89,7 @@ async function readCertified(api: PveApi, there: There, status: Status): Promise
     return new Map(nodelist.map((member) => [member.name, member]))
   } catch (error) {
     if (error instanceof PveError && /pve-ssl\.pem' does not exist/.test(error.reason)) return new Map()
-    if (error instanceof PveError && unresolvedNode(error) !== null) return readEachCertificate(api, there, status)
+    if (error instanceof PveError && unresolvedNodeName(error) !== null) return readEachCertificate(api, there, status)
     throw error
   }
 }
@@ -131,7 +131,7 @@ export async function readAddresses(api: PveApi, node: string): Promise<AddressN
   return found.toSorted((a, b) => Number(b.gateway) - Number(a.gateway))
 }
 
-export async function readClock(api: PveApi, node: string, clock: Pick<Clock, 'now'>): Promise<number> {
+export async function readClockOffset(api: PveApi, node: string, clock: Pick<Clock, 'now'>): Promise<number> {
   const askedMs = clock.now()
   const { time } = (await api.call('nodeTime', { node })).data
   return Math.round(time - (askedMs + clock.now()) / 2000)
@@ -150,7 +150,7 @@ const services = {
  * Whether a node can connect to an address. Any response, even a refusal, proves a connection (pve-manager:
  * PVE/API2/Nodes.pm, query_url_metadata).
  */
-export async function readReaches(
+export async function canNodeConnect(
   api: PveApi,
   node: string,
   { address, service }: { address: string; service: keyof typeof services },

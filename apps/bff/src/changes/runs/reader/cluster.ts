@@ -1,18 +1,24 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
-import { readBackupJobs, readMembership, readNotifications, readQdevice, readSharedVersion } from './cluster-reads.ts'
+import {
+  readBackupJobs,
+  readMembership,
+  readNotifications,
+  readQdevice,
+  readCorosyncFileVersion,
+} from './cluster-reads.ts'
 import { readHaGroups, readHaRulesOf } from './guest/mentions.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
-import { readAccessNames, readKept } from './kept-settings.ts'
-import { whenUnread, type Look, type ReaderView } from './look.ts'
+import { readAccessNames, readVersionedSettings } from './kept-settings.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
 
-type Quorum = ReturnType<ReaderView['facts']>['quorum']
+type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
 
 export const clusterReader = (
-  { api, asked, clusterView, picture, unread }: Look,
+  { api, asked, clusterView, picture, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   nodes: async () =>
@@ -25,15 +31,15 @@ export const clusterReader = (
       maintenance: node.maintenance,
       hvm: node.hvm,
     })),
-  quorate: async (node) => quorateOf(((await unread()) ?? clusterView().facts()).quorum, node),
-  votes: async () => votesOf(((await unread()) ?? clusterView().facts()).quorum),
+  quorate: async (node) => quorateOf(((await unread()) ?? clusterView().status()).quorum, node),
+  votes: async () => votesOf(((await unread()) ?? clusterView().status()).quorum),
   membership: () => asked(() => readMembership(api())),
   ownName: () =>
     asked(async () => {
       const { data } = await api().call('clusterStatus', {})
       return data.find((row) => row.type === 'node' && row.local)?.name ?? null
     }),
-  sharedVersion: () => asked(() => readSharedVersion(api())),
+  sharedVersion: () => asked(() => readCorosyncFileVersion(api())),
   qdevice: () => asked(() => readQdevice(api())),
 
   freeVmid: () => asked(async () => (await vmids.freeVmids(1))[0] ?? 0),
@@ -43,7 +49,7 @@ export const clusterReader = (
     if (tags === tags.toLowerCase()) return tags
     // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:
     // src/PVE/GuestHelpers.pm).
-    const options = await asked(async () => (await api().call('clusterOptions', {})).data).catch(whenUnread)
+    const options = await asked(async () => (await api().call('clusterOptions', {})).data).catch(nullIfUnreadable)
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
   pools: () => asked(async () => (await api().call('pools', {})).data.map(({ poolid }) => poolid)),
@@ -53,7 +59,7 @@ export const clusterReader = (
   notifications: () => asked(() => readNotifications(api())),
   shutdownPolicy: () => asked(() => readShutdownPolicy(api())),
   ownSettings: () => asked(() => readOwnSettings(api())),
-  kept: (kind, id) => asked(() => readKept(api(), kind, id)),
+  kept: (kind, id) => asked(() => readVersionedSettings(api(), kind, id)),
   haRulesOf: (sid) => asked(() => readHaRulesOf(api(), sid)),
   haGroups: () => asked(() => readHaGroups(api())),
   accessNames: () => asked(() => readAccessNames(api())),

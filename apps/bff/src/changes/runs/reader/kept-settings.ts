@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { aclByPath, settingsById, type KeptSettings } from '@steward/pve-format'
+import { aclByPath, settingsById, type StoredSettings } from '@steward/pve-format'
 
 const lists = {
   storage: async (api: PveApi) => settingsById((await api.call('storageConfig', {})).data, 'storage'),
@@ -8,8 +8,11 @@ const lists = {
   acl: async (api: PveApi) => aclByPath((await api.call('acl', {})).data),
 }
 
-export const readKept = async (api: PveApi, kind: keyof typeof lists, id: string): Promise<KeptSettings | null> =>
-  (await lists[kind](api)).get(id) ?? null
+export const readVersionedSettings = async (
+  api: PveApi,
+  kind: keyof typeof lists,
+  id: string,
+): Promise<StoredSettings | null> => (await lists[kind](api)).get(id) ?? null
 
 export async function readAccessNames(api: PveApi): Promise<string[]> {
   const [users, groups, roles] = await Promise.all([

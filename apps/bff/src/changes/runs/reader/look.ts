@@ -1,5 +1,12 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { PveAway, ReadRefused, type GuestNow, type Outside, type PveReader, type Target } from '@steward/runbooks'
+import {
+  PveUnreachable,
+  ReadRefused,
+  type GuestNow,
+  type ExternalClient,
+  type PveReader,
+  type CallTarget,
+} from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
@@ -10,18 +17,18 @@ import type { ShellReads } from './shell-reads.ts'
 
 /** The subset of a cluster view that a run reads. */
 export type ReaderView = StuckView & {
-  poller: Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'> &
+  poller: Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'> &
     Partial<Pick<ClusterPoller, 'configsNow' | 'readNow'>>
   /** The diagnosis; empty where no rules run. */
   diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'findings'>>
   refresh?: () => void
 }
 
-export type LookDeps = {
+export type ReaderDeps = {
   cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'record'>>
   user: string
   clock: Clock
-  /** PVE's API with the user's newest ticket; throws TicketGone without one. */
+  /** PVE's API with the user's newest ticket; throws TicketExpired without one. */
   api: () => PveApi
   clusterView: () => ReaderView
   /** Called with each guest that was read individually. */
@@ -33,9 +40,9 @@ export type LookDeps = {
   /** Read-only commands over SSH; left out where there is no SSH access. */
   shell?: ShellReads
   /** Connections to other clusters and nodes; left out where only this cluster can be read. */
-  reach?: Reach
+  reach?: TargetConnector
   entry?: PveReader['entry']
-  outside: Outside
+  outside: ExternalClient
   trustFor?: PveReader['trustFor']
   /** VMIDs that other runs are about to use. */
   promised?: () => Promise<ReadonlySet<string>>
@@ -44,31 +51,31 @@ export type LookDeps = {
 }
 
 /** The context that all sections of a run's PVE reader share. */
-export type Look = Pick<LookDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
+export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
   /** Runs a read, and turns PVE's errors into those that the engine knows. */
   asked: <T>(read: () => Promise<T>) => Promise<T>
-  picture: () => ReturnType<ClusterPoller['picture']>
+  picture: () => ReturnType<ClusterPoller['clusterState']>
   /** The cluster state as read with the user's own ticket, while Steward has not polled any node yet. */
-  unread: () => Promise<ReturnType<ClusterPoller['picture']> | null>
+  unread: () => Promise<ReturnType<ClusterPoller['clusterState']> | null>
   may: PveReader['may']
 }
 
 /** Whether this is a child run of a very large batch, which must not send requests of its own. */
-export const isOneOfHundreds = ({ shared }: Look): boolean => shared !== undefined && !shared.isHandful
+export const isLargeBatchChild = ({ shared }: ReaderContext): boolean => shared !== undefined && !shared.isHandful
 
 /** Turns the error of a read into null, for a reading that is useful but not required. */
-export function whenUnread(error: unknown): null {
-  if (error instanceof ReadRefused || error instanceof PveAway) return null
+export function nullIfUnreadable(error: unknown): null {
+  if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
   throw error
 }
 
 /** Treats what the user may not see as missing. */
-export function whenForbidden(error: unknown): null {
+export function nullIfForbidden(error: unknown): null {
   if (error instanceof PveError && error.kind === 'forbidden') return null
   throw error
 }
 /** A connection to PVE, together with the known state of its cluster. */
-export type Way = Pick<LookDeps, 'cluster' | 'user' | 'api' | 'clusterView' | 'entry'>
+export type PveConnection = Pick<ReaderDeps, 'cluster' | 'user' | 'api' | 'clusterView' | 'entry'>
 
 /** Returns the connection for the target of a call or reading. */
-export type Reach = (target: Target) => Promise<Way>
+export type TargetConnector = (target: CallTarget) => Promise<PveConnection>

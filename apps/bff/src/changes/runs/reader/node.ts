@@ -1,21 +1,26 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { devicesIn, judgeKernel, readInterface } from '@steward/pve-format'
-import { PveAway, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
+import { listPassthroughDevices, compareKernels, parseNodeInterface } from '@steward/pve-format'
+import { PveUnreachable, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
 import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
-import { asTrouble } from '../execute/errors.ts'
-import { readFiledElsewhere, readFiledOn, readLife, readSide } from './away.ts'
-import { readAddresses, readClock, readReaches, readRepositories, readUpdates } from './cluster-reads.ts'
-import { guestAt, whenAway } from './guest/guest-status.ts'
-import { readMentions } from './guest/mentions.ts'
+import { toEngineError } from '../execute/errors.ts'
+import {
+  readGuestsConfiguredElsewhere,
+  readGuestsConfiguredOn,
+  readNodeLiveness,
+  readClusterPartition,
+} from './away.ts'
+import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'
+import { guestStatusReader, nullIfNotOnNode } from './guest/guest-status.ts'
+import { readNodeReferences } from './guest/mentions.ts'
 import type { StartReads } from './guest/start-reads.ts'
 import { readLastLogLine } from './last-log-line.ts'
-import { whenForbidden, whenUnread, type Look } from './look.ts'
+import { nullIfForbidden, nullIfUnreadable, type ReaderContext } from './look.ts'
 import type { ShellReads } from './shell-reads.ts'
 import { readActiveTasks } from './tasks.ts'
 
 type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
-export function nodeReader(look: Look, { onGuest, shell, starts }: Sources): NodeReader {
+export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
   const { api, asked, clock, picture } = look
   return {
     ...guestsOfNode(look, onGuest),
@@ -24,18 +29,18 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Sources): Nod
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
     version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
-    life: (node) => asked(() => readLife(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
+    life: (node) => asked(() => readNodeLiveness(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
     uptime: (node) => readUptime(api(), node),
-    clock: (node) => asked(() => readClock(api(), node, clock)),
+    clock: (node) => asked(() => readClockOffset(api(), node, clock)),
     cpuFlags: (node) =>
-      asked(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(whenUnread),
+      asked(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(nullIfUnreadable),
     devices: (node) => asked(() => readDevices(api(), node)),
     notes: (node) =>
       asked(async () => {
         const { description = '', digest = '' } = (await api().call('nodeConfig', { node })).data
         return { notes: description, digest }
       }),
-    side: (node) => asked(() => readSide(api(), node)),
+    side: (node) => asked(() => readClusterPartition(api(), node)),
     inMaintenance: (node) =>
       asked(async () =>
         (await api().call('clusterHaStatus', {})).data.some(
@@ -43,7 +48,7 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Sources): Nod
         ),
       ),
     awayForMaintenance: (node) => asked(() => readAwayForMaintenance(api(), node)),
-    mentions: (node) => asked(() => readMentions(api(), node)),
+    mentions: (node) => asked(() => readNodeReferences(api(), node)),
     activeTasks: (node) => asked(() => readActiveTasks(api(), node)),
     service: (node, service) => readService(api(), { node, service }),
     lastLogLine: (node, service) => readLastLogLine({ api: api(), shell, node, service }),
@@ -51,12 +56,12 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Sources): Nod
     repositories: (node) => asked(() => readRepositories(api(), node)),
     updates: (node) => asked(() => readUpdates(api(), node)),
     rebootNeeded: (node) =>
-      asked(async () => judgeKernel((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
+      asked(async () => compareKernels((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
   }
 }
 
 const guestsOfNode = (
-  look: Look,
+  look: ReaderContext,
   onGuest: Sources['onGuest'],
 ): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
   const { api, asked, clusterView, picture } = look
@@ -67,14 +72,14 @@ const guestsOfNode = (
   return {
     guests: (node) =>
       asked(async () => {
-        const readAt = guestAt(look, onGuest)
+        const readAt = guestStatusReader(look, onGuest)
         const guests = await Promise.all(
-          seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(whenAway)),
+          seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(nullIfNotOnNode)),
         )
         return guests.filter((guest) => guest !== null)
       }),
-    filedGuests: (node) => asked(() => readFiledOn(api(), clusterView(), node)),
-    filedElsewhere: (node) => asked(() => readFiledElsewhere(api(), clusterView(), node)),
+    filedGuests: (node) => asked(() => readGuestsConfiguredOn(api(), clusterView(), node)),
+    filedElsewhere: (node) => asked(() => readGuestsConfiguredElsewhere(api(), clusterView(), node)),
     leftGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
   }
 }
@@ -84,12 +89,12 @@ const networkReads = ({
   asked,
   clusterView,
   picture,
-}: Look): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
+}: ReaderContext): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
   network: (node) =>
     asked(async () => {
       const { data, changes } = await api().call('nodeNetwork', { node })
       return {
-        interfaces: data.map(readInterface),
+        interfaces: data.map(parseNodeInterface),
         changes: changes ?? null,
         address: picture().nodes.get(node)?.address ?? null,
         guests: Object.fromEntries(
@@ -105,8 +110,8 @@ const networkReads = ({
     asked(async () => {
       const { dns1, dns2, dns3 } = (await api().call('nodeDns', { node })).data
       return [dns1, dns2, dns3].flatMap((server) => server ?? [])
-    }).catch(whenUnread),
-  reaches: (node, address, service) => asked(() => readReaches(api(), node, { address, service })),
+    }).catch(nullIfUnreadable),
+  reaches: (node, address, service) => asked(() => canNodeConnect(api(), node, { address, service })),
 })
 
 async function readAwayForMaintenance(api: PveApi, node: string): Promise<number[]> {
@@ -117,14 +122,14 @@ async function readAwayForMaintenance(api: PveApi, node: string): Promise<number
 }
 
 async function readDevices(api: PveApi, node: string) {
-  const list = async <Row>(read: Promise<{ data: Row }>) => (await read.catch(whenForbidden))?.data
+  const list = async <Row>(read: Promise<{ data: Row }>) => (await read.catch(nullIfForbidden))?.data
   const [usb, pci, usbMappings, pciMappings] = await Promise.all([
     list(api.call('nodeUsb', { node })),
     list(api.call('nodePci', { node })),
     list(api.call('usbMappings', {})),
     list(api.call('pciMappings', {})),
   ])
-  return devicesIn({ usb, pci, usbMappings, pciMappings })
+  return listPassthroughDevices({ usb, pci, usbMappings, pciMappings })
 }
 
 /** A node's uptime; null if the node, or the connection to it, does not respond. */
@@ -132,8 +137,8 @@ async function readUptime(api: PveApi, node: string): Promise<number | null> {
   try {
     return (await api.call('nodeStatus', { node }, { timeoutMs: 8000 })).data.uptime ?? null
   } catch (error) {
-    const trouble = asTrouble(error)
-    if (trouble instanceof PveAway) return null
+    const trouble = toEngineError(error)
+    if (trouble instanceof PveUnreachable) return null
     throw trouble
   }
 }
@@ -145,7 +150,7 @@ async function readService(api: PveApi, { node, service }: { node: string; servi
     const { data } = await api.call('nodeServiceState', { node, service }, { timeoutMs: 15_000 })
     return data.state === 'running' ? 'running' : 'stopped'
   } catch (error) {
-    if (error instanceof PveError && error.kind === 'unauthorized') throw asTrouble(error)
+    if (error instanceof PveError && error.kind === 'unauthorized') throw toEngineError(error)
     return 'unknown'
   }
 }

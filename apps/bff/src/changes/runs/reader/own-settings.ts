@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
-import type { OwnSettings } from '@steward/runbooks'
+import type { LocalSettingNames } from '@steward/runbooks'
 
-export async function readOwnSettings(api: PveApi): Promise<OwnSettings> {
+export async function readOwnSettings(api: PveApi): Promise<LocalSettingNames> {
   const [users, groups, roles, acl, pools, jobs] = await Promise.all([
     api.call('users', {}),
     api.call('groups', {}),

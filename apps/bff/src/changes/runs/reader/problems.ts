@@ -1,10 +1,10 @@
 import type { FindingRow } from '@steward/contracts'
-import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
+import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
 import { createRedactor } from '../../../pve/live/redact.ts'
 import { readingNames, readingDefinitions } from '../../../pve/readers/reading-definitions.ts'
-import { whole } from '../../../pve/readers/reading-store.ts'
-import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
+import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'
 import type { ReaderView } from './look.ts'
 
 type RuleEffects = Exclude<AnyRule['effects'], 'none' | undefined>
@@ -43,19 +43,23 @@ export async function readProblems(view: ReaderView, { target, checked, mayRead 
 const mayBlock = ({ effects: { blocks = [], blocksIfCritical = [] } }: Concerned, { kind }: EffectTarget): boolean =>
   blocks.includes(kind) || blocksIfCritical.includes(kind)
 
-const readingsOf = ({ needs }: AnyRule, node: string): OutOfTurn[] =>
+const readingsOf = ({ needs }: AnyRule, node: string): RefreshRequest[] =>
   readingNames.flatMap((round) => {
     const { per } = readingDefinitions[round]
     const isNeeded = needs.some((need) => need === round) && (per === 'cluster' || per === 'node')
-    return isNeeded ? [{ round, target: per === 'node' ? node : whole, withinMs: freshMs }] : []
+    return isNeeded ? [{ round, target: per === 'node' ? node : clusterWideKey, withinMs: freshMs }] : []
   })
 
-function isChecked(outcome: Outcome | undefined, { node }: EffectTarget): boolean {
+function isChecked(outcome: RuleOutcome | undefined, { node }: EffectTarget): boolean {
   if (outcome?.state === 'off') return true
   return (outcome?.state === 'ok' || outcome?.state === 'found') && !outcome.unseen.some(({ key }) => key === node)
 }
 
-function concerns({ subject, explains }: Judged, { effects: { scope } }: Concerned, target: EffectTarget): boolean {
+function concerns(
+  { subject, explains }: DetectedProblem,
+  { effects: { scope } }: Concerned,
+  target: EffectTarget,
+): boolean {
   if (scope === 'cluster') return true
   if (scope === 'storage') {
     const ids = target.storages.flatMap((storage) => [storage, `${target.node}/${storage}`])
@@ -84,7 +88,7 @@ const unlisted = {
 } satisfies Partial<FindingRow>
 
 function toProblem(
-  { id, rule, subject, severity, params, unsure }: Judged,
+  { id, rule, subject, severity, params, unsure }: DetectedProblem,
   { rule: { fix }, effects }: Concerned,
   { target, view }: { target: EffectTarget; view: ReaderView },
 ): ProblemNow | null {
@@ -109,7 +113,7 @@ function toProblem(
 
 /** A problem of a visible guest can name a hidden one, as in "same MAC address as 105". */
 function withoutHiddenNames(row: FindingRow, { view: { access }, poller }: ReaderView): FindingRow {
-  const all = poller.picture()
+  const all = poller.clusterState()
   const seen = {
     guests: new Map([...all.guests].filter(([, guest]) => access.row.guests(guest) !== null)),
     storages: new Map([...all.storages].filter(([, storage]) => access.row.storages(storage) !== null)),

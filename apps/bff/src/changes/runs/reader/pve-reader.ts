@@ -1,19 +1,19 @@
 import { ReadRefused, type PveReader } from '@steward/runbooks'
-import { seconds } from '../../../runtime/clock.ts'
-import { may } from '../../../users/access/visibility.ts'
-import { asTrouble } from '../execute/errors.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
+import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { toEngineError } from '../execute/errors.ts'
 import { backupReads } from './backups.ts'
 import { clusterReader } from './cluster.ts'
 import { guestReader } from './guest/guest.ts'
 import { startReads } from './guest/start-reads.ts'
 import { vmidReads } from './guest/vmids.ts'
-import type { Look, LookDeps } from './look.ts'
+import type { ReaderContext, ReaderDeps } from './look.ts'
 import { nodeReader } from './node.ts'
 import { safetyReader } from './safety.ts'
-import { findSelf } from './self.ts'
+import { findOwnLocation } from './self.ts'
 import { storageReader } from './storage.ts'
 import { taskReader } from './tasks.ts'
-import { readUnread } from './unread.ts'
+import { readStateBeforeFirstPoll } from './unread.ts'
 
 /** Reads PVE for a run, at that moment and with the permissions of the user whose run it is. */
 export function createPveReader({
@@ -33,18 +33,18 @@ export function createPveReader({
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
   changesOf = () => Promise.resolve([]),
-}: LookDeps): PveReader {
-  const asked: Look['asked'] = async (read) => {
+}: ReaderDeps): PveReader {
+  const asked: ReaderContext['asked'] = async (read) => {
     try {
       return await read()
     } catch (error) {
-      const trouble = asTrouble(error)
+      const trouble = toEngineError(error)
       if (trouble instanceof Error) trouble.message = hide(trouble.message)
       throw trouble
     }
   }
-  const picture = () => clusterView().poller.picture()
-  const look: Look = {
+  const picture = () => clusterView().poller.clusterState()
+  const look: ReaderContext = {
     api,
     asked,
     clock,
@@ -53,8 +53,8 @@ export function createPveReader({
     shared,
     user,
     picture,
-    unread: readUnread({ api, asked, clock, picture }),
-    may: (path, privilege) => may(cluster.userAccess.get(user)?.rights ?? {}, path, privilege),
+    unread: readStateBeforeFirstPoll({ api, asked, clock, picture }),
+    may: (path, privilege) => hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, path, privilege),
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })
   const starts = startReads(look)
@@ -76,8 +76,8 @@ export function createPveReader({
     outside,
     trustFor,
     get self() {
-      return findSelf(clusterView().poller)
+      return findOwnLocation(clusterView().poller)
     },
-    now: () => seconds(clock),
+    now: () => unixSeconds(clock),
   }
 }

@@ -8,7 +8,7 @@ export type Address = { host: string; port: number }
  * random id, and a node that joins gets the cluster's (pve-cluster: src/PVE/Cluster/Setup.pm, gen_pveca_cert). Null for
  * any other issuer.
  */
-export const authorityIn = (issuer: string): string | null =>
+export const certificateAuthorityId = (issuer: string): string | null =>
   issuer.includes('O=PVE Cluster Manager CA') ? (/\bOU=([\w-]+)/.exec(issuer)?.[1] ?? null) : null
 
 /**
@@ -21,8 +21,8 @@ export async function isReinstalled(api: PveApi, address: Address, member: strin
       probeCertificate({ host: address.host, port: address.port, isAllowedAddress }),
       api.call('nodeCertificates', { node: member }),
     ])
-    const own = authorityIn(data.find(({ filename }) => filename === 'pve-root-ca.pem')?.subject ?? '')
-    const other = authorityIn(seen.issuer)
+    const own = certificateAuthorityId(data.find(({ filename }) => filename === 'pve-root-ca.pem')?.subject ?? '')
+    const other = certificateAuthorityId(seen.issuer)
     return own !== null && other !== null && own !== other
   } catch (error) {
     if (error instanceof PveError && error.kind !== 'unauthorized') return false

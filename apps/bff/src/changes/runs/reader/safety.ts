@@ -1,20 +1,20 @@
 import { hasArmedWatchdog } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
-import { whole } from '../../../pve/readers/reading-store.ts'
+import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
-import { whenUnread, type Look, type ReaderView } from './look.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
 import { readProblems } from './problems.ts'
 import { readUsage } from './storages-now.ts'
 
-export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
+export function safetyReader(look: ReaderContext, cluster: ClusterReader): SafetyReader {
   const { api, asked, clusterView, shared } = look
   // The child runs of a batch must not send requests of their own.
   const isInLargeBatch = shared !== undefined && !shared.isHandful
-  const polled = () => clusterView().poller.gathered().facts
-  const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(whenUnread)
+  const polled = () => clusterView().poller.gathered().inputs
+  const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(nullIfUnreadable)
   return {
     ...cephReads(look),
     problems: (target, checked) => readProblems(clusterView(), { target, checked, mayRead: !isInLargeBatch }),
@@ -30,17 +30,17 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
           : []
       }),
     async storageTraits() {
-      const known = polled().storageConfig.read.get(whole)?.value
+      const known = polled().storageConfig.read.get(clusterWideKey)?.value
       const fresh = isInLargeBatch && known ? [] : await storageConfig()
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
     thinMetadata: async (node) =>
-      isInLargeBatch ? null : asked(() => readThinMetadata(api(), node)).catch(whenUnread),
+      isInLargeBatch ? null : asked(() => readThinMetadata(api(), node)).catch(nullIfUnreadable),
     async votes() {
       const last = await cluster.votes()
       if (last === null || last.needed === null) return last
-      const present = await asked(() => countVotes(api(), clusterView().facts().quorum)).catch(whenUnread)
+      const present = await asked(() => countVotes(api(), clusterView().status().quorum)).catch(nullIfUnreadable)
       return { ...last, present: present ?? last.present }
     },
     async entryNodes() {
@@ -50,7 +50,7 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
         ) ?? []
       return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
     },
-    ha: () => asked(() => readHa(api())).catch(whenUnread),
+    ha: () => asked(() => readHa(api())).catch(nullIfUnreadable),
   }
 }
 
@@ -84,7 +84,7 @@ async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, 
 /** Counts the cluster's votes; null if those of the members are not known. */
 async function countVotes(
   api: PveApi,
-  { votes, qdevice }: ReturnType<ReaderView['facts']>['quorum'],
+  { votes, qdevice }: ReturnType<ReaderView['status']>['quorum'],
 ): Promise<number | null> {
   if (votes.length === 0) return null
   const { data } = await api.call('clusterStatus', {})

@@ -1,17 +1,17 @@
-import type { Printed, ShellCommand } from '@steward/runbooks'
-import type { ChannelService } from '../../channel/service.ts'
-import { mayUseChannel } from '../actor.ts'
+import type { CommandOutput, ShellCommand } from '@steward/runbooks'
+import type { SshAccessService } from '../../channel/service.ts'
+import { mayUseSsh } from '../actor.ts'
 
 /** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */
-export type ShellReads = (command: ShellCommand, node?: string) => Promise<Printed | null>
+export type ShellReads = (command: ShellCommand, node?: string) => Promise<CommandOutput | null>
 
-type Asked = { channel: Pick<ChannelService, 'ask' | 'provenNodes'>; cluster: string; user: string }
+type Asked = { channel: Pick<SshAccessService, 'ask' | 'provenNodes'>; cluster: string; user: string }
 
 /** Read-only commands for users who may use SSH access. Without a given node, the first one that responds is used. */
 export const shellReads =
   ({ channel, cluster, user }: Asked): ShellReads =>
   async (command, node) => {
-    if (!mayUseChannel(user)) return null
+    if (!mayUseSsh(user)) return null
     const proven = await channel.provenNodes(cluster)
     for (const one of node === undefined ? proven : [node]) {
       const end = proven.has(one) ? await channel.ask(cluster, one, command) : null

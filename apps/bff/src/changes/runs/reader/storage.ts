@@ -1,16 +1,16 @@
-import { parseProperty, readAppliance, readKeep, withoutStorage } from '@steward/pve-format'
+import { parseProperty, parseAppliance, parseRetentionRules, stripStoragePrefix } from '@steward/pve-format'
 import type { StorageReader } from '@steward/runbooks'
 import type { backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
-import { configsNow } from './guest/used-addresses.ts'
-import { whenUnread, type Look, type ReaderView } from './look.ts'
+import { readCurrentConfigs } from './guest/used-addresses.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
 import { readStoragesNow } from './storages-now.ts'
 
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
-  { api, asked, clusterView, picture }: Look,
+  { api, asked, clusterView, picture }: ReaderContext,
   { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => asked(() => readStorageSettings(api())),
@@ -34,26 +34,28 @@ export const storageReader = (
       })),
     ),
   keepRules: ({ node, storage }) =>
-    asked(async () => readKeep((await api().call('backupDefaults', { node, storage })).data['prune-backups'])),
+    asked(async () =>
+      parseRetentionRules((await api().call('backupDefaults', { node, storage })).data['prune-backups']),
+    ),
   backupConfig: backups.config,
   findVolume: starts.findVolume,
   volume: ({ node, storage, volid }) =>
     asked(async () => {
       const { data } = await api().call('storageVolume', { node, storage, volume: volid })
       return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
-    }).catch(whenUnread),
+    }).catch(nullIfUnreadable),
   usersOf: (volid) => guestsWith(clusterView(), volid),
   appliance: ({ node, storage, volid }) =>
     asked(async () =>
-      readAppliance(
+      parseAppliance(
         volid,
-        (await api().call('storageImportMetadata', { node, storage, volume: withoutStorage(volid) })).data,
+        (await api().call('storageImportMetadata', { node, storage, volume: stripStoragePrefix(volid) })).data,
       ),
     ),
 })
 
 async function guestsWith(view: ReaderView, volid: string): Promise<number[]> {
-  return [...(await configsNow(view))].flatMap(([id, { value }]) => {
+  return [...(await readCurrentConfigs(view))].flatMap(([id, { value }]) => {
     const lines = [...Object.values(value.values), ...value.pending.map(({ pending }) => pending ?? '')]
     return lines.some((line) => parseProperty(line).first === volid) ? [Number(id)] : []
   })

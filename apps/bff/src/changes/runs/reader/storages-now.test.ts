@@ -10,7 +10,9 @@ test('a storage that was just added is read instead of being called inactive', a
   const answer = { data: ['keep', 'nas'].map((storage) => ({ storage, active: true, avail: 5 })) }
   // Only the values that are needed here.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const sight = { view, poller: { picture: () => ({ storages }) } } as unknown as Parameters<typeof readStoragesNow>[0]
+  const sight = { view, poller: { clusterState: () => ({ storages }) } } as unknown as Parameters<
+    typeof readStoragesNow
+  >[0]
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const api = { call: async () => answer } as unknown as PveApi
   const now = await readStoragesNow(sight, 'ash', api)

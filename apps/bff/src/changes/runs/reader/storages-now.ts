@@ -4,14 +4,14 @@ import type { StorageWithUsage } from '@steward/runbooks'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
-type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'picture'> }
+type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'clusterState'> }
 
 /** PVE checks each storage for this answer, and a dead one delays it. */
 const answersWithinMs = 8000
 
 /** A node's storages as the user may see them. */
 export async function readStoragesNow({ view, poller }: Sight, node: string, api: PveApi): Promise<StorageWithUsage[]> {
-  const rows = [...poller.picture().storages.values()].filter(
+  const rows = [...poller.clusterState().storages.values()].filter(
     // Storages that PVE hides from the user are left out.
     (row) => row.node === node && view.access.row.storages(row) !== null,
   )

@@ -1,15 +1,15 @@
 import type { CallReply, PveApi } from '@steward/pve-client'
 import type { LiveTask, TaskReader } from '@steward/runbooks'
-import { taskEnd } from '../execute/wait-task.ts'
-import type { Look } from './look.ts'
+import { readTaskResult } from '../execute/wait-task.ts'
+import type { ReaderContext } from './look.ts'
 
-export const taskReader = ({ api, asked }: Look, hide: (text: string) => string): TaskReader => ({
+export const taskReader = ({ api, asked }: ReaderContext, hide: (text: string) => string): TaskReader => ({
   log: (upid) =>
     asked(async () => {
       const node = upid.split(':')[1] ?? ''
       return (await api().call('taskLog', { node, upid, limit: 500 })).data.map((line) => hide(line.t))
     }),
-  end: (upid) => taskEnd(api(), upid),
+  end: (upid) => readTaskResult(api(), upid),
 })
 
 /** Tasks that the node has just found running. */

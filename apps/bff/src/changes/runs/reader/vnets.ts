@@ -1,6 +1,6 @@
-import { readInterface, type Interface } from '@steward/pve-format'
-import { whole } from '../../../pve/readers/reading-store.ts'
-import type { Look } from './look.ts'
+import { parseNodeInterface, type NodeInterface } from '@steward/pve-format'
+import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
+import type { ReaderContext } from './look.ts'
 
 /**
  * The VNets that the user may see, as interfaces of a node. One is `missing` if its zone does not include the node, or
@@ -8,10 +8,10 @@ import type { Look } from './look.ts'
  */
 export async function readVnets(
   node: string,
-  { api, clusterView, may }: Pick<Look, 'api' | 'clusterView' | 'may'>,
+  { api, clusterView, may }: Pick<ReaderContext, 'api' | 'clusterView' | 'may'>,
   timeoutMs: number,
-): Promise<Interface[]> {
-  const all = clusterView().poller.gathered().facts.vnets.read.get(whole)?.value ?? []
+): Promise<NodeInterface[]> {
+  const all = clusterView().poller.gathered().inputs.vnets.read.get(clusterWideKey)?.value ?? []
   const seen = all.filter(({ vnet, zone = '' }) =>
     ['SDN.Audit', 'SDN.Use'].some((right) => may(`/sdn/zones/${zone}/${vnet}`, right)),
   )
@@ -20,6 +20,6 @@ export async function readVnets(
   return seen.map(({ vnet }) => {
     const row = data.find(({ iface }) => iface === vnet)
     const state = row ? { active: 1, bridge_vlan_aware: row.vlanaware } : { exists: 0 }
-    return readInterface({ iface: vnet, type: 'vnet', ...state })
+    return parseNodeInterface({ iface: vnet, type: 'vnet', ...state })
   })
 }

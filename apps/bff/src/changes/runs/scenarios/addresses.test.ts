@@ -89,14 +89,14 @@ test('cloud-init gets an IPv6 address in its own option, and no gateway outside 
 type Answers = Partial<Record<string, readonly unknown[]>>
 const view = {
   poller: {
-    picture: () => ({
+    clusterState: () => ({
       guests: new Map(),
       nodes: new Map([
         ['alder', { name: 'alder', state: 'online', address: '192.0.2.11' }],
         ['birch', { name: 'birch', state: 'offline', address: '192.0.2.12' }],
       ]),
     }),
-    gathered: () => ({ facts: { nodeNetwork: { read: new Map() }, guestConfigs: { read: new Map() } } }),
+    gathered: () => ({ inputs: { nodeNetwork: { read: new Map() }, guestConfigs: { read: new Map() } } }),
   },
 } as unknown as ReaderView
 const ask = (answers: Answers, entry: string) =>

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { findRunbook, knownTo } from '@steward/runbooks'
+import { findRunbook, outputLookupFor } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 
 const node = (name: string, id: number, address = `10.0.0.${id}`) =>
@@ -22,7 +22,9 @@ test('without quorum, the command for a user changes only one address and the ve
   const alone = { reached: ['pve1', 'pve10'], version: 8, files: null, addresses: members }
   const readings = { members, quorate: false, version: 7, file: null, foreign: [], alone }
   const wanted = [member('pve1', '10.0.9.1'), ...others]
-  const edit = editOf(findRunbook('corosync-edit')?.steps({ members: wanted }, readings, knownTo({ steps: [] })))
+  const edit = editOf(
+    findRunbook('corosync-edit')?.steps({ members: wanted }, readings, outputLookupFor({ steps: [] })),
+  )
   const rest = node('pve10', 10) + node('pve3', 3)
   const { stdout } = spawnSync('sh', ['-c', edit], { input: file(node('pve1', 1) + rest, 7), encoding: 'utf8' })
   expect(stdout).toBe(file(node('pve1', 1, '10.0.9.1') + rest, 8))
@@ -41,7 +43,9 @@ test('the command finds an address above the name of its node, and two that are 
   const wanted = [member('pve1', '10.0.0.10'), member('pve10', '10.0.0.1'), member('pve3', '10.0.0.3')]
   const odd = (first: string, second: string, version: number) =>
     `totem {\n\tconfig_version: ${version}\n}\nnodelist {\n node {\n\tring0_addr: ${first}\n\tname: pve1\n }\n node {\n  name: pve10\n  ring0_addr: ${second}\n }\n}\n`
-  const edit = editOf(findRunbook('corosync-edit')?.steps({ members: wanted }, readings, knownTo({ steps: [] })))
+  const edit = editOf(
+    findRunbook('corosync-edit')?.steps({ members: wanted }, readings, outputLookupFor({ steps: [] })),
+  )
   const { stdout } = spawnSync('sh', ['-c', edit], { input: odd('10.0.0.1', '10.0.0.10', 7), encoding: 'utf8' })
   expect(stdout).toBe(odd('10.0.0.10', '10.0.0.1', 8))
 })

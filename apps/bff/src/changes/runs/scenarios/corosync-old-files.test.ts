@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
-import { openLab, type Lab } from '../testing/outages/lab.ts'
+import { openLab, type OutageLab } from '../testing/outages/lab.ts'
 import { openWorldOf } from '../testing/world.ts'
 
-let lab: Lab
+let lab: OutageLab
 afterEach(() => lab.end())
 
 const names = ['ash', 'beech', 'chestnut']

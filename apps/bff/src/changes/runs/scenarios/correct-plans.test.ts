@@ -1,6 +1,6 @@
 import { en } from '@steward/runbooks/messages/en'
 import { afterEach, expect, test } from 'vitest'
-import { callAsRoot, eventually, guestsOf, type Browser } from '../../../testing/steward.ts'
+import { callAsRoot, eventually, guestsOf, type TestBrowser } from '../../../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from '../testing/world.ts'
 
 /** Plans and offers are correct, also for users from whom PVE hides some objects. */
@@ -8,7 +8,7 @@ let world: RunWorld
 afterEach(() => world.end())
 
 /** A user with all permissions on one guest and none elsewhere. */
-async function ownerOf(vmid: number): Promise<Browser> {
+async function ownerOf(vmid: number): Promise<TestBrowser> {
   const args = { path: `/vms/${vmid}`, users: 'nobody@pve', roles: 'PVEVMAdmin' }
   await callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args })
   const owner = world.steward.browser()
@@ -36,7 +36,7 @@ test('a hidden storage is not described', async () => {
   const storages = (await world.root.call('listStorages', { params })).rows
   const { storage } = storages.find((one) => one.node === node && one.content.includes('backup')) ?? expect.fail()
   const wanted = { vmid, storage }
-  const keysOf = async (browser?: Browser) =>
+  const keysOf = async (browser?: TestBrowser) =>
     (await world.plan('guest-backup', wanted, browser)).checks.map(({ says }) => says.key)
   expect(await keysOf()).toContain('backup.storage')
   expect(await keysOf(await ownerOf(vmid))).not.toContain('backup.storage')

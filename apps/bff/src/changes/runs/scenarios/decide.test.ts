@@ -1,4 +1,4 @@
-import { newStep, type RunRecord } from '@steward/runbooks'
+import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase } from '../../../data/store/database.ts'
 import { runStore } from '../../../data/store/tables/runs.ts'
@@ -56,7 +56,7 @@ async function leaveInDoubt(vmid: number, more: Partial<RunRecord> = {}): Promis
         startedAt: 1,
         endedAt: null,
         parent: null,
-        steps: [{ ...newStep('stop'), state: 'failed', tries: 2 }],
+        steps: [{ ...newStepRecord('stop'), state: 'failed', tries: 2 }],
         ...more,
       },
       plan,

@@ -1,4 +1,4 @@
-import { readNotes } from '@steward/images'
+import { parseTemplateNotes } from '@steward/images'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
@@ -45,7 +45,7 @@ test('a copy becomes the template, and is never in the network at the same time 
   const { config } = await insideOf('base')
   expect(config).toMatchObject({ template: 1, net0: expect.not.stringMatching(/link_down/) })
   expect(config['net0']).not.toBe(before.config['net0'])
-  expect(readNotes(String(config['description']))).toMatchObject({
+  expect(parseTemplateNotes(String(config['description']))).toMatchObject({
     template: 'base',
     name: 'home-assistant',
     source: 'VM 101',

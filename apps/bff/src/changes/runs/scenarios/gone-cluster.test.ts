@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { startSimulator } from '@steward/testing/start-simulator'
-import { eventually, guestsOf, startSteward, type Browser } from '../../../testing/steward.ts'
+import { eventually, guestsOf, startSteward, type TestBrowser } from '../../../testing/steward.ts'
 import { openWorld, params, pressKey } from '../testing/world.ts'
 
 /** Guests of the scenario `hung-shutdown`. The QEMU of the first one is frozen, so stopping it takes some time. */
 const guests = [103, 105, 106]
 const stopAll = { runs: guests.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })) }
 
-async function startStopping(browser: Browser, cluster: string) {
+async function startStopping(browser: TestBrowser, cluster: string) {
   const wanted = { runbook: 'many', input: stopAll }
   const { hash, confirm } = await browser.call('planRun', { params: { cluster }, body: wanted })
   const body = { ...wanted, hash, key: pressKey(), ...(confirm === null ? {} : { confirm }) }

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { GuestRow, RunPlan, RunReply, RunRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { compileCache } from '@steward/testing/compile-cache'
-import { endWithUs } from '@steward/testing/end-with-parent'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { compileCacheDirectory } from '@steward/testing/compile-cache'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { environmentOf, pollInRealTime } from '../../../testing/steward.ts'
+import { simulatorEnvironment, pollInRealTime } from '../../../testing/steward.ts'
 
 const running = new Set<ChildProcess>()
 
@@ -20,7 +20,7 @@ const running = new Set<ChildProcess>()
 test.each([20, 150, 400, 800, 1500])(
   'killed %i ms after the start of many runs, nothing is lost or done twice',
   async (ms) => {
-    const simulator = await openSimulator(['--scenario', 'healthy', '--speed', '5'])
+    const simulator = await acquireSimulator(['--scenario', 'healthy', '--speed', '5'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
     try {
       const first = await startProcess(simulator, dataDir)
@@ -68,7 +68,7 @@ test.each([20, 150, 400, 800, 1500])(
 test.each([10, 60, 120, 200, 400])(
   'killed %i ms after the start of a save point, each guest has one snapshot',
   async (ms) => {
-    const simulator = await openSimulator(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
+    const simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
     try {
       const first = await startProcess(simulator, dataDir)
@@ -111,15 +111,15 @@ async function startProcess(simulator: Simulator, dataDir: string) {
   const child = spawn(process.execPath, [join(import.meta.dirname, '../../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
-      NODE_COMPILE_CACHE: compileCache,
+      NODE_COMPILE_CACHE: compileCacheDirectory,
       STEWARD_LOG_LEVEL: 'error',
       STEWARD_DATA_DIR: dataDir,
       STEWARD_PORT: '0',
-      ...environmentOf(simulator, tokenFile),
+      ...simulatorEnvironment(simulator, tokenFile),
     },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  endWithUs(child)
+  killChildOnExit(child)
   running.add(child)
   const gone = new Promise<void>((done) => child.once('exit', () => done()))
   const url = await new Promise<string>((found, failed) => {

@@ -1,8 +1,8 @@
 import { createApi, createTransport, signIn, type PveApi, type PveTransport } from '@steward/pve-client'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { seconds, systemClock } from '../../../runtime/clock.ts'
+import { unixSeconds, systemClock } from '../../../runtime/clock.ts'
 import { eventually } from '../../../testing/steward.ts'
-import { taskEnd } from '../execute/wait-task.ts'
+import { readTaskResult } from '../execute/wait-task.ts'
 import { openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
@@ -26,7 +26,7 @@ const setGuest = (vmid: number, given: object) => world.simulator.event('guest-s
 /** The result of the same call when it is sent to PVE without Steward. */
 async function endsInPve(path: string, args: Record<string, string>): Promise<string> {
   const { data } = await api.callRaw({ method: 'POST', path, args })
-  const end = await eventually(() => taskEnd(api, String(data)), 'the task to end')
+  const end = await eventually(() => readTaskResult(api, String(data)), 'the task to end')
   return end.outcome
 }
 
@@ -81,7 +81,7 @@ test('a migration that PVE aborts at once has failed, shows the reason, and bloc
     problem: { key: 'migrate.no-ssh', params: { node: 'ash', target: 'beech' } },
     steps: [{ state: 'failed', words: "Can't connect to destination address using public key" }],
   })
-  expect(run.startedAt).toBeLessThanOrEqual(seconds(world.steward.clock))
+  expect(run.startedAt).toBeLessThanOrEqual(unixSeconds(world.steward.clock))
   expect((await world.run('guest-power', { vmid: 101, action: 'stop' })).state).toBe('succeeded')
 })
 

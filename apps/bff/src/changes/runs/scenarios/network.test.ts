@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { tryRun } from '../testing/harness.ts'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

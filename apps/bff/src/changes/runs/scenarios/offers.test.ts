@@ -1,6 +1,6 @@
 import { rules } from '@steward/diagnostics'
 import { en } from '@steward/diagnostics/messages/en'
-import { findRunbook, fixes, offersByGuide, offersFor, offerTitle } from '@steward/runbooks'
+import { findRunbook, configFixesByRule, offersByGuide, offersFor, offerTitle } from '@steward/runbooks'
 import { describe, expect, test } from 'vitest'
 
 const guides = new Set(
@@ -29,7 +29,7 @@ describe('each offered fix exists:', () => {
     }
   })
 
-  test.each(Object.keys(fixes))('%s is a rule whose guide offers its fix', (rule) => {
+  test.each(Object.keys(configFixesByRule))('%s is a rule whose guide offers its fix', (rule) => {
     const found = rules.find((one) => one.id === rule)
     expect(found).toBeDefined()
     expect(offersFor({ guide: found?.fix ?? '', subject, rule })).toContainEqual({

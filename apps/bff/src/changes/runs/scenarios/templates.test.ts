@@ -1,4 +1,4 @@
-import { readNotes } from '@steward/images'
+import { parseTemplateNotes } from '@steward/images'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
@@ -54,7 +54,7 @@ test('a template has the chosen settings (1), a serial port (5), its drive on SC
   expect(config['net0']).toMatch(/bridge=vmbr0,tag=7/)
   expect(config['agent']).toBeUndefined()
   expect(decodeURIComponent(String(config['sshkeys']))).toMatch(/^ssh-ed25519 AAAA/)
-  expect(readNotes(String(config['description']))).toMatchObject({
+  expect(parseTemplateNotes(String(config['description']))).toMatchObject({
     image: 'debian-13',
     build: '20261026-2643',
     user: 'debian',
@@ -136,7 +136,10 @@ test('a file on a storage is used unchanged', async () => {
   const run = await world.run('template-create', { ...wanted, image: 'file', file, name: 'from-file', gib: 16 })
   expect(run, JSON.stringify(run.steps)).toMatchObject({ state: 'succeeded' })
   expect(run.steps.map(({ id }) => id)).not.toContain('download')
-  expect(readNotes(String((await configOf('from-file'))['description']))).toMatchObject({ image: null, source: file })
+  expect(parseTemplateNotes(String((await configOf('from-file'))['description']))).toMatchObject({
+    image: null,
+    source: file,
+  })
 })
 
 test('a full disk stops the run, and the remaining files are named and removed', async () => {

@@ -2,17 +2,17 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { environmentOf, startSteward, type TestSteward } from '../../../testing/steward.ts'
+import { simulatorEnvironment, startSteward, type TestSteward } from '../../../testing/steward.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken.replace(/=.*/, '=00000000-0000-0000-0000-000000000000'))
-  steward = await startSteward(environmentOf(simulator, tokenFile))
+  steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
 })
 afterAll(async () => {
   await steward.end()

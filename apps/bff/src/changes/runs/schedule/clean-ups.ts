@@ -1,11 +1,11 @@
-import { findRunbook, isOver, runbooks, say, TicketGone, type RunRecord } from '@steward/runbooks'
+import { findRunbook, hasRunEnded, runbooks, say, TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { Credentials } from '../credentials.ts'
 import type { Planner } from '../plan/plans.ts'
 import type { RunService } from '../service.ts'
-import { previewOf } from './next-run.ts'
+import { previewRunOf } from './next-run.ts'
 import type { Scheduler } from './scheduler.ts'
 
 type Deps = {
@@ -53,7 +53,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
 
   async function scheduleAfter(record: RunRecord) {
     const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts)
-    if (cleanUp && cleanUp.at + lateSec > seconds(clock))
+    if (cleanUp && cleanUp.at + lateSec > unixSeconds(clock))
       await service.scheduleCleanUp(credentials.actorOf(record), { ...cleanUp, follows: record.id })
     handled.add(record.id)
   }
@@ -64,7 +64,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     for (const schedule of scheduler.all()) {
       if (schedule.follows === null || schedule.cluster !== done.cluster || schedule.runbook !== done.runbook) continue
       if (book?.subject(schedule.input).id !== book?.subject(done.input).id) continue
-      const { input, readings } = await makePlan(credentials.actorOf(previewOf(schedule).record), schedule)
+      const { input, readings } = await makePlan(credentials.actorOf(previewRunOf(schedule).record), schedule)
       if (book?.isNeedless?.(input, readings))
         await scheduler.skip(schedule, { state: 'cancelled', problem: say('engine.overtaken', { id: done.id }) })
     }
@@ -77,7 +77,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     const started = (await store.ofRunbooks(cleaning)).map(({ planned }) => planned?.follows)
     const followed = new Set([...scheduled, ...started])
     pending = (await store.ofRunbooks(leaving)).filter(
-      (one) => isOver(one) && !followed.has(one.id) && !handled.has(one.id),
+      (one) => hasRunEnded(one) && !followed.has(one.id) && !handled.has(one.id),
     )
     for (const record of pending) await scheduleAfter(record).catch(tryAgain)
     // If this fails, the schedule finds nothing to do at its time.
@@ -85,7 +85,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   }
 
   function tryAgain(error: unknown) {
-    if (error instanceof TicketGone) return
+    if (error instanceof TicketExpired) return
     log.warn({ err: error }, 'a clean-up could not be scheduled yet')
     dueAtMs = Math.min(dueAtMs, clock.monotonic() + againMs)
   }
@@ -99,7 +99,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
       return running
     },
     note(ended) {
-      if (ended && !(isOver(ended) && [...leaving, ...cleaning].includes(ended.runbook))) return
+      if (ended && !(hasRunEnded(ended) && [...leaving, ...cleaning].includes(ended.runbook))) return
       if (ended && cleaning.includes(ended.runbook) && ended.planned?.follows === undefined) doneByHand.push(ended)
       dueAtMs = 0
       void check()

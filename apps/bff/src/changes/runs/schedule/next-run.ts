@@ -1,12 +1,12 @@
-import type { Said } from '@steward/contracts'
+import type { TranslatableMessage } from '@steward/contracts'
 import { initialStatus, transition, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan, Schedule } from '../../../data/store/tables/schedules.ts'
-import { fromPlan } from '../plan/from-plan.ts'
+import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 
 /** A schedule's next run as lists and pages show it before it exists. It is never stored or executed. */
-export function previewOf(schedule: Schedule): StoredRun {
+export function previewRunOf(schedule: Schedule): StoredRun {
   const { confirmed, status, createdAt } = schedule
   const record = newRecord(schedule, confirmed.record, { startedAt: createdAt, hasBegun: false })
   if (status.kind === 'waiting') transition(record, { kind: 'pause', reason: status.reason })
@@ -19,14 +19,14 @@ export function previewOf(schedule: Schedule): StoredRun {
 
 /** The run that a schedule starts, from the plan that was made just now. */
 export function startedRun(schedule: Schedule, made: PreparedPlan, at: number): StoredRun {
-  const { plan, record } = fromPlan(made)
+  const { plan, record } = recordFromPlan(made)
   return { plan, record: newRecord(schedule, record, { startedAt: at, hasBegun: true }) }
 }
 
-export type Skip = { state: 'cancelled' | 'given-up' | 'failed'; problem: Said | null }
+export type SkipReason = { state: 'cancelled' | 'given-up' | 'failed'; problem: TranslatableMessage | null }
 
 /** The run that records why a schedule did not start it, so that its id stays valid. */
-export function skippedRun(schedule: Schedule, { state, problem }: Skip, at: number): StoredRun {
+export function skippedRun(schedule: Schedule, { state, problem }: SkipReason, at: number): StoredRun {
   const { confirmed, recurrence, window, createdAt } = schedule
   const startedAt = recurrence ? Math.min(window.from, at) : createdAt
   const record = newRecord(schedule, confirmed.record, { startedAt, hasBegun: false })

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { RunCheck, Said } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { findRunbook, planDifference, say, type Json } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { fromPlan } from '../plan/from-plan.ts'
+import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 
 /** A reason why a schedule cannot start. `passes`: it goes away by itself, like the lock of a running backup. */
@@ -27,7 +27,7 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, cluster: Cl
 
 const keyOf = ({ id, level }: RunCheck) => `${level} ${id}`
 
-function differenceFrom({ hash, record }: Schedule['confirmed'], made: PreparedPlan): Said | null {
+function differenceFrom({ hash, record }: Schedule['confirmed'], made: PreparedPlan): TranslatableMessage | null {
   const book = findRunbook(record.runbook)
   if (!book) return say('planned.changed')
   // Child runs are planned when their turn comes, so only their list is compared.
@@ -35,12 +35,12 @@ function differenceFrom({ hash, record }: Schedule['confirmed'], made: PreparedP
   if (book.batch)
     return isDeepStrictEqual(childrenOf(record.facts), childrenOf(made.readings)) ? null : say('planned.changed')
   if (made.plan.hash === hash) return null
-  if (String(fromPlan(made).record.viaSsh) !== String(record.viaSsh)) return say('planned.ssh-differs')
+  if (String(recordFromPlan(made).record.viaSsh) !== String(record.viaSsh)) return say('planned.ssh-differs')
   return planDifference(book, { input: record.input, readings: record.facts }, made)
 }
 
 /** No user watches a scheduled run, so it does not start in a cluster that has broken since it was confirmed. */
-function newCriticalProblems(cluster: Cluster, since: number): Said | null {
+function newCriticalProblems(cluster: Cluster, since: number): TranslatableMessage | null {
   const found = [...(cluster.sharedFindings()?.values() ?? [])].filter(
     (row) =>
       row.severity === 'critical' && row.state === 'open' && row.since > since && row.snooze === null && !row.onPurpose,

@@ -1,15 +1,15 @@
-import { isOver, type RunRecord } from '@steward/runbooks'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
-import { previewOf } from './next-run.ts'
+import { hasRunEnded, type RunRecord } from '@steward/runbooks'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
+import { previewRunOf } from './next-run.ts'
 import type { Scheduler } from './scheduler.ts'
-import type { OwnInput } from '@steward/diagnostics'
+import type { InternalRuleInput } from '@steward/diagnostics'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 
 /** Rule input: the scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {
   check(): Promise<void>
   /** The rule input for a cluster. It is the same object as long as nothing has changed. */
-  of(cluster: string): OwnInput['plannedChanges']
+  of(cluster: string): InternalRuleInput['plannedChanges']
 }
 
 /** A failure is reported for a day. */
@@ -23,15 +23,15 @@ export function createScheduleProblems(
   store: Pick<RunStore, 'fromSchedules' | 'childrenOf' | 'hasSucceededAfter'>,
   scheduler: Pick<Scheduler, 'all'>,
 ): ScheduleProblems {
-  const found = new Map<string, OwnInput['plannedChanges']>()
-  const none: OwnInput['plannedChanges'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+  const found = new Map<string, InternalRuleInput['plannedChanges']>()
+  const none: InternalRuleInput['plannedChanges'] = { value: [], readAt: unixSeconds(clock), call: 'seen by Steward' }
 
   const isStuck = ({ state, pausedFor }: RunRecord) =>
     state === 'needs-attention' || (state === 'paused' && waitsForUser.has(pausedFor))
 
   async function troubleOf(record: RunRecord): Promise<string | null> {
     if (isStuck(record) || failures.has(record.state)) return record.state
-    const children = isOver(record) ? [] : await store.childrenOf(record.id)
+    const children = hasRunEnded(record) ? [] : await store.childrenOf(record.id)
     return children.find((child) => isStuck(child.record))?.record.state ?? null
   }
 
@@ -39,8 +39,8 @@ export function createScheduleProblems(
     of: (cluster) => found.get(cluster) ?? none,
     async check() {
       const now = new Map<string, { id: number; state: string }[]>()
-      const previews = scheduler.all().map(previewOf)
-      const started = await store.fromSchedules(seconds(clock) - reportedSec)
+      const previews = scheduler.all().map(previewRunOf)
+      const started = await store.fromSchedules(unixSeconds(clock) - reportedSec)
       // A schedule may have fired between the two reads.
       const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
       for (const run of [...runs.values()].toSorted((a, b) => a.record.id - b.record.id)) {
@@ -52,7 +52,7 @@ export function createScheduleProblems(
       for (const cluster of new Set([...now.keys(), ...found.keys()])) {
         const value = now.get(cluster) ?? []
         if (JSON.stringify(value) !== JSON.stringify(found.get(cluster)?.value))
-          found.set(cluster, { ...none, value, readAt: seconds(clock) })
+          found.set(cluster, { ...none, value, readAt: unixSeconds(clock) })
       }
     },
   }

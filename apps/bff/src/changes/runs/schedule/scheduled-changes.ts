@@ -1,13 +1,13 @@
 import { scheduleLimits, type StartWindow } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
 import { toRunActor, type Actor } from '../actor.ts'
 import type { ActorTokens } from '../actor-tokens.ts'
 import type { Decision } from '../decisions.ts'
 import type { RootTickets } from '../execute/root-tickets.ts'
-import { fromPlan } from '../plan/from-plan.ts'
+import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 import { waitingForTime, type NewSchedule, type ScheduleEdit, type Scheduler } from './scheduler.ts'
 
@@ -46,7 +46,7 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
     if (decision === 'take-over') return { user: actor.user, actor: toRunActor(actor) }
     if (decision !== 'start-now') return { status: waitingForTime }
     // The user has seen why the schedule stopped, so only a block can stop it again.
-    return { status: waitingForTime, window: { from: seconds(clock), until: null }, mustMatch: false }
+    return { status: waitingForTime, window: { from: unixSeconds(clock), until: null }, mustMatch: false }
   }
 
   return {
@@ -63,10 +63,10 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
         user: actor.user,
         actor: toRunActor(actor),
         address: actor.address,
-        createdAt: seconds(clock),
+        createdAt: unixSeconds(clock),
         follows,
         key,
-        confirmed: { hash: made.plan.hash, ...fromPlan(made) },
+        confirmed: { hash: made.plan.hash, ...recordFromPlan(made) },
       }
       return scheduler.add(schedule, async (run) => {
         await keepCredentials(actor, run, schedule)

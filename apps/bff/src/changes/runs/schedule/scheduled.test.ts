@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { expectEventually } from '../../../testing/expect-eventually.ts'
-import { callAsRoot, guestsOf, idle, passTime, testClock, type Browser } from '../../../testing/steward.ts'
+import { callAsRoot, guestsOf, waitUntilIdle, passTime, testClock, type TestBrowser } from '../../../testing/steward.ts'
 import { cluster, openWorld, params, pressKey, type RunWorld } from '../testing/world.ts'
 
 const hour = 3600
@@ -20,7 +20,7 @@ async function running(): Promise<number> {
 }
 
 /** Planned in the evening for a window that begins in two hours and lasts three. */
-async function planStop(vmid: number, browser: Browser = world.root) {
+async function planStop(vmid: number, browser: TestBrowser = world.root) {
   const wanted = { runbook: 'guest-power', input: { vmid, action: 'stop' } }
   const { hash } = await world.plan(wanted.runbook, wanted.input, browser)
   const planned = { from: now() + 2 * hour, until: now() + 5 * hour }
@@ -65,7 +65,7 @@ test('a run begins once by the wall clock, although the clock is set back before
   const before = await stops()
   clock.setWallClock(-hour)
   clock.jump(2.5 * hour)
-  await idle()
+  await waitUntilIdle()
   await world.root.signIn(cluster)
   await reads(id, { state: 'paused', pausedFor: 'time' })
   clock.setWallClock(hour)
@@ -99,7 +99,7 @@ test('if Steward was off for longer than a ticket is valid, this is reported, an
   await world.restart(clock)
   const other = world.steward.browser()
   await other.signIn(cluster, 'auditor@pve')
-  const reportedTo = async (browser: Browser) =>
+  const reportedTo = async (browser: TestBrowser) =>
     (await browser.call('listFindings', { params })).rows
       .filter((row) => row.rule === 'planned-change-stopped' && row.state === 'open')
       .map(({ subject }) => subject.id)

@@ -1,12 +1,12 @@
 import type { StartWindow } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import PQueue from 'p-queue'
-import type { Moment, RunStore, StoredRun, Transaction } from '../../../data/store/tables/runs.ts'
+import type { RunCheckpoint, RunStore, StoredRun, Transaction } from '../../../data/store/tables/runs.ts'
 import type { Schedule, ScheduleStatus, ScheduleStore } from '../../../data/store/tables/schedules.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { RunExecutor } from '../execute/run-executor.ts'
-import { previewOf, skippedRun, startedRun, type Skip } from './next-run.ts'
+import { previewRunOf, skippedRun, startedRun, type SkipReason } from './next-run.ts'
 import { nextWindow } from './recurrence.ts'
 import type { StartCheck, StartDecision } from './start-check.ts'
 
@@ -27,7 +27,7 @@ export type Scheduler = {
   add(schedule: NewSchedule, prepare: (run: number) => Promise<void>): Promise<number>
   edit(schedule: Schedule, edit: ScheduleEdit, prepare: () => Promise<void>): Promise<boolean>
   /** Ends the next run without starting it. */
-  skip(schedule: Schedule, skip: Skip): Promise<boolean>
+  skip(schedule: Schedule, skip: SkipReason): Promise<boolean>
   /** Starts a check of every waiting schedule. */
   wake(): void
   forget(cluster: string): Promise<void>
@@ -70,21 +70,25 @@ export async function createScheduler({
     })
 
   const logState = ({ id, user, state, pausedFor }: RunRecord) =>
-    runs.note(id, seconds(clock), user, { step: null, kind: 'state', text: pausedFor ? `paused-${pausedFor}` : state })
+    runs.note(id, unixSeconds(clock), user, {
+      step: null,
+      kind: 'state',
+      text: pausedFor ? `paused-${pausedFor}` : state,
+    })
 
   async function update(schedule: Schedule, edit: ScheduleEdit) {
     const next = { ...schedule, ...edit }
     await store.save(next)
     schedules.set(next.id, next)
-    const { record } = previewOf(next)
+    const { record } = previewRunOf(next)
     if (edit.status) await logState(record)
     onChange(record)
   }
 
   /** Stores the run and, in the same transaction, removes the schedule or moves it to its next time. */
-  async function createRun(schedule: Schedule, run: StoredRun, since?: Moment): Promise<boolean> {
+  async function createRun(schedule: Schedule, run: StoredRun, since?: RunCheckpoint): Promise<boolean> {
     const { id, recurrence } = schedule
-    const window = recurrence && nextWindow(recurrence, Math.max(seconds(clock), schedule.window.from))
+    const window = recurrence && nextWindow(recurrence, Math.max(unixSeconds(clock), schedule.window.from))
     const next = window && (await moveTo(schedule, window))
     const also = (transaction: Transaction) => (next ? store.save(next, transaction) : store.remove(id, transaction))
     const { kind } = await runs.create(run, { reserved: schedule.run, also, ...(since && { since }) })
@@ -99,8 +103,8 @@ export async function createScheduler({
     return { ...schedule, window, run, key: `schedule:${run}`, status: waitingForTime }
   }
 
-  async function skip(schedule: Schedule, why: Skip) {
-    const run = skippedRun(schedule, why, seconds(clock))
+  async function skip(schedule: Schedule, why: SkipReason) {
+    const run = skippedRun(schedule, why, unixSeconds(clock))
     if (!(await createRun(schedule, run))) throw new Error(`run ${schedule.run} could not be stored`)
     await logState(run.record)
     await executor.close(run.record, run.plan)
@@ -117,10 +121,10 @@ export async function createScheduler({
       case 'stop':
         if (!schedule.recurrence) return update(schedule, { status: { kind: 'stopped', problem: decision.problem } })
         // One failure must not end a recurring schedule, and must not use up times that have not come yet.
-        if (seconds(clock) < schedule.window.from) return
+        if (unixSeconds(clock) < schedule.window.from) return
         return skip(schedule, { state: 'failed', problem: decision.problem })
       case 'start': {
-        const run = startedRun(schedule, decision.made, seconds(clock))
+        const run = startedRun(schedule, decision.made, unixSeconds(clock))
         if (!(await createRun(schedule, run, decision.made.since)))
           return apply(schedule, { kind: 'wait', reason: 'busy' })
         executor.go(run.record, run.plan)
@@ -147,7 +151,7 @@ export async function createScheduler({
         await prepare(reserved)
         const schedule = await store.create({ ...wanted, run: reserved, status: waitingForTime })
         schedules.set(schedule.id, schedule)
-        const { record } = previewOf(schedule)
+        const { record } = previewRunOf(schedule)
         await logState(record)
         onChange(record)
         return reserved
@@ -174,7 +178,7 @@ export async function createScheduler({
       writes.add(async () => {
         for (const schedule of scheduler.all().filter((one) => one.cluster === cluster)) {
           schedules.delete(schedule.id)
-          const { record, plan } = skippedRun(schedule, { state: 'given-up', problem: null }, seconds(clock))
+          const { record, plan } = skippedRun(schedule, { state: 'given-up', problem: null }, unixSeconds(clock))
           await executor.close(record, plan)
         }
         await store.forget(cluster)

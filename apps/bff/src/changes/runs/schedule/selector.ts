@@ -4,7 +4,7 @@ import type { GuestSelector, Schedule } from '../../../data/store/tables/schedul
 import type { PlanRequest } from '../plan/plans.ts'
 
 /** The change that a schedule makes now, given the guests that its actor sees; null if its selector matches none. */
-export function requestOf(
+export function requestForSchedule(
   { runbook, input, selector }: Pick<Schedule, 'runbook' | 'input' | 'selector'>,
   guests: readonly GuestRow[],
 ): PlanRequest | null {

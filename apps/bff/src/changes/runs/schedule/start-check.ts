@@ -1,25 +1,25 @@
-import type { PausedFor, Said } from '@steward/contracts'
-import { findRunbook, PveAway, ReadRefused, say, TicketGone } from '@steward/runbooks'
+import type { PausedFor, TranslatableMessage } from '@steward/contracts'
+import { findRunbook, PveUnreachable, ReadRefused, say, TicketExpired } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { seconds, type Clock } from '../../../runtime/clock.ts'
-import { readOwnAccess } from '../../../users/access/access-keeper.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
+import { refreshUserAccess } from '../../../users/access/access-keeper.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
 import type { ActorTokens } from '../actor-tokens.ts'
 import type { Credentials } from '../credentials.ts'
-import { asTrouble } from '../execute/errors.ts'
+import { toEngineError } from '../execute/errors.ts'
 import type { PreparedPlan, Planner } from '../plan/plans.ts'
-import { previewOf } from './next-run.ts'
+import { previewRunOf } from './next-run.ts'
 import { findObstacle } from './obstacles.ts'
-import { requestOf } from './selector.ts'
+import { requestForSchedule } from './selector.ts'
 
 export type StartDecision =
   | { kind: 'wait'; reason: PausedFor }
   /** The run must not start unless its user says so. */
-  | { kind: 'stop'; problem: Said }
+  | { kind: 'stop'; problem: TranslatableMessage }
   /** There is nothing for the run to do. */
-  | { kind: 'skip'; problem: Said }
+  | { kind: 'skip'; problem: TranslatableMessage }
   | { kind: 'start'; made: PreparedPlan }
 
 /** Decides whether a schedule starts its run now. Once the time has come, this plans the change again. */
@@ -42,7 +42,7 @@ const replanMs = 60_000
 const lockedGuestsWaitSec = 6 * 3600
 
 const wait = (reason: PausedFor): StartDecision => ({ kind: 'wait', reason })
-const stop = (problem: Said): StartDecision => ({ kind: 'stop', problem })
+const stop = (problem: TranslatableMessage): StartDecision => ({ kind: 'stop', problem })
 
 export function createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan }: Deps): StartCheck {
   const plannedAtMs = new Map<number, number>()
@@ -57,17 +57,17 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
   }
 
   async function planAgain(schedule: Schedule, cluster: Cluster): Promise<StartDecision> {
-    const { record } = previewOf(schedule)
+    const { record } = previewRunOf(schedule)
     // The actor may have lost permissions since the change was scheduled.
-    await readOwnAccess(cluster, schedule.user, cluster.api(credentials.actorOf(record).auth), clock)
+    await refreshUserAccess(cluster, schedule.user, cluster.api(credentials.actorOf(record).auth), clock)
     const actor = credentials.actorOf(record)
-    const request = requestOf(schedule, actor.clusterView.view.rows('guests'))
+    const request = requestForSchedule(schedule, actor.clusterView.view.rows('guests'))
     if (!request) return { kind: 'skip', problem: say('planned.no-guests') }
     const made = await makePlan(actor, request)
     if (schedule.follows !== null) {
       if (findRunbook(schedule.runbook)?.isNeedless?.(made.input, made.readings))
         return { kind: 'skip', problem: say('planned.needless') }
-      const mayWait = seconds(clock) < schedule.window.from + lockedGuestsWaitSec
+      const mayWait = unixSeconds(clock) < schedule.window.from + lockedGuestsWaitSec
       if (mayWait && made.plan.checks.some(({ passes }) => passes)) return wait('busy')
     }
     const obstacle = findObstacle(schedule, made, cluster)
@@ -76,8 +76,9 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
   }
 
   async function onError({ actor, user }: Schedule, cluster: Cluster, error: unknown): Promise<StartDecision> {
-    if (error instanceof PveAway || (error instanceof AppError && error.code.startsWith('pve-'))) return wait('pve')
-    if (error instanceof TicketGone) {
+    if (error instanceof PveUnreachable || (error instanceof AppError && error.code.startsWith('pve-')))
+      return wait('pve')
+    if (error instanceof TicketExpired) {
       if (actor.kind === 'token') await tokens.removeIfRevoked(cluster, user)
       return wait('sign-in')
     }
@@ -88,7 +89,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
 
   return async (schedule) => {
     const { run, window, status } = schedule
-    const now = seconds(clock)
+    const now = unixSeconds(clock)
     if (window.until !== null && now > window.until) return stop(say('planned.missed'))
     const unauthorized = checkCredentials(schedule)
     if (unauthorized) return unauthorized
@@ -99,6 +100,6 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     for (const [id, atMs] of plannedAtMs) if (clock.monotonic() - atMs >= replanMs) plannedAtMs.delete(id)
     if (status.kind === 'waiting' && status.reason !== 'time' && plannedAtMs.has(run)) return wait(status.reason)
     plannedAtMs.set(run, clock.monotonic())
-    return planAgain(schedule, cluster).catch((error: unknown) => onError(schedule, cluster, asTrouble(error)))
+    return planAgain(schedule, cluster).catch((error: unknown) => onError(schedule, cluster, toEngineError(error)))
   }
 }

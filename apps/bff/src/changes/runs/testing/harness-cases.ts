@@ -5,10 +5,10 @@ import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
 import { settingCases } from './harness-cases/settings.ts'
-import type { Case } from './harness-rig.ts'
+import type { HarnessCase } from './harness-rig.ts'
 
 /** At least one world for each runbook in which it can be carried out, and more if its steps differ. */
-export const cases: readonly Case[] = [
+export const cases: readonly HarnessCase[] = [
   ...guestCases,
   ...hardwareCases,
   ...settingCases,

@@ -1,18 +1,25 @@
 import { randomUUID } from 'node:crypto'
 import { createApi, createTransport, signIn, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
-import { commandInput, commandWords, runbooks, type Json, type Runbook, type ShellCommand } from '@steward/runbooks'
+import {
+  commandInput,
+  dispatcherArguments,
+  runbooks,
+  type Json,
+  type Runbook,
+  type ShellCommand,
+} from '@steward/runbooks'
 import type { SimulatedNode, Simulator } from '@steward/testing/start-simulator'
 import type { SecretStore } from '../../../data/store/tables/secrets.ts'
-import { createOutside } from '../../../outbound/internet/outside.ts'
+import { createWebClient } from '../../../outbound/internet/outside.ts'
 import { createUserAccess } from '../../../pve/clusters/user-access.ts'
-import type { Source } from '../../../pve/readers/cluster-poller.ts'
-import { readOnce } from '../../../pve/readers/read-once.ts'
+import type { ReadingsSource } from '../../../pve/readers/cluster-poller.ts'
+import { readClusterOnce } from '../../../pve/readers/read-once.ts'
 import { systemClock, type Clock } from '../../../runtime/clock.ts'
-import type { Rights } from '../../../users/access/visibility.ts'
+import type { PermissionMap } from '../../../users/access/visibility.ts'
 import { makeKeyPair } from '../../channel/keys.ts'
-import { lookAtHostKey, runOverSsh, type SshEnd } from '../../channel/ssh.ts'
-import { createReach, createDirectConnections } from '../execute/reach.ts'
-import type { Way } from '../reader/look.ts'
+import { fetchHostKey, runOverSsh, type SshResult } from '../../channel/ssh.ts'
+import { createTargetConnector, createDirectConnections } from '../execute/reach.ts'
+import type { PveConnection } from '../reader/look.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import type { ShellReads } from '../reader/shell-reads.ts'
 import { createRunSecrets } from '../secrets.ts'
@@ -20,10 +27,10 @@ import { toyCopy } from './toy-copy.ts'
 
 /** Every runbook with its own steps, and the sample that uses all features of wizards. */
 export const testedRunbooks: readonly Runbook[] = [...runbooks.filter((book) => !book.batch), toyCopy]
-export const findTested = (id: string): Runbook | null => testedRunbooks.find((book) => book.id === id) ?? null
+export const findTestedRunbook = (id: string): Runbook | null => testedRunbooks.find((book) => book.id === id) ?? null
 
 /** One runbook in one simulated world. `prepare` changes the world first, as an event of the simulator. */
-export type Case = {
+export type HarnessCase = {
   runbook: string
   scenario: string
   /** The simulated release of PVE; by default the newest. */
@@ -50,11 +57,11 @@ export type Case = {
   bySsh?: { type: string; [key: string]: unknown }
 }
 
-export type Rig = {
+export type HarnessRig = {
   simulator: Simulator
   transport: PveTransport
   api: PveApi
-  own: Way
+  own: PveConnection
   clock: Clock
   worldBefore: string
   /** Whether a command that changes something was run by SSH. */
@@ -62,12 +69,15 @@ export type Rig = {
 }
 
 /** A restarted world is always the same, so its initial state is read only once. */
-type Begin = { source: Source; rights: Rights; text: string }
+type Begin = { source: ReadingsSource; rights: PermissionMap; text: string }
 const begins = new Map<string, Promise<Begin>>()
 
-async function readBegin({ api, transport, clock }: Pick<Rig, 'api' | 'transport' | 'clock'>, simulator: Simulator) {
+async function readBegin(
+  { api, transport, clock }: Pick<HarnessRig, 'api' | 'transport' | 'clock'>,
+  simulator: Simulator,
+) {
   const [source, rights, text] = await Promise.all([
-    readOnce({ api, transport, clock, guests: 0 }),
+    readClusterOnce({ api, transport, clock, guests: 0 }),
     api.call('accessPermissions', {}),
     worldText(simulator),
   ])
@@ -91,7 +101,7 @@ async function connectTo(simulator: Simulator, world: string, nodes: SimulatedNo
   return connection
 }
 
-export async function openRig(simulator: Simulator, one: Case): Promise<Rig> {
+export async function openRig(simulator: Simulator, one: HarnessCase): Promise<HarnessRig> {
   await simulator.ask('/scenario', {
     name: one.scenario,
     pve: one.pve ?? '9.2',
@@ -103,7 +113,7 @@ export async function openRig(simulator: Simulator, one: Case): Promise<Rig> {
   if (one.prepare) await simulator.advance(5)
   const { nodes: all } = await simulator.ask<Simulator>('/state')
   const nodes = one.joins === undefined ? all : all.slice(0, 1)
-  const clock = hurriedClock(simulator)
+  const clock = simulatorDrivenClock(simulator)
   const connection = await connectTo(simulator, JSON.stringify([one.scenario, one.pve, nodes]), nodes)
   connection.clock = clock
   const { transport, auth } = connection
@@ -112,12 +122,12 @@ export async function openRig(simulator: Simulator, one: Case): Promise<Rig> {
   const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
   begins.set(entered, reading)
   const { source, rights, text: worldBefore } = await reading
-  const own = wayFor({ user: 'root@pam', api, nodes, clock, source, rights })
+  const own = connectionFor({ user: 'root@pam', api, nodes, clock, source, rights })
   return { simulator, transport, api, own, clock, worldBefore, hasRun: false }
 }
 
 /** Resets a world that was changed, so that its problems do not affect the next trial. */
-export async function leaveRig({ simulator, transport }: Rig) {
+export async function leaveRig({ simulator, transport }: HarnessRig) {
   connections.delete(simulator)
   await transport.close()
 }
@@ -127,10 +137,10 @@ type WayFor = {
   api: PveApi
   nodes: readonly SimulatedNode[]
   clock: Clock
-  source: Source
-  rights: Rights
+  source: ReadingsSource
+  rights: PermissionMap
 }
-export function wayFor({ user, api, nodes: [first], clock, source, rights }: WayFor): Way {
+export function connectionFor({ user, api, nodes: [first], clock, source, rights }: WayFor): PveConnection {
   const signedIn = createUserAccess(user, rights, [], clock.now())
   return {
     entry: first ? { address: first.host, port: first.port, fingerprint: first.fingerprint } : null,
@@ -141,7 +151,7 @@ export function wayFor({ user, api, nodes: [first], clock, source, rights }: Way
       poller: source,
       view: { access: signedIn.access },
       diagnosis: { lockSince: () => 0 },
-      facts: () => ({ quorum: source.picture().quorum }),
+      status: () => ({ quorum: source.clusterState().quorum }),
     }),
   }
 }
@@ -150,7 +160,7 @@ export function wayFor({ user, api, nodes: [first], clock, source, rights }: Way
 const longestSleepMs = 40
 
 /** A clock whose sleeps advance the simulated world instead of waiting for it. */
-export function hurriedClock(simulator: Simulator): Clock {
+export function simulatorDrivenClock(simulator: Simulator): Clock {
   let ahead = 0
   return {
     now: () => systemClock.now() + ahead,
@@ -164,22 +174,22 @@ export function hurriedClock(simulator: Simulator): Clock {
 }
 
 /** Everything that is needed to plan and carry out a runbook in its world. */
-export async function openCase(rig: Rig, one: Case) {
-  const book = findTested(one.runbook)
+export async function openCase(rig: HarnessRig, one: HarnessCase) {
+  const book = findTestedRunbook(one.runbook)
   if (!book) throw new Error(`no runbook ${one.runbook}`)
   const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), inputsInUse: async () => [] })
   const input = await keeper.seal({ cluster: 'cluster', user: 'root@pam' }, book.input.parse(await inputOf(rig, one)))
   const secrets = await keeper.open(input)
   // The same simulator stands in for another connected cluster.
   const into = () => rig.own
-  const reach = createReach({
+  const reach = createTargetConnector({
     own: rig.own,
     into,
     secrets,
     directConnections: createDirectConnections(rig.clock),
     address: '127.0.0.1',
   })
-  const outside = createOutside({ proxy: rig.simulator.control })
+  const outside = createWebClient({ proxy: rig.simulator.control })
   const pve = createPveReader({
     ...rig.own,
     clock: rig.clock,
@@ -191,7 +201,10 @@ export async function openCase(rig: Rig, one: Case) {
   return { book, input, secrets, reach, pve }
 }
 
-async function inputOf({ api, simulator }: Rig, { input, withTask, withBackup, joins }: Case): Promise<Json> {
+async function inputOf(
+  { api, simulator }: HarnessRig,
+  { input, withTask, withBackup, joins }: HarnessCase,
+): Promise<Json> {
   if (joins !== undefined) {
     const { nodes } = await simulator.ask<Simulator>('/state')
     const { host = '', port = 0, fingerprint = '' } = nodes.find(({ name }) => name === joins) ?? {}
@@ -224,16 +237,16 @@ function secretsInMemory(): SecretStore {
   }
 }
 
-export async function runOnNode({ simulator }: Rig, node: string, command: ShellCommand): Promise<SshEnd> {
+export async function runOnNode({ simulator }: HarnessRig, node: string, command: ShellCommand): Promise<SshResult> {
   const { nodes } = await simulator.ask<Simulator>('/state')
   const address = { host: '127.0.0.1', port: nodes.find(({ name }) => name === node)?.sshPort ?? 0 }
-  const target = { ...address, user: 'root', hostKey: await lookAtHostKey(address), privateKey: ownKey }
-  return runOverSsh(target, commandWords(command).join(' '), { input: commandInput(command) })
+  const target = { ...address, user: 'root', hostKey: await fetchHostKey(address), privateKey: ownKey }
+  return runOverSsh(target, dispatcherArguments(command).join(' '), { input: commandInput(command) })
 }
 const ownKey = makeKeyPair('harness').privateKey
 
 const shellOf =
-  (rig: Rig, { prints, ssh }: Case): ShellReads =>
+  (rig: HarnessRig, { prints, ssh }: HarnessCase): ShellReads =>
   async (command, node = '') =>
     ssh
       ? { node, ...(await runOnNode(rig, node, command)) }
@@ -241,7 +254,7 @@ const shellOf =
         ? { node: 'oak', status: 0, output: rig.hasRun ? prints.after : prints.before, digest: 'c'.repeat(64) }
         : null
 
-export type Dump = {
+export type WorldDump = {
   guests: {
     vmid: number
     node: string
@@ -256,7 +269,7 @@ export type Dump = {
 
 /** The state of the world that a run may change, without the values that change by themselves. */
 export async function worldText(simulator: Simulator): Promise<string> {
-  const { guests, nodes } = await simulator.ask<Dump>('/world')
+  const { guests, nodes } = await simulator.ask<WorldDump>('/world')
   return JSON.stringify({
     guests: guests.map(({ vmid, node, state, lock, config, snapshots, pending }) => ({
       vmid,
@@ -272,7 +285,7 @@ export async function worldText(simulator: Simulator): Promise<string> {
 }
 
 /** Digests, and the addresses, ids and times of a copy, differ each time, so only the objects behind them are compared. */
-export const lasting = (world: string): unknown =>
+export const withoutVolatileValues = (world: string): unknown =>
   JSON.parse(
     world
       .replace(/"digest":"[^"]*",?/g, '')

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
-import { innerChecks } from '@steward/pve-client'
-import { effectsOfCall, knownTo, type Act, type RunRecord } from '@steward/runbooks'
+import { pveValidationMethods } from '@steward/pve-client'
+import { effectsOfCall, outputLookupFor, type Act, type RunRecord } from '@steward/runbooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { planAgain, tryRun, type Fault } from './harness.ts'
 import { cases } from './harness-cases.ts'
-import { findTested, lasting, openRig, testedRunbooks, type Case } from './harness-rig.ts'
+import { findTestedRunbook, withoutVolatileValues, openRig, testedRunbooks, type HarnessCase } from './harness-rig.ts'
 
 /**
  * Tests every runbook in a simulated world: it succeeds; each step can be repeated; after a refused write or a lost
@@ -28,7 +28,7 @@ afterAll(async () => {
   await Promise.all(simulators.map((simulator) => simulator.stop()))
   const writes = new Set(asked.flatMap(({ byCall }) => Object.keys(byCall)).filter((key) => !key.startsWith('GET ')))
   // PVE's code was read for each of these calls to find checks beyond its schema (docs/generated/pve-calls.md).
-  expect([...writes].filter((key) => !(key in innerChecks))).toEqual([])
+  expect([...writes].filter((key) => !(key in pveValidationMethods))).toEqual([])
 })
 
 async function inWorld(trial: (simulator: Simulator) => Promise<void>) {
@@ -47,17 +47,17 @@ test('every runbook has a case', () => {
 })
 
 /** The result without faults, computed once for all comparisons. */
-const plain = new WeakMap<Case, ReturnType<typeof tryRun>>()
-function withoutFault(simulator: Simulator, one: Case) {
+const plain = new WeakMap<HarnessCase, ReturnType<typeof tryRun>>()
+function withoutFault(simulator: Simulator, one: HarnessCase) {
   const outcome = plain.get(one) ?? tryRun(simulator, one)
   plain.set(one, outcome)
   return outcome
 }
 
-const nameOf = ({ runbook, input, scenario }: Case) => `${runbook} ${JSON.stringify(input)} in ${scenario}`
+const nameOf = ({ runbook, input, scenario }: HarnessCase) => `${runbook} ${JSON.stringify(input)} in ${scenario}`
 const hasOnce = (record: RunRecord) =>
-  findTested(record.runbook)
-    ?.steps(record.input, record.facts, knownTo(record))
+  findTestedRunbook(record.runbook)
+    ?.steps(record.input, record.facts, outputLookupFor(record))
     .some((step) => step.neverRepeat !== undefined) ?? false
 
 describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', (_, one) => {
@@ -71,7 +71,7 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
         expect(twice.record.problem?.key).toBe(one.refusesTwice)
         expect(twice.record.steps.every((step) => step.tries === 0)).toBe(true)
       } else expect(twice.record.state, JSON.stringify(twice.record)).toBe('succeeded')
-      expect(lasting(twice.world)).toEqual(lasting(outcome.world))
+      expect(withoutVolatileValues(twice.world)).toEqual(withoutVolatileValues(outcome.world))
     }))
 
   test('declares the effect of each call that it sends, and of each undo', () =>
@@ -116,11 +116,11 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
 })
 
 function undeclaredEffects(record: RunRecord): string[] {
-  const book = findTested(record.runbook) ?? expect.fail('no runbook')
+  const book = findTestedRunbook(record.runbook) ?? expect.fail('no runbook')
   const ofRun = book.effects?.(record.input, record.facts) ?? []
   const lacking = (id: string, act: Act | null, declared: readonly { kind: string }[]) =>
     effectsOfCall(act).flatMap((needed) => (declared.some(({ kind }) => kind === needed) ? [] : [`${id}: ${needed}`]))
-  return book.steps(record.input, record.facts, knownTo(record)).flatMap(({ id, act, effects = [], undo }) => {
+  return book.steps(record.input, record.facts, outputLookupFor(record)).flatMap(({ id, act, effects = [], undo }) => {
     const before = record.steps.find((step) => step.id === id)?.before ?? null
     const canUndo = typeof undo === 'object' && 'act' in undo
     return [
@@ -130,14 +130,14 @@ function undeclaredEffects(record: RunRecord): string[] {
   })
 }
 
-async function survivesFault(simulator: Simulator, one: Case, fault: Fault) {
+async function survivesFault(simulator: Simulator, one: HarnessCase, fault: Fault) {
   const outcome = await tryRun(simulator, one, { fault })
   const { state, problem } = outcome.record
   const told = `write ${fault.at} ${fault.how}: ${JSON.stringify(outcome.record)}`
   if (state === 'failed' || state === 'undone') {
     const before = [outcome.worldBefore]
     if (one.losesPrepared) before.push((await openRig(simulator, { ...one, prepare: [] })).worldBefore)
-    expect(before.map(lasting), told).toContainEqual(lasting(outcome.world))
+    expect(before.map(withoutVolatileValues), told).toContainEqual(withoutVolatileValues(outcome.world))
     expect(problem, told).not.toBeNull()
   } else if (state === 'needs-attention') expect(problem, told).not.toBeNull()
   else expect(state, told).toBe('succeeded')

@@ -1,35 +1,35 @@
 import type { RunbookId } from '@steward/contracts'
 import {
   transition,
-  advance,
-  isOver,
+  advanceRun,
+  hasRunEnded,
   makePlan,
   findRunbook,
   initialStatus,
-  newStep,
+  newStepRecord,
   readingsVersionOf,
-  Overtaken,
-  targetOf,
+  RunReplaced,
+  callTargetOf,
   type Act,
   type Json,
   type PveReader,
-  type Ports,
+  type EnginePorts,
   type RunRecord,
-  type Sent,
+  type WriteResult,
   type ShellAct,
   type StepRecord,
-  type Target,
+  type CallTarget,
 } from '@steward/runbooks'
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { seconds } from '../../../runtime/clock.ts'
-import { judge } from '../../channel/judge.ts'
+import { unixSeconds } from '../../../runtime/clock.ts'
+import { interpretExitStatus } from '../../channel/judge.ts'
 import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
-import { findTask } from '../execute/wait-task.ts'
-import type { Reach } from '../reader/look.ts'
+import { findTaskOfIntent } from '../execute/wait-task.ts'
+import type { TargetConnector } from '../reader/look.ts'
 import type { OpenSecrets } from '../secrets.ts'
-import { leaveRig, openCase, openRig, runOnNode, worldText, type Case, type Rig } from './harness-rig.ts'
+import { leaveRig, openCase, openRig, runOnNode, worldText, type HarnessCase, type HarnessRig } from './harness-rig.ts'
 
 /** The fault of a trial. */
 export type Fault = {
@@ -50,18 +50,18 @@ export type Outcome = {
 }
 
 /** Simulates the end of the process, which loses everything in memory. */
-class Killed extends Overtaken {}
+class Killed extends RunReplaced {}
 
 /** Uses the real engine and calls with a simulated PVE, and a store that can be killed at each save. */
-export async function tryRun(simulator: Simulator, one: Case, trial: Trial = {}): Promise<Outcome> {
+export async function tryRun(simulator: Simulator, one: HarnessCase, trial: Trial = {}): Promise<Outcome> {
   const rig = await openRig(simulator, one)
-  const outcome = await play(rig, one, trial)
+  const outcome = await playTrial(rig, one, trial)
   if (one.prepare) await leaveRig(rig)
   return outcome
 }
 
 /** Plans the same change again after each wait (seconds). Returns the fields of each plan that must not change. */
-export async function planAgain(simulator: Simulator, one: Case, waits: readonly number[]): Promise<string[]> {
+export async function planAgain(simulator: Simulator, one: HarnessCase, waits: readonly number[]): Promise<string[]> {
   const rig = await openRig(simulator, one)
   const { book, input, pve } = await openCase(rig, one)
   const plans = [await makePlan(book, input, pve)]
@@ -73,18 +73,18 @@ export async function planAgain(simulator: Simulator, one: Case, waits: readonly
   return plans.map(({ identity }) => identity)
 }
 
-export async function play(rig: Rig, one: Case, trial: Trial): Promise<Outcome> {
+export async function playTrial(rig: HarnessRig, one: HarnessCase, trial: Trial): Promise<Outcome> {
   const { book, input, secrets, reach, pve } = await openCase(rig, one)
   const planned = await makePlan(book, input, pve)
   const against = planned.checks.filter((check) => check.level === 'block')
   if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
-  const disk = { text: JSON.stringify(newRecord(book.id, input, { ...planned, at: seconds(rig.clock) })) }
+  const disk = { text: JSON.stringify(newRecord(book.id, input, { ...planned, at: unixSeconds(rig.clock) })) }
   const counts = { writes: 0, saves: 0, tasks: 0 }
   const record = (): RunRecord => JSON.parse(disk.text)
 
   let run = record()
-  for (let rounds = 0; rounds < 60 && !isOver(run) && run.state !== 'needs-attention'; rounds += 1) {
-    await advance(run, book, portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }))
+  for (let rounds = 0; rounds < 60 && !hasRunEnded(run) && run.state !== 'needs-attention'; rounds += 1) {
+    await advanceRun(run, book, portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }))
     // The server checks waiting runs every few seconds.
     if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
     if (run.pausedFor === 'person' && one.byHand) {
@@ -115,7 +115,7 @@ function again(record: RunRecord): RunRecord {
     ...record,
     state: 'running',
     endedAt: null,
-    steps: record.steps.map((step) => (hasFound(step) ? step : newStep(step.id))),
+    steps: record.steps.map((step) => (hasFound(step) ? step : newStepRecord(step.id))),
   }
 }
 
@@ -140,29 +140,29 @@ function newRecord(
     key: 'trial',
     startedAt: at,
     parent: null,
-    steps: steps.map((step) => newStep(step.id)),
+    steps: steps.map((step) => newStepRecord(step.id)),
   }
 }
 
 type PortsFor = {
-  rig: Rig
+  rig: HarnessRig
   pve: PveReader
-  reach: Reach
-  one: Case
+  reach: TargetConnector
+  one: HarnessCase
   trial: Trial
   disk: { text: string }
   counts: { writes: number; saves: number; tasks: number }
   secrets: OpenSecrets
 }
 
-function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsFor): Ports {
+function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsFor): EnginePorts {
   const { clock } = rig
-  const apiAt = async (at: Target | null) => (at ? await reach(at) : rig.own).api()
+  const apiAt = async (at: CallTarget | null) => (at ? await reach(at) : rig.own).api()
   const watch = createTaskWatch(clock)
   return {
     pve,
     proof: pve,
-    now: () => seconds(clock),
+    now: () => unixSeconds(clock),
     monotonic: () => clock.monotonic() / 1000,
     sleep: (ms) => clock.sleep(ms),
     async save(run) {
@@ -173,12 +173,12 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
     note: () => Promise.resolve(),
     gate: () => null,
     async send(_, act) {
-      const api = await apiAt(targetOf(act))
+      const api = await apiAt(callTargetOf(act))
       const sent = await sendWith({ rig, api, one, act, secrets, fault: trial.fault, at: counts.writes++ })
       if (sent.kind === 'task') counts.tasks += 1
       return sent
     },
-    findTask: async (intent) => findTask(await apiAt(targetOf(intent.act)), intent, seconds(clock)),
+    findTask: async (intent) => findTaskOfIntent(await apiAt(callTargetOf(intent.act)), intent, unixSeconds(clock)),
     async waitTask(upid, cancelled, at) {
       const api = await apiAt(at)
       return watch.wait('harness', upid, { api: () => api, cancelled })
@@ -187,16 +187,16 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
 }
 
 type Sending = {
-  rig: Rig
+  rig: HarnessRig
   api: PveApi
-  one: Case
+  one: HarnessCase
   act: Act
   secrets: OpenSecrets
   fault: Fault | undefined
   at: number
 }
 
-async function sendWith({ rig, api, one, act, secrets, fault, at }: Sending): Promise<Sent> {
+async function sendWith({ rig, api, one, act, secrets, fault, at }: Sending): Promise<WriteResult> {
   if (act.kind === 'person') return { kind: 'by-hand' }
   const send = act.kind === 'shell' ? bySsh(rig, one, act) : () => sendCall(api, act, secrets)
   if (send === null) return { kind: 'by-hand' }
@@ -206,8 +206,12 @@ async function sendWith({ rig, api, one, act, secrets, fault, at }: Sending): Pr
   return { kind: 'doubt', words: 'the answer was lost by the trial' }
 }
 
-function bySsh(rig: Rig, { ssh, bySsh: event }: Case, { node, command }: ShellAct): (() => Promise<Sent>) | null {
-  if (ssh) return async () => judge(command, await runOnNode(rig, node, command))
+function bySsh(
+  rig: HarnessRig,
+  { ssh, bySsh: event }: HarnessCase,
+  { node, command }: ShellAct,
+): (() => Promise<WriteResult>) | null {
+  if (ssh) return async () => interpretExitStatus(command, await runOnNode(rig, node, command))
   if (!event) return null
   return async () => {
     const { type, ...values } = event

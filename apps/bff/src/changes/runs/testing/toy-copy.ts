@@ -1,4 +1,4 @@
-import { defineRunbook, output, path, pveAct, secret, text, type PveReader, type Target } from '@steward/runbooks'
+import { defineRunbook, output, path, pveAct, secret, text, type PveReader, type CallTarget } from '@steward/runbooks'
 import * as z from 'zod'
 
 const says = (key: string) => ({ key: `toy.${key}` })
@@ -40,7 +40,7 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Readings>({
   steps({ vmid, password, there, note }, { node, nodeThere, notesThere }, known) {
     const made = output('allocate', 'vmid')
     const copy = { kind: 'qemu', node } as const
-    const at: Target = there
+    const at: CallTarget = there
     const notes = async (pve: PveReader) =>
       (await (await pve.at(at)).guest.config({ kind: 'qemu', node: nodeThere, vmid: note })).values[
         'description'

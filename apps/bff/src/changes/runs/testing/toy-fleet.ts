@@ -1,5 +1,14 @@
 import { uncheckedRequest } from '@steward/contracts'
-import { defineRunbook, later, output, path, pveAct, text, type PveReader, type Runbook } from '@steward/runbooks'
+import {
+  defineRunbook,
+  outputOrValue,
+  output,
+  path,
+  pveAct,
+  text,
+  type PveReader,
+  type Runbook,
+} from '@steward/runbooks'
 import * as z from 'zod'
 
 const says = (key: string) => ({ key: `toy.${key}` })
@@ -50,7 +59,7 @@ const toyFirst = defineRunbook<{ vmid: number }, { node: string }>({
   },
 })
 
-const CloneInput = z.object({ source: later('vmid', Vmid), vmid: Vmid })
+const CloneInput = z.object({ source: outputOrValue('vmid', Vmid), vmid: Vmid })
 /** Copies the VM that another child run has created. */
 const toyClone = defineRunbook<z.infer<typeof CloneInput>, { node: string }>({
   ...nothing,

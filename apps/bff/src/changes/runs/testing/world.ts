@@ -2,15 +2,15 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import { openSimulator } from '@steward/testing/open-simulator'
-import type { Ready, Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { SimulatorInfo, Simulator } from '@steward/testing/start-simulator'
 import {
-  environmentOf,
+  simulatorEnvironment,
   eventually,
   guestsOf,
   startSteward,
   testClock,
-  type Browser,
+  type TestBrowser,
   type TestClock,
   type TestSteward,
 } from '../../../testing/steward.ts'
@@ -19,8 +19,8 @@ import {
 export type RunWorld = {
   simulator: Simulator
   steward: TestSteward
-  root: Browser
-  plan(runbook: string, input: unknown, browser?: Browser): Promise<RunPlan>
+  root: TestBrowser
+  plan(runbook: string, input: unknown, browser?: TestBrowser): Promise<RunPlan>
   start(runbook: string, input: unknown, more?: object): Promise<{ plan: RunPlan; id: number }>
   read(id: number): Promise<RunReply>
   /** Waits until the run has ended or needs a user. */
@@ -42,20 +42,20 @@ export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0'
 const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../channel/steward-dispatch.sh')]
 
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
-  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
+  connectTo(await acquireSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
 
 /** Opens a world from a description, which is the `world` of a world file. */
 export async function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
   // These simulators are not shared with scenarios, which would keep the version.
-  const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
-  const ready = await simulator.ask<Ready>('/world', { world: description, speed, pve })
+  const simulator = await acquireSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
+  const ready = await simulator.ask<SimulatorInfo>('/world', { world: description, speed, pve })
   return connectTo({ ...simulator, ...ready })
 }
 
 async function connectTo(simulator: Simulator): Promise<RunWorld> {
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const env = environmentOf(simulator, tokenFile)
+  const env = simulatorEnvironment(simulator, tokenFile)
 
   const played = { playedOutside: simulator.control }
   const steward = await startSteward(env, undefined, played)

@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises'
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip, createGzip } from 'node:zlib'
 import { DataError, errorCode } from '../file-errors.ts'
-import { keyText } from '../seal.ts'
+import { formatKeyFile } from '../seal.ts'
 
 /**
  * The format of a backup: magic, salt, nonce, the content, and the tag of AES-256-GCM. The content is the key as a line
@@ -27,14 +27,14 @@ const deriveKey = (password: string, salt: Buffer) =>
 /** A no-op pipeline callback: errors reach whoever reads the pipeline's last stream. */
 const thrownByReading = () => {}
 
-export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>
+export type BufferChunks = AsyncIterable<Buffer> | Iterable<Buffer>
 
-export async function* encodeBackup(key: Buffer, database: Chunks, password: string): AsyncIterable<Buffer> {
+export async function* encodeBackup(key: Buffer, database: BufferChunks, password: string): AsyncIterable<Buffer> {
   const salt = randomBytes(saltBytes)
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv('aes-256-gcm', await deriveKey(password, salt), nonce)
   async function* content() {
-    yield Buffer.from(keyText(key))
+    yield Buffer.from(formatKeyFile(key))
     yield* database
   }
   yield Buffer.concat([magic, salt, nonce])
@@ -56,7 +56,7 @@ async function readEnds(file: string): Promise<{ size: number; head: Buffer; tag
 }
 
 /** A fingerprint that identifies a backup file. It can be computed without the password. */
-export const fingerprintOf = async (file: string): Promise<string> => (await readEnds(file)).tag.toString('hex')
+export const backupFingerprintOf = async (file: string): Promise<string> => (await readEnds(file)).tag.toString('hex')
 
 /**
  * Decrypts a backup with the first of `passwords` that fits, hands the database to `consume`, and returns the key. The

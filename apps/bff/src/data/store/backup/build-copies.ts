@@ -6,14 +6,14 @@ import type { Database } from 'better-sqlite3'
 const kept = 3
 const key = 'last-build'
 
-export const lastBuild = (sqlite: Database) =>
+export const readLastBuildId = (sqlite: Database) =>
   sqlite.prepare('select value from settings where key = ?').pluck().get(key) ?? null
 
-export function keepBuild(sqlite: Database, build: string) {
+export function saveBuildId(sqlite: Database, build: string) {
   sqlite.prepare('insert or replace into settings (key, value) values (?, ?)').run(key, build)
 }
 
-export async function copyForBuild(sqlite: Database, file: string, build: string) {
+export async function copyDatabaseBeforeUpdate(sqlite: Database, file: string, build: string) {
   const prefix = `${file}.before-build-`
   await sqlite.backup(`${prefix}${build}`)
   const copies = readdirSync(dirname(file))

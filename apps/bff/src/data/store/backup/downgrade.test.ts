@@ -8,7 +8,7 @@ import { buildId } from '../../../version.ts'
 import { openDatabase } from '../database.ts'
 import { migrations } from '../migrations/migrations.ts'
 import { auditLog } from '../tables/audit.ts'
-import { downgrade } from './downgrade.ts'
+import { downgradeData } from './downgrade.ts'
 
 let dataDir: string
 beforeEach(() => void (dataDir = mkdtempSync(join(tmpdir(), 'steward-back-'))))
@@ -27,7 +27,7 @@ async function use(build: string, action: string, steps = migrations) {
 }
 
 async function restore(build?: string) {
-  const back = await downgrade(place(), build)
+  const back = await downgradeData(place(), build)
   if (back === 'unused') throw new Error('nothing was restored')
   return back
 }
@@ -107,14 +107,14 @@ test('without a copy nothing changes, and downgrading twice keeps both states', 
 
 test('an update that never opened the data does not restore the copy from the update before it', async () => {
   await use('one', 'first')
-  expect(await downgrade(place(), 'two')).toBe('unused')
+  expect(await downgradeData(place(), 'two')).toBe('unused')
   await use('two', 'second')
-  expect(await downgrade(place(), 'three')).toBe('unused')
+  expect(await downgradeData(place(), 'three')).toBe('unused')
   expect(settings()).toEqual(['first', 'second'])
   // Once the previous release is installed again, the copy is the correct one to restore.
   expect((await restore('one'))?.lost).toHaveLength(1)
   await use('one', 'third')
-  expect(await downgrade(place(), 'three')).toBe('unused')
+  expect(await downgradeData(place(), 'three')).toBe('unused')
   expect(settings()).toEqual(['first', 'third'])
 })
 
@@ -124,7 +124,7 @@ test('an update that failed between two migrations has changed nothing, however 
   const failing = { ...migrations, '9999-later': { up: () => Promise.reject(new Error('disk full')) } }
   for (let starts = 0; starts < 2; starts += 1)
     await expect(openDatabase(dataDir, failing, 'two')).rejects.toThrow('disk full')
-  expect(await downgrade(place(), 'two')).toBe('unused')
+  expect(await downgradeData(place(), 'two')).toBe('unused')
   await use('one', 'second', earlier)
   expect(settings()).toEqual(['first', 'second'])
 })

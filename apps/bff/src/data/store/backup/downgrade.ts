@@ -5,14 +5,14 @@ import SQLite from 'better-sqlite3'
 import { appliedMigrations } from '../database.ts'
 import { fileProblemOf } from '../file-errors.ts'
 import { databasePath, type DataLocation } from '../files.ts'
-import { findDamage } from '../integrity.ts'
+import { findDatabaseCorruption } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
-import { lastBuild } from './build-copies.ts'
+import { readLastBuildId } from './build-copies.ts'
 import { replaceDatabase, withDataLocked } from './replace-data.ts'
-import type { Restored } from './restore.ts'
+import type { RestoreResult } from './restore.ts'
 import { markRestored } from './rollback-record.ts'
 
-export type DowngradeResult = Restored & {
+export type DowngradeResult = RestoreResult & {
   /** When the copy was made, as a Unix time. */
   from: number
   /** All actions since then, the oldest first; null if the later data is damaged. */
@@ -24,7 +24,7 @@ type Action = { at: number; user: string; action: string; detail: string }
  * Restores the newest pre-update copy of the database that this release can read, and lists the actions that are lost.
  * Returns null if there is no such copy. `build` is the installed build.
  */
-export function downgrade(
+export function downgradeData(
   place: DataLocation,
   build: string | null = null,
 ): Promise<DowngradeResult | 'unused' | null> {
@@ -55,14 +55,16 @@ export function downgrade(
  */
 function isUnusedBy(build: string, file: string, copy: string | undefined): boolean {
   if (!existsSync(file) || !isUnderstood(file)) return false
-  if (reading(file, lastBuild) === build) return false
+  if (reading(file, readLastBuildId) === build) return false
   // The previous release may already have been reinstalled.
-  return copy === undefined || reading(copy, lastBuild) !== build
+  return copy === undefined || reading(copy, readLastBuildId) !== build
 }
 
 function isUnderstood(copy: string): boolean {
   try {
-    const applied = reading(copy, (sqlite) => (findDamage(sqlite) === null ? appliedMigrations(sqlite) : []))
+    const applied = reading(copy, (sqlite) =>
+      findDatabaseCorruption(sqlite) === null ? appliedMigrations(sqlite) : [],
+    )
     return applied.length > 0 && applied.every((name) => name in migrations)
   } catch (error) {
     // Skip a damaged copy in favour of an older intact one, but do not mistake a full disk for damage.

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../database.ts'
-import { openSeal } from '../seal.ts'
-import { createOwnBackups } from './own-backup.ts'
+import { loadSecretCipher } from '../seal.ts'
+import { createBackupDownloads } from './own-backup.ts'
 
 let from: string
 let to: string
@@ -15,9 +15,9 @@ beforeAll(async () => {
   from = mkdtempSync(join(tmpdir(), 'steward-from-'))
   to = mkdtempSync(join(tmpdir(), 'steward-to-'))
   database = await openDatabase(from)
-  openSeal(from, null)
+  loadSecretCipher(from, null)
   await database.insertInto('settings').values({ key: 'mark', value: 'kept over all' }).execute()
-  const backups = createOwnBackups({ dataDir: from, keyFile: null }, database)
+  const backups = createBackupDownloads({ dataDir: from, keyFile: null }, database)
   const { id, bytes } = await backups.make('correct horse')
   const file = backups.find(id) ?? ''
   expect(bytes).toBeGreaterThan(1000)

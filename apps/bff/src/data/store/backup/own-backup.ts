@@ -2,24 +2,24 @@ import { randomBytes } from 'node:crypto'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { OwnBackup } from '@steward/contracts'
-import { connectionOf, type Database } from '../database.ts'
+import { sqliteConnectionOf, type Database } from '../database.ts'
 import { fileProblemOf } from '../file-errors.ts'
 import { removeQuietly, type DataLocation } from '../files.ts'
 import { writeBackup } from './write-backup.ts'
 
 /** On-demand backups of Steward's data that are waiting to be downloaded. */
-export type OwnBackups = {
+export type BackupDownloads = {
   make(password: string): Promise<OwnBackup>
   /** The path of the backup; the caller removes it after sending. */
   find(id: string): string | null
 }
 
-export function createOwnBackups(place: DataLocation, database: Database): OwnBackups {
+export function createBackupDownloads(place: DataLocation, database: Database): BackupDownloads {
   const made = new Map<string, string>()
   async function makeIn(directory: string, password: string): Promise<OwnBackup> {
     const id = randomBytes(12).toString('hex')
     const file = join(directory, `steward-backup-${id}`)
-    const { bytes } = await writeBackup(place, { file, password, live: connectionOf(database) })
+    const { bytes } = await writeBackup(place, { file, password, live: sqliteConnectionOf(database) })
     made.set(id, file)
     return { id, bytes }
   }

@@ -3,23 +3,31 @@ import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { ConfigError } from '../../../config.ts'
-import { lockPath, tryLockData } from '../data-lock.ts'
-import { errorCode, inFolder } from '../file-errors.ts'
-import { databasePath, giveToOwner, keepAs, moveFile, removeQuietly, unusedName, type DataLocation } from '../files.ts'
-import { removeLeftovers, withWorkFolder } from './work-folder.ts'
+import { lockPath, tryLockDataDirectory } from '../data-lock.ts'
+import { errorCode, withFileErrorsExplained } from '../file-errors.ts'
+import {
+  databasePath,
+  chownToDataOwner,
+  linkOrCopyFile,
+  moveFile,
+  removeQuietly,
+  unusedFileName,
+  type DataLocation,
+} from '../files.ts'
+import { removeBackupLeftovers, withWorkDirectory } from './work-folder.ts'
 
 /** Runs `work` while no server can use the data, with a path at which it can prepare the new database. */
 export async function withDataLocked<T>(place: DataLocation, work: (prepared: string) => Promise<T>): Promise<T> {
   const { dataDir } = place
   const running = new ConfigError(`Steward is running with the data in ${dataDir}. Stop it first.`)
-  const unlock = tryLockData(dataDir)
+  const unlock = tryLockDataDirectory(dataDir)
   if (!unlock) throw running
   try {
-    return await inFolder(dataDir, async () => {
-      await giveToOwner(lockPath(dataDir), dataDir)
+    return await withFileErrorsExplained(dataDir, async () => {
+      await chownToDataOwner(lockPath(dataDir), dataDir)
       if (mergeLog(databasePath(place)) === 'in-use') throw running
-      await removeLeftovers(dataDir)
-      return withWorkFolder(dataDir, (directory) => work(join(directory, 'steward.db')))
+      await removeBackupLeftovers(dataDir)
+      return withWorkDirectory(dataDir, (directory) => work(join(directory, 'steward.db')))
     })
   } finally {
     unlock()
@@ -51,11 +59,11 @@ function mergeLog(file: string): 'in-use' | 'free' {
  */
 export async function replaceDatabase(place: DataLocation, prepared: string): Promise<string | null> {
   const file = databasePath(place)
-  const beside = unusedName(`${file}.before-restore`)
+  const beside = unusedFileName(`${file}.before-restore`)
   const hasPrevious = existsSync(file)
-  await giveToOwner(prepared, place.dataDir)
+  await chownToDataOwner(prepared, place.dataDir)
   try {
-    if (hasPrevious) await keepAs(file, beside)
+    if (hasPrevious) await linkOrCopyFile(file, beside)
     // Move the old logs aside, or SQLite would apply the damaged database's log to the new one.
     for (const log of ['-wal', '-journal']) if (existsSync(file + log)) await rename(file + log, beside + log)
     await rm(`${file}-shm`, { force: true })

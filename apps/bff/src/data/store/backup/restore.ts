@@ -3,26 +3,26 @@ import { dirname } from 'node:path'
 import type { DataRollback } from '@steward/contracts'
 import SQLite from 'better-sqlite3'
 import { appliedMigrations } from '../database.ts'
-import { DataError, inFolder } from '../file-errors.ts'
+import { DataError, withFileErrorsExplained } from '../file-errors.ts'
 import {
-  giveToOwner,
+  chownToDataOwner,
   keyPath,
   moveFile,
   removeQuietly,
-  setAside,
-  syncFolder,
-  writePrivate,
+  moveFileAside,
+  syncDirectory,
+  writePrivateFile,
   type DataLocation,
 } from '../files.ts'
-import { findDamage, hasTable } from '../integrity.ts'
+import { findDatabaseCorruption, hasTable } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
-import { keyText, readKey, sealWith } from '../seal.ts'
-import { opensSecrets, reseal } from '../sealed-values.ts'
+import { formatKeyFile, readKeyFile, createSecretCipher } from '../seal.ts'
+import { canDecryptSecrets, reencryptSecrets } from '../sealed-values.ts'
 import { decodeBackup } from './backup-file.ts'
 import { replaceDatabase, withDataLocked } from './replace-data.ts'
 import { markRestored } from './rollback-record.ts'
 
-export type Restored = {
+export type RestoreResult = {
   rollback: DataRollback
   /** Where the previous database is kept; null if there was none. */
   beside: string | null
@@ -40,10 +40,10 @@ const stagedKeyPath = (place: DataLocation) => `${keyPath(place)}.restoring`
  * Replaces the data with a backup. Everything is prepared and verified first; renaming the database is the commit
  * point.
  */
-export function restoreBackup(place: DataLocation, { file, passwords }: RestoreOptions): Promise<Restored> {
+export function restoreBackup(place: DataLocation, { file, passwords }: RestoreOptions): Promise<RestoreResult> {
   return withDataLocked(place, async (prepared) => {
-    const key = await decodeBackup(file, await passwords(), (database) => writePrivate(prepared, database))
-    const present = readKey(keyPath(place))
+    const key = await decodeBackup(file, await passwords(), (database) => writePrivateFile(prepared, database))
+    const present = readKeyFile(keyPath(place))
     const isSame = typeof present !== 'string' && present.equals(key)
     // A separate key file is managed by the administrator and often read-only, so the restored data is re-encrypted
     // with its key.
@@ -53,13 +53,13 @@ export function restoreBackup(place: DataLocation, { file, passwords }: RestoreO
     const keyDirectory = dirname(keyPath(place))
     let beside: string | null
     try {
-      await inFolder(keyDirectory, () => stageKey(place, key))
+      await withFileErrorsExplained(keyDirectory, () => stageKey(place, key))
       beside = await replaceDatabase(place, prepared)
     } catch (error) {
       await removeQuietly(stagedKeyPath(place))
       throw error
     }
-    await inFolder(keyDirectory, () => useStagedKey(place))
+    await withFileErrorsExplained(keyDirectory, () => useStagedKey(place))
     return { rollback, beside }
   })
 }
@@ -68,7 +68,7 @@ function prepare(prepared: string, { file, key, keptKey }: { file: string; key: 
   const sqlite = new SQLite(prepared)
   try {
     // Earlier releases did not check the database before they backed it up.
-    const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
+    const damage = findDatabaseCorruption(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
     if (damage !== null)
       throw new DataError('damaged', `The database in ${file} is damaged (${damage}). Restore an earlier backup.`)
     // A newer release may have sealed values that this one does not know.
@@ -77,7 +77,7 @@ function prepare(prepared: string, { file, key, keptKey }: { file: string; key: 
     sqlite.pragma('journal_mode = DELETE')
     sqlite.pragma('secure_delete = ON')
     return sqlite.transaction(() => {
-      if (keptKey) reseal(sqlite, sealWith(key), sealWith(keptKey))
+      if (keptKey) reencryptSecrets(sqlite, createSecretCipher(key), createSecretCipher(keptKey))
       return markRestored(sqlite, 'restore', Math.floor(Date.now() / 1000))
     })()
   } finally {
@@ -88,26 +88,26 @@ function prepare(prepared: string, { file, key, keptKey }: { file: string; key: 
 async function stageKey(place: DataLocation, key: Buffer) {
   const staged = stagedKeyPath(place)
   await rm(staged, { force: true })
-  await writePrivate(staged, keyText(key))
-  await giveToOwner(staged, place.dataDir)
+  await writePrivateFile(staged, formatKeyFile(key))
+  await chownToDataOwner(staged, place.dataDir)
   // Move an unusable key file aside first: if that fails, as for a mounted file, the database has not been replaced
   // yet.
-  if (typeof readKey(keyPath(place)) === 'string') await setAside(keyPath(place), '.before-restore')
-  await syncFolder(dirname(staged))
+  if (typeof readKeyFile(keyPath(place)) === 'string') await moveFileAside(keyPath(place), '.before-restore')
+  await syncDirectory(dirname(staged))
 }
 
 async function useStagedKey(place: DataLocation) {
   const file = keyPath(place)
-  await setAside(file, '.before-restore')
+  await moveFileAside(file, '.before-restore')
   await moveFile(stagedKeyPath(place), file)
 }
 
 /** Completes a restore that was killed after it had replaced the database, or removes the key of one that had not. */
-export async function finishRestore(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
-  const staged = readKey(stagedKeyPath(place))
+export async function finishInterruptedRestore(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
+  const staged = readKeyFile(stagedKeyPath(place))
   if (staged === 'missing') return
-  const opens = (key: Buffer | string) => typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))
-  if (opens(staged) && !opens(readKey(keyPath(place))))
-    await inFolder(dirname(keyPath(place)), () => useStagedKey(place))
+  const opens = (key: Buffer | string) => typeof key !== 'string' && canDecryptSecrets(sqlite, createSecretCipher(key))
+  if (opens(staged) && !opens(readKeyFile(keyPath(place))))
+    await withFileErrorsExplained(dirname(keyPath(place)), () => useStagedKey(place))
   else await removeQuietly(stagedKeyPath(place))
 }

@@ -3,9 +3,9 @@ import type SQLite from 'better-sqlite3'
 import { hasTable } from '../integrity.ts'
 
 /** The key of the setting that holds the last `DataRollback`. */
-export const rollbackKey = 'data-rollback'
+export const rollbackSettingKey = 'data-rollback'
 /** The key of the per-cluster setting that holds the start time of the newest PVE task seen so far. */
-export const seenTasksKey = (cluster: string): string => `seen-tasks/${cluster}`
+export const seenTasksSettingKey = (cluster: string): string => `seen-tasks/${cluster}`
 
 /** The time of the newest record in the data; null if there is none. */
 export function lastStoredAt(sqlite: SQLite.Database): number | null {
@@ -37,9 +37,9 @@ export function markRestored(sqlite: SQLite.Database, cause: 'restore' | 'downgr
   }
   skipRunIds(sqlite)
   const rollback: DataRollback = { cause, at, to: lastStoredAt(sqlite), devices }
-  sqlite.prepare('delete from settings where key like ?').run(seenTasksKey('%'))
+  sqlite.prepare('delete from settings where key like ?').run(seenTasksSettingKey('%'))
   sqlite
     .prepare('insert or replace into settings (key, value) values (?, ?)')
-    .run(rollbackKey, JSON.stringify(rollback))
+    .run(rollbackSettingKey, JSON.stringify(rollback))
   return rollback
 }

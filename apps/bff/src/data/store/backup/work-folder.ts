@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { tryLock } from '../data-lock.ts'
-import { databasePath, giveToOwner, removeQuietly, withTemporary } from '../files.ts'
+import { tryLockFile } from '../data-lock.ts'
+import { databasePath, chownToDataOwner, removeQuietly, withTemporaryPath } from '../files.ts'
 
 const prefix = 'tmp-steward-'
 
@@ -9,13 +9,13 @@ const prefix = 'tmp-steward-'
  * Runs `work` with a private directory for unencrypted copies. It is in the data directory, which holds the same data
  * anyway, and is locked, so that another process can tell whether it is still in use.
  */
-export async function withWorkFolder<T>(dataDir: string, work: (directory: string) => Promise<T>): Promise<T> {
+export async function withWorkDirectory<T>(dataDir: string, work: (directory: string) => Promise<T>): Promise<T> {
   const directory = await mkdtemp(join(dataDir, prefix))
-  return withTemporary(directory, async () => {
+  return withTemporaryPath(directory, async () => {
     const lock = join(directory, 'lock')
-    const unlock = tryLock(lock)
+    const unlock = tryLockFile(lock)
     try {
-      for (const path of [directory, lock]) await giveToOwner(path, dataDir)
+      for (const path of [directory, lock]) await chownToDataOwner(path, dataDir)
       return await work(directory)
     } finally {
       unlock?.()
@@ -24,7 +24,7 @@ export async function withWorkFolder<T>(dataDir: string, work: (directory: strin
 }
 
 /** Removes the work directories of commands that were killed. */
-export async function removeAbandonedFolders(dataDir: string): Promise<void> {
+export async function removeAbandonedWorkDirectories(dataDir: string): Promise<void> {
   for (const name of await readdir(dataDir)) {
     const directory = join(dataDir, name)
     if (name.startsWith(prefix) && isAbandoned(directory)) await removeQuietly(directory)
@@ -33,7 +33,7 @@ export async function removeAbandonedFolders(dataDir: string): Promise<void> {
 
 function isAbandoned(directory: string): boolean {
   try {
-    const unlock = tryLock(join(directory, 'lock'))
+    const unlock = tryLockFile(join(directory, 'lock'))
     unlock?.()
     return unlock !== null
   } catch {
@@ -48,8 +48,8 @@ const leftover = /^(steward-backup-[0-9a-f]{24}(\.db)?|steward-restore-[A-Za-z0-
 /**
  * Removes everything that an interrupted backup or restore has left. The caller holds the lock of the data directory.
  */
-export async function removeLeftovers(dataDir: string): Promise<void> {
-  await removeAbandonedFolders(dataDir)
+export async function removeBackupLeftovers(dataDir: string): Promise<void> {
+  await removeAbandonedWorkDirectories(dataDir)
   const inodeOf = async (file: string) => (await stat(file, { bigint: true }).catch(() => null))?.ino
   const database = await inodeOf(databasePath({ dataDir }))
   for (const name of await readdir(dataDir)) {

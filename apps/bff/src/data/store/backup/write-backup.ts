@@ -3,22 +3,22 @@ import { createReadStream, existsSync, statSync } from 'node:fs'
 import { link, readdir, readFile, rename, stat } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import SQLite from 'better-sqlite3'
-import { isExclusive } from '../database.ts'
-import { DataError, errorCode, fileProblemOf, inFolder } from '../file-errors.ts'
+import { isInExclusiveMode } from '../database.ts'
+import { DataError, errorCode, fileProblemOf, withFileErrorsExplained } from '../file-errors.ts'
 import {
   databasePath,
   keyPath,
   removeQuietly,
-  syncFolder,
-  withTemporary,
-  writePrivate,
+  syncDirectory,
+  withTemporaryPath,
+  writePrivateFile,
   type DataLocation,
 } from '../files.ts'
-import { findDamage, hasTable } from '../integrity.ts'
-import { describeKeyProblem, readKey, sealWith } from '../seal.ts'
-import { opensSecrets } from '../sealed-values.ts'
-import { decodeBackup, encodeBackup, fingerprintOf, type Chunks } from './backup-file.ts'
-import { removeAbandonedFolders, withWorkFolder } from './work-folder.ts'
+import { findDatabaseCorruption, hasTable } from '../integrity.ts'
+import { describeKeyProblem, readKeyFile, createSecretCipher } from '../seal.ts'
+import { canDecryptSecrets } from '../sealed-values.ts'
+import { decodeBackup, encodeBackup, backupFingerprintOf, type BufferChunks } from './backup-file.ts'
+import { removeAbandonedWorkDirectories, withWorkDirectory } from './work-folder.ts'
 
 export type WrittenBackup = { bytes: number; fingerprint: string }
 export type BackupOptions = {
@@ -32,32 +32,32 @@ type WriteOptions = BackupOptions & {
   onVerified?: (backup: WrittenBackup) => Promise<void>
 }
 
-export const backupName = (atMs: number): string => `steward-${new Date(atMs).toISOString().slice(0, 10)}.backup`
+export const backupFileName = (atMs: number): string => `steward-${new Date(atMs).toISOString().slice(0, 10)}.backup`
 
 /**
  * Writes an encrypted backup, also while the server runs. The file appears only when it is complete and has been
  * decrypted again, and never replaces another one.
  */
 export function writeBackup(place: DataLocation, options: WriteOptions): Promise<WrittenBackup> {
-  return inFolder(place.dataDir, async () => {
-    await removeAbandonedFolders(place.dataDir)
+  return withFileErrorsExplained(place.dataDir, async () => {
+    await removeAbandonedWorkDirectories(place.dataDir)
     return withCopy(place, options.live, (sqlite, content) => {
       const key = checkCopy(place, sqlite)
-      return inFolder(dirname(resolve(options.file)), () => writeVerified(key, content, options))
+      return withFileErrorsExplained(dirname(resolve(options.file)), () => writeVerified(key, content, options))
     })
   })
 }
 
-type UseCopy = (sqlite: SQLite.Database, content: () => Chunks) => Promise<WrittenBackup>
+type UseCopy = (sqlite: SQLite.Database, content: () => BufferChunks) => Promise<WrittenBackup>
 
 /** Copies the database into a work directory, or into memory if the data directory is full or read-only. */
 async function withCopy(place: DataLocation, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
   const file = databasePath(place)
   // After a start on a full disk, no second connection can read.
-  if (live && isExclusive(live)) return withImage(live.serialize(), use)
+  if (live && isInExclusiveMode(live)) return withImage(live.serialize(), use)
   let isCopied = false
   try {
-    return await withWorkFolder(place.dataDir, async (directory) => {
+    return await withWorkDirectory(place.dataDir, async (directory) => {
       const copy = join(directory, 'steward.db')
       await withDatabase(new SQLite(file, { readonly: true }), (source) => source.backup(copy))
       return withDatabase(new SQLite(copy), (sqlite) => {
@@ -117,33 +117,33 @@ const damaged = (place: DataLocation, detail: string) =>
  */
 function checkCopy(place: DataLocation, sqlite: SQLite.Database): Buffer {
   sqlite.pragma('cache_size = -2048')
-  const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
+  const damage = findDatabaseCorruption(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
   if (damage !== null) throw damaged(place, damage)
-  const key = readKey(keyPath(place))
-  if (typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))) return key
+  const key = readKeyFile(keyPath(place))
+  if (typeof key !== 'string' && canDecryptSecrets(sqlite, createSecretCipher(key))) return key
   const problem = describeKeyProblem(keyPath(place), typeof key === 'string' ? key : 'wrong')
   throw new DataError('key', `${problem} No backup was written. Restore the correct key file, or set STEWARD_KEY_FILE.`)
 }
 
-async function writeVerified(key: Buffer, content: () => Chunks, options: WriteOptions): Promise<WrittenBackup> {
+async function writeVerified(key: Buffer, content: () => BufferChunks, options: WriteOptions): Promise<WrittenBackup> {
   const { file, password, onVerified } = options
   await removePartialFiles(file)
   const partial = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.steward-partial`)
-  return withTemporary(partial, async () => {
-    await writePrivate(partial, encodeBackup(key, content(), password))
+  return withTemporaryPath(partial, async () => {
+    await writePrivateFile(partial, encodeBackup(key, content(), password))
     const expected = await digestOf(content())
     const unverified = new DataError('other', `${file} could not be read back and was discarded. Check its disk.`)
     await decodeBackup(partial, [password], async (database) => {
       if ((await digestOf(database)) !== expected) throw unverified
     }).catch(() => Promise.reject(unverified))
-    const written = { bytes: (await stat(partial)).size, fingerprint: await fingerprintOf(partial) }
+    const written = { bytes: (await stat(partial)).size, fingerprint: await backupFingerprintOf(partial) }
     await onVerified?.(written)
     await publish(partial, file)
     return written
   })
 }
 
-async function digestOf(chunks: Chunks): Promise<string> {
+async function digestOf(chunks: BufferChunks): Promise<string> {
   const hash = createHash('sha256')
   for await (const chunk of chunks) hash.update(chunk)
   return hash.digest('hex')
@@ -160,7 +160,7 @@ async function publish(partial: string, file: string) {
     if (existsSync(file)) throw new DataError('other', `${file} already exists. Choose another name.`)
     await rename(partial, file)
   }
-  await syncFolder(dirname(file))
+  await syncDirectory(dirname(file))
 }
 
 const abandonedAfterMs = 3_600_000

@@ -9,7 +9,7 @@ const Typed = z.record(z.string(), z.union([z.string(), z.boolean(), z.array(z.s
  * Earlier releases stored the content of fields for public SSH keys unchanged, also a private key that was pasted by
  * mistake. This runs before the database is copied or migrated, so that no copy contains the key either.
  */
-export function cleanDrafts(sqlite: SQLite.Database): void {
+export function removeSecretsFromDrafts(sqlite: SQLite.Database): void {
   if (!sqlite.prepare("select 1 from sqlite_master where type = 'table' and name = 'drafts'").get()) return
   const rows = sqlite.prepare('select cluster, user, id, runbook, typed from drafts where json_valid(typed)').all()
   const write = sqlite.prepare('update drafts set typed = ? where cluster = ? and user = ? and id = ?')

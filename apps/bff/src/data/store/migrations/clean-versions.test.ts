@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { hiddenLine } from '@steward/pve-format'
+import { maskedValue } from '@steward/pve-format'
 import { expect, onTestFinished, test } from 'vitest'
 import { writeVersionFiles } from '../../../pve/versions/files.ts'
 import { changesBetween } from '../../../pve/versions/settings.ts'
@@ -34,7 +34,7 @@ test('a password that an earlier release has kept is in no file after the update
 
   const database = await openDatabase(directory)
   const store = versionStore(database)
-  expect((await store.find(object))?.settings).toEqual({ type: 'cifs', content: 'backup', options: hiddenLine })
+  expect((await store.find(object))?.settings).toEqual({ type: 'cifs', content: 'backup', options: maskedValue })
   expect(await store.versions(id)).toMatchObject([{ changes: [{ key: 'content', from: 'iso', to: 'backup' }] }])
   expect(textIn(directory)).not.toContain('horse')
   await database.destroy()
@@ -53,8 +53,8 @@ test('a password in a container’s command is removed at the update, and its ra
 
   const database = await openDatabase(directory)
   const store = versionStore(database)
-  expect(await store.find(guest)).toMatchObject({ settings: { entrypoint: hiddenLine }, lacksRawLines: true })
-  expect(await store.versions(id)).toMatchObject([{ changes: [{ from: 'redis-server', to: hiddenLine }] }])
+  expect(await store.find(guest)).toMatchObject({ settings: { entrypoint: maskedValue }, lacksRawLines: true })
+  expect(await store.versions(id)).toMatchObject([{ changes: [{ from: 'redis-server', to: maskedValue }] }])
   expect(textIn(directory)).not.toContain('horse')
   await database.destroy()
 })

@@ -1,4 +1,4 @@
-import { keptLine, withoutSecretLines } from '@steward/pve-format'
+import { redactSetting, withoutSecretSettings } from '@steward/pve-format'
 import type SQLite from 'better-sqlite3'
 
 type Row = { id: number; text: string }
@@ -8,7 +8,7 @@ type Change = [key: string, from: string | null, to: string | null]
  * Earlier releases missed passwords among free options, such as those of a mount or a container's command. This runs
  * before the database is copied for a migration, so that the copy does not contain them either.
  */
-export function cleanVersions(sqlite: SQLite.Database): void {
+export function removeSecretsFromVersions(sqlite: SQLite.Database): void {
   if (!sqlite.prepare("select 1 from sqlite_master where type = 'table' and name = 'versions'").get()) return
   const cleaned = sqlite.transaction(
     () => clean(sqlite, 'version_subjects', 'settings', ofSettings) + clean(sqlite, 'versions', 'changes', ofChanges),
@@ -28,13 +28,13 @@ function clean(sqlite: SQLite.Database, table: string, column: string, without: 
   return cleaned.length
 }
 
-const ofSettings = (text: string) => JSON.stringify(withoutSecretLines(JSON.parse(text)))
+const ofSettings = (text: string) => JSON.stringify(withoutSecretSettings(JSON.parse(text)))
 
 function ofChanges(text: string): string {
   const changes: Change[] = JSON.parse(text)
   return JSON.stringify(
     changes.flatMap(([key, ...lines]) => {
-      const [from, to] = lines.map((line) => (line === null ? null : keptLine(key, line)))
+      const [from, to] = lines.map((line) => (line === null ? null : redactSetting(key, line)))
       return from === to ? [] : [[key, from, to]]
     }),
   )

@@ -1,4 +1,4 @@
-import { identityIn } from '@steward/pve-format'
+import { guestIdentitySettings } from '@steward/pve-format'
 import { sql, type Kysely } from 'kysely'
 import { z } from 'zod'
 
@@ -19,7 +19,7 @@ export async function createGuestIdentities(db: Kysely<unknown>): Promise<void> 
   for (const { cluster, subject, settings, since, guests } of rows) {
     const values = Settings.parse(JSON.parse(settings))
     const [kind, name = null] = 'rootfs' in values ? ['lxc', values['hostname']] : ['qemu', values['name']]
-    await sql`insert into guest_identities values (${cluster}, ${subject}, ${kind}, ${name}, null, ${JSON.stringify(identityIn(values))}, 0, 0,
+    await sql`insert into guest_identities values (${cluster}, ${subject}, ${kind}, ${name}, null, ${JSON.stringify(guestIdentitySettings(values))}, 0, 0,
       ${guests > 1 ? sql`(select coalesce(max(id), 0) from runs where started_at <= ${since})` : sql`0`})`.execute(db)
   }
 }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { newStep } from '@steward/runbooks'
+import { newStepRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { expect, onTestFinished, test } from 'vitest'
 import { openDatabase } from '../database.ts'
@@ -23,7 +23,7 @@ const waiting = {
   pausedFor: 'time',
   problem: null,
   cancelling: false,
-  steps: [newStep('stop')],
+  steps: [newStepRecord('stop')],
   planned,
 }
 

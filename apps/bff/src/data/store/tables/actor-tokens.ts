@@ -1,5 +1,5 @@
 import type { Database } from '../database.ts'
-import { tryOpen, type Seal } from '../seal.ts'
+import { tryDecrypt, type SecretCipher } from '../seal.ts'
 
 /** `user` is the token's id (`user@realm!name`), and `token` the id with its secret. */
 export type ActorToken = { cluster: string; user: string; token: string }
@@ -13,11 +13,11 @@ export type ActorTokenStore = {
 
 const purpose = (cluster: string, user: string) => `actor-token/${cluster}/${user}`
 
-export const actorTokenStore = (database: Database, seal: Seal): ActorTokenStore => ({
+export const actorTokenStore = (database: Database, seal: SecretCipher): ActorTokenStore => ({
   async list() {
     const rows = await database.selectFrom('actor_tokens').selectAll().execute()
     return rows.flatMap(({ cluster, user, sealed }) => {
-      const token = tryOpen(seal, sealed, purpose(cluster, user))
+      const token = tryDecrypt(seal, sealed, purpose(cluster, user))
       return token === null ? [] : [{ cluster, user, token }]
     })
   },

@@ -68,7 +68,7 @@ export function auditLog(database: Database): AuditLog {
 }
 
 /** The id of the run that an audit row is about, parsed from the start of its detail. */
-export function runOf({ action, detail }: Pick<AuditRow, 'action' | 'detail'>): number | null {
+export function runIdOfAuditRow({ action, detail }: Pick<AuditRow, 'action' | 'detail'>): number | null {
   const number = action.startsWith('run-') ? /^R-(\d+)\b/.exec(detail)?.[1] : undefined
   return number === undefined ? null : Number(number)
 }

@@ -2,7 +2,7 @@ import type { Board, BoardEmbed } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 export type StoredDevice = {
   id: string
@@ -30,7 +30,7 @@ export type StoredDevice = {
 export type StoredEmbed = BoardEmbed & { board: string; keyHash: string }
 export type StoredBoard = Omit<Board, 'hasPin'> & { pinHash: string | null }
 /** The token for a board's actions in one cluster. */
-export type StoredAccess = { board: string; cluster: string; identity: string; token: string }
+export type StoredBoardToken = { board: string; cluster: string; identity: string; token: string }
 
 export type BoardStore = {
   list(): Promise<StoredBoard[]>
@@ -38,8 +38,8 @@ export type BoardStore = {
   save(board: StoredBoard): Promise<boolean>
   /** Removes a board with its devices and tokens. */
   remove(id: string): Promise<void>
-  access(): Promise<StoredAccess[]>
-  saveAccess(access: StoredAccess): Promise<void>
+  access(): Promise<StoredBoardToken[]>
+  saveAccess(access: StoredBoardToken): Promise<void>
   removeAccess(cluster: string): Promise<void>
   embeds(): Promise<StoredEmbed[]>
   saveEmbed(embed: StoredEmbed): Promise<void>
@@ -52,9 +52,9 @@ export type BoardStore = {
 type Kept = Omit<StoredBoard, 'pinHash'>
 const Stored = z.custom<Kept>((value) => typeof value === 'object' && value !== null && 'tiles' in value)
 const Origins = z.array(z.string())
-const purpose = ({ board, cluster }: Pick<StoredAccess, 'board' | 'cluster'>) => `board/${board}/${cluster}`
+const purpose = ({ board, cluster }: Pick<StoredBoardToken, 'board' | 'cluster'>) => `board/${board}/${cluster}`
 
-export const boardStore = (database: Database, seal: Seal): BoardStore => ({
+export const boardStore = (database: Database, seal: SecretCipher): BoardStore => ({
   async list() {
     const rows = await database.selectFrom('boards').select(['board', 'pin']).orderBy('created_at').execute()
     return rows.map(({ board, pin }) => ({ ...Stored.parse(JSON.parse(board)), pinHash: pin }))

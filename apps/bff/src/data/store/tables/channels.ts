@@ -1,9 +1,9 @@
 import type { ChannelProbe } from '@steward/contracts'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
-export type StoredChannel = {
+export type StoredSshAccess = {
   cluster: string
   node: string
   host: string
@@ -17,15 +17,15 @@ export type StoredChannel = {
   problem: string | null
 }
 /** `privateKey` is sealed on disk and readable only in memory. */
-export type ChannelKey = { publicKey: string; privateKey: string }
+export type SshKeyPair = { publicKey: string; privateKey: string }
 
-export type ChannelStore = {
-  list(): Promise<StoredChannel[]>
-  save(channel: StoredChannel): Promise<void>
+export type SshAccessStore = {
+  list(): Promise<StoredSshAccess[]>
+  save(channel: StoredSshAccess): Promise<void>
   remove(cluster: string, node: string): Promise<void>
-  key(): Promise<ChannelKey | null>
+  key(): Promise<SshKeyPair | null>
   /** Stores the key unless one exists already, and returns the stored key. */
-  keepKey(key: ChannelKey): Promise<ChannelKey>
+  keepKey(key: SshKeyPair): Promise<SshKeyPair>
 }
 
 const Probes = z.array(
@@ -33,8 +33,8 @@ const Probes = z.array(
 )
 const purpose = 'channel/key'
 
-export function channelStore(database: Database, seal: Seal): ChannelStore {
-  async function key(): Promise<ChannelKey | null> {
+export function sshAccessStore(database: Database, seal: SecretCipher): SshAccessStore {
+  async function key(): Promise<SshKeyPair | null> {
     const row = await database.selectFrom('channel_keys').selectAll().executeTakeFirst()
     return row ? { publicKey: row.public_key, privateKey: seal.open(row.private_key, purpose) } : null
   }

@@ -1,7 +1,7 @@
-import type { ConnectionNews } from '@steward/contracts'
+import type { RecentConnectionChange } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { Hang } from '../../../pve/readers/scheduler/hang-guard.ts'
+import type { HungCall } from '../../../pve/readers/scheduler/hang-guard.ts'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 
@@ -43,10 +43,10 @@ export type ClusterStore = {
   clusterState(cluster: string): Promise<{ at: number; text: string } | null>
   saveClusterState(cluster: string, at: number, text: string): Promise<void>
   /** Calls to nodes that never returned. */
-  hangs(cluster: string): Promise<Hang[]>
-  saveHangs(cluster: string, hangs: readonly Hang[]): Promise<void>
-  news(cluster: string): Promise<ConnectionNews | null>
-  saveNews(cluster: string, news: ConnectionNews): Promise<void>
+  hangs(cluster: string): Promise<HungCall[]>
+  saveHangs(cluster: string, hangs: readonly HungCall[]): Promise<void>
+  news(cluster: string): Promise<RecentConnectionChange | null>
+  saveNews(cluster: string, news: RecentConnectionChange): Promise<void>
   setting(key: string): Promise<string | null>
   saveSetting(key: string, value: string): Promise<void>
 }

@@ -2,7 +2,7 @@ import type { ReadingMode } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 export type StoredEndpoint = {
   node: string | null
@@ -42,7 +42,7 @@ export type ConnectionStore = {
   remove(id: string): Promise<void>
 }
 
-export function connectionStore(database: Database, seal: Seal): ConnectionStore {
+export function connectionStore(database: Database, seal: SecretCipher): ConnectionStore {
   const purpose = (id: string) => `connection/${id}/token`
   return {
     async list() {

@@ -1,4 +1,4 @@
-import { identityIn, type ConfigValues } from '@steward/pve-format'
+import { guestIdentitySettings, type ConfigValues } from '@steward/pve-format'
 import { sql } from 'kysely'
 import type { Database } from '../database.ts'
 
@@ -25,7 +25,7 @@ export type GuestIdentityStore = {
   forget(cluster: string): Promise<void>
 }
 
-export const identityText = (values: ConfigValues): string => JSON.stringify(identityIn(values))
+export const serializeGuestIdentity = (values: ConfigValues): string => JSON.stringify(guestIdentitySettings(values))
 
 export const guestIdentityStore = (database: Database): GuestIdentityStore => ({
   list: (cluster) =>

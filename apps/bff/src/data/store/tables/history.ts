@@ -1,13 +1,13 @@
 import type { FindingSeverity, HistoryKind, HistoryProblem, HistoryState } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { Watch } from '../../../pve/history/availability.ts'
-import { blockOf, withValue, type Block } from '../../../pve/history/blocks.ts'
-import { keyOf, type Followed, type Note } from '../../../pve/history/follow.ts'
+import type { PollingPeriod } from '../../../pve/history/availability.ts'
+import { seriesBlockIndexOf, withBlockValue, type SeriesBlock } from '../../../pve/history/blocks.ts'
+import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../../pve/history/follow.ts'
 import type { Database } from '../database.ts'
 
 /** A problem with its subject. `finding` is the same each time the problem returns. */
-export type BegunProblem = {
+export type OpenedProblem = {
   finding: string
   kind: string
   subject: string
@@ -16,17 +16,17 @@ export type BegunProblem = {
   params: Record<string, string | number>
   at: number
 }
-export type Written = {
+export type HistoryUpdate = {
   cluster: string
-  watch: Watch
-  notes: readonly Note[]
+  watch: PollingPeriod
+  notes: readonly ObjectChange[]
   /** All present objects, by `keyOf`. */
-  now: ReadonlyMap<string, Followed>
-  begun: readonly BegunProblem[]
+  now: ReadonlyMap<string, TrackedObject>
+  begun: readonly OpenedProblem[]
   /** When each problem ended, by `finding`. */
   ended: ReadonlyMap<string, number>
 }
-export type Measured = {
+export type HistoryMeasurement = {
   key: string
   unit: 'used' | 'celsius'
   name: string
@@ -35,7 +35,7 @@ export type Measured = {
   value: number
   max: number | null
 }
-export type KeptSubject = {
+export type StoredHistorySubject = {
   id: number
   kind: HistoryKind
   subject: string
@@ -43,7 +43,13 @@ export type KeptSubject = {
   since: number
   goneAt: number | null
 }
-export type KeptSeries = { unit: 'used' | 'celsius'; name: string; step: number; max: number | null; blocks: Block[] }
+export type StoredSeries = {
+  unit: 'used' | 'celsius'
+  name: string
+  step: number
+  max: number | null
+  blocks: SeriesBlock[]
+}
 export type StateChange = HistoryState & {
   subject: number
   /** The previous state, if it is still stored. */ before: string | null
@@ -51,21 +57,23 @@ export type StateChange = HistoryState & {
 }
 
 export type HistoryStore = {
-  followed(cluster: string): Promise<{ subjects: Map<string, Followed>; problems: Set<string>; watch: Watch | null }>
-  write(written: Written): Promise<void>
-  measure(cluster: string, measured: readonly Measured[]): Promise<void>
-  watched(cluster: string, since: number): Promise<Watch[]>
+  followed(
+    cluster: string,
+  ): Promise<{ subjects: Map<string, TrackedObject>; problems: Set<string>; watch: PollingPeriod | null }>
+  write(written: HistoryUpdate): Promise<void>
+  measure(cluster: string, measured: readonly HistoryMeasurement[]): Promise<void>
+  watched(cluster: string, since: number): Promise<PollingPeriod[]>
   /** The most recent object with this id. */
-  subject(cluster: string, kind: HistoryKind, id: string): Promise<KeptSubject | null>
-  subjects(cluster: string, ids: readonly number[]): Promise<KeptSubject[]>
-  ofKind(cluster: string, kind: HistoryKind): Promise<KeptSubject[]>
+  subject(cluster: string, kind: HistoryKind, id: string): Promise<StoredHistorySubject | null>
+  subjects(cluster: string, ids: readonly number[]): Promise<StoredHistorySubject[]>
+  ofKind(cluster: string, kind: HistoryKind): Promise<StoredHistorySubject[]>
   /** Objects that were added or removed after `since`. */
-  comeAndGone(cluster: string, since: number): Promise<KeptSubject[]>
+  comeAndGone(cluster: string, since: number): Promise<StoredHistorySubject[]>
   /** An object's states, oldest first, starting with its state at `since`. */
   states(subject: number, since: number): Promise<HistoryState[]>
   /** The state changes after `since`. Unknown states are omitted: a missing reading is not a change of the object. */
   stateChanges(cluster: string, since: number): Promise<StateChange[]>
-  series(subject: number, since: number): Promise<KeptSeries[]>
+  series(subject: number, since: number): Promise<StoredSeries[]>
   /** All problems that existed at any time after `since`, newest first. */
   problems(cluster: string, since: number, about?: { kind: string; subject: string }): Promise<HistoryProblem[]>
   removeOlderThan(at: number): Promise<void>
@@ -117,7 +125,7 @@ export function historyStore(database: Database): HistoryStore {
         .where('cluster', '=', cluster)
         .orderBy('at', 'desc')
         .executeTakeFirst()
-      const subjects = there.map((row): [string, Followed] => {
+      const subjects = there.map((row): [string, TrackedObject] => {
         const kind = Kind.parse(row.kind)
         const { subject: id, name, state, node } = row
         const followed = {
@@ -130,7 +138,7 @@ export function historyStore(database: Database): HistoryStore {
           since: row.state_at,
           missingSince: null,
         }
-        return [keyOf(kind, id), followed]
+        return [historyKeyOf(kind, id), followed]
       })
       return {
         subjects: new Map(subjects),
@@ -241,7 +249,7 @@ export function historyStore(database: Database): HistoryStore {
             .selectFrom('history_values')
             .select(['block', 'points'])
             .where('series', '=', id)
-            .where('block', '>=', blockOf(since))
+            .where('block', '>=', seriesBlockIndexOf(since))
             .execute(),
         })),
       )
@@ -274,7 +282,7 @@ export function historyStore(database: Database): HistoryStore {
         const old = [
           // Keep each object's last state before the cut-off: it still applies at that time.
           sql`delete from history_states where at < ${at} and exists (select 1 from history_states later where later.subject = history_states.subject and later.at > history_states.at and later.at <= ${at})`,
-          sql`delete from history_values where block < ${blockOf(at)}`,
+          sql`delete from history_values where block < ${seriesBlockIndexOf(at)}`,
           sql`delete from history_problems where ended_at < ${at}`,
           sql`delete from history_watch where until < ${at}`,
           sql`delete from history_subjects where gone_at < ${at}`,
@@ -288,7 +296,7 @@ export function historyStore(database: Database): HistoryStore {
   }
 }
 
-type Taken = { cluster: string; note: Note; now: Followed | undefined }
+type Taken = { cluster: string; note: ObjectChange; now: TrackedObject | undefined }
 
 async function take(transaction: Database, { cluster, note, now }: Taken): Promise<void> {
   const cut = note.key.indexOf('/')
@@ -342,7 +350,7 @@ async function noteState(transaction: Database, { subject, at, ...values }: Hist
     .execute()
 }
 
-async function keep(transaction: Database, cluster: string, reading: Measured): Promise<void> {
+async function keep(transaction: Database, cluster: string, reading: HistoryMeasurement): Promise<void> {
   const { key, unit, name, step, at, value, max } = reading
   const cut = key.indexOf('/')
   const subject = await transaction
@@ -360,14 +368,14 @@ async function keep(transaction: Database, cluster: string, reading: Measured): 
     .onConflict((conflict) => conflict.columns(['subject', 'unit', 'name']).doUpdateSet({ max }))
     .returning('id')
     .executeTakeFirstOrThrow()
-  const block = blockOf(at)
+  const block = seriesBlockIndexOf(at)
   const held = await transaction
     .selectFrom('history_values')
     .select('points')
     .where('series', '=', series)
     .where('block', '=', block)
     .executeTakeFirst()
-  const points = withValue(held?.points ?? null, { at, step, value })
+  const points = withBlockValue(held?.points ?? null, { at, step, value })
   await transaction
     .insertInto('history_values')
     .values({ series, block, points })

@@ -1,29 +1,29 @@
 import type { TicketAuth } from '@steward/pve-client'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 /** A user's sign-in to one cluster, kept for one run. `ticket` is null once PVE no longer accepts it. */
-export type KeptHolder = { cluster: string; user: string; ticket: TicketAuth | null; ticketAt: number }
-export type KeptSignIn = { run: number; until: number; holders: readonly KeptHolder[] }
+export type StoredClusterSignIn = { cluster: string; user: string; ticket: TicketAuth | null; ticketAt: number }
+export type RunSignIn = { run: number; until: number; holders: readonly StoredClusterSignIn[] }
 
 /**
  * The sealed tickets of scheduled runs, so that a restart does not lose the sign-in. A ticket expires two hours after
  * its last renewal, and its row is removed with the run.
  */
-export type KeptSignInStore = {
-  list(): Promise<KeptSignIn[]>
+export type RunSignInStore = {
+  list(): Promise<RunSignIn[]>
   /** Replaces all sign-ins stored for this run. */
-  save(kept: KeptSignIn): Promise<void>
+  save(kept: RunSignIn): Promise<void>
   remove(run: number): Promise<void>
 }
 
 const purpose = (run: number, cluster: string, user: string) => `kept-sign-in/${run}/${cluster}/${user}`
 
-export const keptSignInStore = (database: Database, seal: Seal): KeptSignInStore => ({
+export const runSignInStore = (database: Database, seal: SecretCipher): RunSignInStore => ({
   async list() {
     const rows = await database.selectFrom('kept_sign_ins').selectAll().orderBy('run').execute()
-    const kept = new Map<number, KeptSignIn & { holders: KeptHolder[] }>()
+    const kept = new Map<number, RunSignIn & { holders: StoredClusterSignIn[] }>()
     for (const { run, cluster, user, until, ticket_at: ticketAt, sealed } of rows) {
       const one = kept.get(run) ?? { run, until, holders: [] }
       const ticket = sealed === null ? null : ticketIn(seal, sealed, purpose(run, cluster, user))
@@ -55,7 +55,7 @@ export const keptSignInStore = (database: Database, seal: Seal): KeptSignInStore
 })
 
 /** Null if another key has sealed the ticket: the user must sign in again, but Steward still starts. */
-function ticketIn(seal: Seal, sealed: string, of: string): TicketAuth | null {
+function ticketIn(seal: SecretCipher, sealed: string, of: string): TicketAuth | null {
   try {
     const [ticket, csrf] = JSON.parse(seal.open(sealed, of))
     return { kind: 'ticket', ticket, csrf }

@@ -1,32 +1,37 @@
 import { randomUUID } from 'node:crypto'
-import type { FindingRow, Notification, TargetChoices } from '@steward/contracts'
+import type { FindingRow, Notification, TargetSettings } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { KnownProblem } from '../../../outbound/notifications/due.ts'
+import type { NotifiedProblem } from '../../../outbound/notifications/due.ts'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 /** Secrets are sealed on disk and readable only in memory. */
 export type StoredTarget = {
   id: string
   /** `isExpired`: the browser no longer accepts messages until the user allows them again. */
-  choices: TargetChoices & { isExpired?: boolean }
+  choices: TargetSettings & { isExpired?: boolean }
   secrets: Record<string, string>
   /** Steward's address in the browser of the user who saved the target; links lead there. */
   origin: string | null
 }
 
 /** The problems of one cluster that a target has been notified of, after a message was delivered. */
-export type Learned = { target: string; cluster: string; told: readonly KnownProblem[]; over: readonly string[] }
+export type NotifiedProblems = {
+  target: string
+  cluster: string
+  told: readonly NotifiedProblem[]
+  over: readonly string[]
+}
 
 export type NotificationStore = {
   targets(): Promise<StoredTarget[]>
   save(target: StoredTarget): Promise<void>
   remove(target: string): Promise<void>
-  told(target: string, cluster: string): Promise<KnownProblem[]>
+  told(target: string, cluster: string): Promise<NotifiedProblem[]>
   /** Saves a message and the target's new state in one write, so that after a crash no recorded message is sent twice. */
-  note(attempt: Omit<Notification, 'id'> & { id: number | null }, learned: Learned | null): Promise<number>
+  note(attempt: Omit<Notification, 'id'> & { id: number | null }, learned: NotifiedProblems | null): Promise<number>
   /** Forgets problems that were resolved without a message, so that none is sent after a restart. */
   drop(target: string, cluster: string, findings: readonly string[]): Promise<void>
   list(): Promise<Notification[]>
@@ -42,7 +47,7 @@ export type NotificationStore = {
 
 /** The default filter for targets that were saved before filters existed. */
 const everything = { clusters: [], areas: [], tags: [] }
-const Choices = z.custom<TargetChoices>((value) => typeof value === 'object' && value !== null && 'kind' in value)
+const Choices = z.custom<TargetSettings>((value) => typeof value === 'object' && value !== null && 'kind' in value)
 const Secrets = z.record(z.string(), z.string())
 const ToldRow = z.object({
   rule: z.string(),
@@ -52,7 +57,7 @@ const ToldRow = z.object({
 const State = z.enum(['sent', 'failed'])
 const kept = 500
 
-export function notificationStore(database: Database, seal: Seal): NotificationStore {
+export function notificationStore(database: Database, seal: SecretCipher): NotificationStore {
   const purpose = (id: string) => `notification-target/${id}`
   const select = () => database.selectFrom('notifications').selectAll().orderBy('id', 'desc')
   const read = ({ state, ...row }: { state: string } & Omit<Notification, 'state'>) => ({

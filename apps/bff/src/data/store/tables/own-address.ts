@@ -4,12 +4,12 @@ import { writeOrDefer } from '../deferred-writes.ts'
 
 const Kept = z.object({ address: z.string(), at: z.number() })
 /** The address at which users reach Steward, and when it was last used (Unix seconds). */
-export type UsedAddress = z.infer<typeof Kept>
-export type OwnAddressStore = { read(): Promise<UsedAddress | null>; save(used: UsedAddress): Promise<void> }
+export type LastUsedBaseUrl = z.infer<typeof Kept>
+export type BaseUrlStore = { read(): Promise<LastUsedBaseUrl | null>; save(used: LastUsedBaseUrl): Promise<void> }
 
 const key = 'own-address'
 
-export const ownAddressStore = (database: Database): OwnAddressStore => ({
+export const baseUrlStore = (database: Database): BaseUrlStore => ({
   async read() {
     const row = await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst()
     return row ? Kept.parse(JSON.parse(row.value)) : null

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 const Keys = z.object({ publicKey: z.string(), privateKey: z.string() })
 export type VapidKeys = z.infer<typeof Keys>
@@ -10,7 +10,7 @@ export type PushKeyStore = { read(): Promise<VapidKeys | null>; save(keys: Vapid
 
 const key = 'push-keys'
 
-export const pushKeyStore = (database: Database, seal: Seal): PushKeyStore => ({
+export const pushKeyStore = (database: Database, seal: SecretCipher): PushKeyStore => ({
   async read() {
     const row = await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst()
     return row ? Keys.parse(JSON.parse(seal.open(row.value, key))) : null

@@ -1,7 +1,7 @@
 import type { PveMessage } from '@steward/contracts'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 export type PveMessageStore = {
   /** The keys that PVE must send with its messages, by cluster. */
@@ -17,7 +17,7 @@ export type PveMessageStore = {
 const Message = z.custom<PveMessage>((value) => typeof value === 'object' && value !== null && 'topic' in value)
 const purpose = (cluster: string) => `pve-key/${cluster}`
 
-export const pveMessageStore = (database: Database, seal: Seal): PveMessageStore => ({
+export const pveMessageStore = (database: Database, seal: SecretCipher): PveMessageStore => ({
   async keys() {
     const rows = await database.selectFrom('pve_keys').selectAll().execute()
     return new Map(rows.map(({ cluster, sealed }) => [cluster, seal.open(sealed, purpose(cluster))]))

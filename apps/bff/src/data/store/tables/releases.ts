@@ -1,7 +1,7 @@
-import type { ReleaseNews } from '@steward/contracts'
+import type { ReleaseCheck } from '@steward/contracts'
 import type { Database } from '../database.ts'
 
-type Kept = Omit<ReleaseNews, 'isNewer'>
+type Kept = Omit<ReleaseCheck, 'isNewer'>
 /** Stores the URL of the release feed and its last response. */
 export type ReleaseStore = { read(): Promise<Kept | null>; save(kept: Kept): Promise<void> }
 

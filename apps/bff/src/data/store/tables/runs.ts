@@ -1,13 +1,21 @@
 import { randomUUID } from 'node:crypto'
-import type { RunbookId, RunCheck, RunLock, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
-import { isActive, isOver, upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
+import type {
+  RunbookId,
+  RunCheck,
+  RunLock,
+  RunImpact,
+  RunLogEntry,
+  RunSubject,
+  TranslatableMessage,
+} from '@steward/contracts'
+import { isActive, hasRunEnded, upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
 
 /** The plan that was shown before the start. */
 export type StoredPlan = {
-  title: Said
+  title: TranslatableMessage
   subject: RunSubject
   /** All objects that the run locks. Missing in older plans, which lock only their subject. */
   holds?: readonly RunLock[]
@@ -21,13 +29,13 @@ export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
  * Why a run could not be stored: the same request already exists (`same`), another run has locked the subject (`busy`),
  * or another run has changed it since planning began.
  */
-export type Taken = { kind: 'same'; id: number } | { kind: 'busy'; id: number } | { kind: 'touched'; id: number }
+export type RunConflict = { kind: 'same'; id: number } | { kind: 'busy'; id: number } | { kind: 'touched'; id: number }
 
 /**
  * A checkpoint: the id of the newest run, and the runs that were active or waiting then. It later shows which runs have
  * made changes since.
  */
-export type Moment = { last: number; active: ReadonlyMap<number, number> }
+export type RunCheckpoint = { last: number; active: ReadonlyMap<number, number> }
 
 export type Transaction = Pick<Database, 'updateTable' | 'deleteFrom'>
 
@@ -35,17 +43,17 @@ type CreateOptions = {
   /** An id from `reserveId`. */
   reserved?: number
   /** Refuse the run if another run has changed its objects after this checkpoint. */
-  since?: Moment
+  since?: RunCheckpoint
   /** Further writes that succeed or fail together with the insert. */
   also?: (transaction: Transaction) => Promise<void>
 }
 
 /** Runs with their logs, to which lines are only added. Each save is on disk before it resolves. */
 export type RunStore = {
-  create(run: NewRun, options?: CreateOptions): Promise<{ kind: 'created'; id: number } | Taken>
-  moment(): Promise<Moment>
+  create(run: NewRun, options?: CreateOptions): Promise<{ kind: 'created'; id: number } | RunConflict>
+  moment(): Promise<RunCheckpoint>
   /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
-  touchedBy(cluster: string, holds: readonly RunLock[], since: Moment): Promise<number | null>
+  touchedBy(cluster: string, holds: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
   /** Runs from schedules that are unfinished or began after this time. */
   fromSchedules(since: number): Promise<StoredRun[]>
@@ -64,7 +72,7 @@ export type RunStore = {
   childrenOf(parent: number): Promise<StoredRun[]>
   log(run: number): Promise<RunLogEntry[]>
   /** The titles of stored runs, in all clusters. */
-  titles(runs: readonly number[]): Promise<Map<number, Said>>
+  titles(runs: readonly number[]): Promise<Map<number, TranslatableMessage>>
   /** Runs of all clusters that were active when the process ended. */
   unfinished(): Promise<StoredRun[]>
   /** The id of a run that has locked one of these objects. */
@@ -85,7 +93,7 @@ export type RunStore = {
 
 const Record = z.custom<StoredRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
 const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
-export const recordIn = (row: { id: number; record: string }): RunRecord =>
+export const parseRunRecord = (row: { id: number; record: string }): RunRecord =>
   upgradeRun({ ...Record.parse(JSON.parse(row.record)), id: row.id })
 const listed = 300
 const listedChildRuns = 50
@@ -96,13 +104,13 @@ const listedChildRuns = 50
  */
 const holds = { nothing: 0, subject: 1, waits: 2 } as const
 const holdOf = (record: Omit<RunRecord, 'id'>) =>
-  isOver(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
+  hasRunEnded(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
 
 const subjectText = ({ kind, id }: Pick<RunLock, 'kind' | 'id'>) => `${kind}/${id}`
 export const locksOf = ({ holds, subject }: StoredPlan): readonly RunLock[] => holds ?? [subject]
 
 /** Whether two runs conflict: the in-memory equivalent of the `run_conflicts` view. */
-export function areInTheWay(one: StoredRun, other: StoredRun): boolean {
+export function runsConflict(one: StoredRun, other: StoredRun): boolean {
   const [a, b] = [one.record, other.record]
   if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
   const keyIn = (cluster: string, hold: RunLock) => `${hold.cluster ?? cluster} ${subjectText(hold)}`
@@ -125,7 +133,7 @@ class Touched extends Error {
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
   const readPlan = (text: string): StoredPlan => Plan.parse(JSON.parse(text))
-  const read = (row: Row): StoredRun => ({ record: recordIn(row), plan: readPlan(row.plan) })
+  const read = (row: Row): StoredRun => ({ record: parseRunRecord(row), plan: readPlan(row.plan) })
   /** The confirmed plans of runs that schedules have yet to create. */
   async function scheduledPlans() {
     const plans = sql<string>`confirmed -> '$.plan'`.as('plan')
@@ -162,7 +170,7 @@ export function runStore(database: Database): RunStore {
     return null
   }
 
-  type Touch = { cluster: string; holds: readonly RunLock[]; since: Moment; own?: number }
+  type Touch = { cluster: string; holds: readonly RunLock[]; since: RunCheckpoint; own?: number }
   async function findTouch(
     from: Pick<Database, 'selectFrom'>,
     { cluster, holds: requested, since, own = 0 }: Touch,

@@ -1,7 +1,7 @@
-import type { PausedFor, RunbookId, Said, StartWindow } from '@steward/contracts'
+import type { PausedFor, RunbookId, TranslatableMessage, StartWindow } from '@steward/contracts'
 import {
   findRunbook,
-  newStep,
+  newStepRecord,
   readingsVersionOf,
   upgradeReadings,
   type Json,
@@ -26,7 +26,7 @@ export type RecordFromPlan = Pick<
 >
 
 /** A stopped schedule does not fire until its user decides. */
-export type ScheduleStatus = { kind: 'waiting'; reason: PausedFor } | { kind: 'stopped'; problem: Said }
+export type ScheduleStatus = { kind: 'waiting'; reason: PausedFor } | { kind: 'stopped'; problem: TranslatableMessage }
 
 /** Creates an ordinary run each time it fires. It holds no locks before that. */
 export type Schedule = Readonly<{
@@ -137,6 +137,6 @@ function upgrade(record: RecordFromPlan): RecordFromPlan {
     ...record,
     facts: book ? upgradeReadings(book, record.facts, from) : record.facts,
     readingsVersion: Math.max(from.version, readingsVersionOf(book)),
-    steps: record.steps.map(({ id }) => newStep(id)),
+    steps: record.steps.map(({ id }) => newStepRecord(id)),
   }
 }

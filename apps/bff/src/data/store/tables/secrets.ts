@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Database } from '../database.ts'
-import type { Seal } from '../seal.ts'
+import type { SecretCipher } from '../seal.ts'
 
 export type SecretOwner = { cluster: string; user: string }
 
@@ -20,7 +20,7 @@ export type SecretStore = {
 
 const purpose = (id: string) => `run-secret/${id}`
 
-export const secretStore = (database: Database, seal: Seal): SecretStore => ({
+export const secretStore = (database: Database, seal: SecretCipher): SecretStore => ({
   async keep({ cluster, user }, text, at) {
     const id = randomBytes(18).toString('base64url')
     const sealed = seal.seal(text, purpose(id))

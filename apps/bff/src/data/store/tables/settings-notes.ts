@@ -1,7 +1,7 @@
-import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { AuditEntry, AuditLog } from './audit.ts'
 
-export type SettingsNotes = (
+export type SettingsAuditor = (
   action: string,
   by: Pick<AuditEntry, 'user' | 'address'>,
   detail: string,
@@ -9,11 +9,11 @@ export type SettingsNotes = (
 ) => Promise<void>
 
 /** Records changes of Steward's own settings in the audit log. */
-export const settingsNotes =
-  ({ clock, audit }: { clock: Clock; audit: AuditLog }): SettingsNotes =>
+export const createSettingsAuditor =
+  ({ clock, audit }: { clock: Clock; audit: AuditLog }): SettingsAuditor =>
   (action, { user, address }, detail, more) =>
     audit.append({
-      at: seconds(clock),
+      at: unixSeconds(clock),
       cluster: null,
       user,
       address,

@@ -11,10 +11,10 @@ import { sql, type Selectable } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
-import { recordIn } from './runs.ts'
+import { parseRunRecord } from './runs.ts'
 
 /** An object whose settings are versioned. */
-export type KeptSettings = {
+export type StoredSettings = {
   id: number
   since: number
   /** When these settings were last read. Saved lazily, so it may lag. */
@@ -23,19 +23,19 @@ export type KeptSettings = {
   /** The settings are from a release that kept no `lxc.*` lines. */
   lacksRawLines: boolean
 }
-export type Authors = Pick<SettingsVersion, 'by' | 'partlyBy'>
+export type VersionAuthors = Pick<SettingsVersion, 'by' | 'partlyBy'>
 export type NewVersion = Omit<SettingsVersion, 'id'>
-export type Versioned = { cluster: string; kind: VersionKind; subject: string }
-export type FirstSettings = { object: Versioned; settings: VersionSettings; at: number }
+export type VersionedObject = { cluster: string; kind: VersionKind; subject: string }
+export type InitialSettings = { object: VersionedObject; settings: VersionSettings; at: number }
 
 export type VersionStore = {
-  find(object: Versioned): Promise<KeptSettings | null>
+  find(object: VersionedObject): Promise<StoredSettings | null>
   /** The current objects of all clusters. */
-  all(): Promise<(Versioned & KeptSettings)[]>
+  all(): Promise<(VersionedObject & StoredSettings)[]>
   /** Starts versioning an object. An earlier object with the same name keeps its own versions. */
-  begin(object: Versioned, settings: VersionSettings, at: number): Promise<number>
+  begin(object: VersionedObject, settings: VersionSettings, at: number): Promise<number>
   /** Like `begin`, for many objects in one transaction, because each commit waits for the disk. */
-  beginAll(firsts: readonly FirstSettings[]): Promise<void>
+  beginAll(firsts: readonly InitialSettings[]): Promise<void>
   add(id: number, settings: VersionSettings, version: NewVersion): Promise<void>
   /** An object's versions, newest first. */
   versions(id: number): Promise<SettingsVersion[]>
@@ -46,8 +46,8 @@ export type VersionStore = {
     cluster: string,
     objects: readonly { kind: VersionKind; subject?: string }[],
     page: { before: number | undefined; most: number },
-  ): Promise<(ObjectVersion & Pick<KeptSettings, 'since'>)[]>
-  setAuthors(version: number, authors: Authors): Promise<void>
+  ): Promise<(ObjectVersion & Pick<StoredSettings, 'since'>)[]>
+  setAuthors(version: number, authors: VersionAuthors): Promise<void>
   /** Adds the `lxc.*` lines that an earlier release did not keep, without making a version. */
   complete(id: number, settings: VersionSettings): Promise<void>
   /** When each object of a kind was last read, as far as it was saved. */
@@ -67,12 +67,12 @@ const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable
 const PartlyBy = z.array(z.object({ user: z.string(), at: z.number(), keys: z.array(z.string()) }))
 
 /** Parses the author column: either a single author, or a list of users who each made some of the changes. */
-function authorsIn(text: string | null): Authors {
+function authorsIn(text: string | null): VersionAuthors {
   const stored: unknown = text === null ? null : JSON.parse(text)
   return Array.isArray(stored) ? { by: null, partlyBy: PartlyBy.parse(stored) } : { by: By.parse(stored) }
 }
 
-const toKept = (row: Selectable<Tables['version_subjects']>): KeptSettings => ({
+const toKept = (row: Selectable<Tables['version_subjects']>): StoredSettings => ({
   id: row.id,
   since: row.since,
   readAt: row.read_at,
@@ -91,7 +91,7 @@ const toVersion = (row: Selectable<Tables['versions']>): SettingsVersion => ({
   changes: Changes.parse(JSON.parse(row.changes)).map(([key, from, to]) => ({ key, from, to })),
 })
 
-const insert = (database: Database, { object, settings, at }: FirstSettings) =>
+const insert = (database: Database, { object, settings, at }: InitialSettings) =>
   database
     .insertInto('version_subjects')
     .values({ ...object, since: at, read_at: at, settings: JSON.stringify(settings) })
@@ -228,7 +228,7 @@ export function versionStore(database: Database): VersionStore {
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')
         .execute()
-      return rows.map(recordIn)
+      return rows.map(parseRunRecord)
     },
     async noteRead(cluster, kind, times) {
       if (times.size === 0) return

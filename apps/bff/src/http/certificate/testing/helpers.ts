@@ -5,10 +5,13 @@ import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { readConfig } from '../../../config.ts'
 import { testClock } from '../../../testing/steward.ts'
-import type { Pair } from '../authority.ts'
+import type { CertificateWithKey } from '../authority.ts'
 import { openCertificate, type ServerCertificate } from '../service.ts'
 
-export async function openOwn(env: Record<string, string> = {}, dataDir = mkdtempSync(join(tmpdir(), 'steward-tls-'))) {
+export async function openOwnCertificate(
+  env: Record<string, string> = {},
+  dataDir = mkdtempSync(join(tmpdir(), 'steward-tls-')),
+) {
   const clock = testClock()
   const certificate = await openCertificate(
     readConfig({ STEWARD_DATA_DIR: dataDir, STEWARD_TLS: 'own', ...env }),
@@ -19,7 +22,7 @@ export async function openOwn(env: Record<string, string> = {}, dataDir = mkdtem
 }
 
 /** Starts a TLS server that picks up renewed certificates, as Steward does. */
-export async function serve(shown: Pair, certificate?: ServerCertificate): Promise<Server> {
+export async function serve(shown: CertificateWithKey, certificate?: ServerCertificate): Promise<Server> {
   const server = createServer(shown)
   certificate?.onChange((pair) => server.setSecureContext(pair))
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
@@ -27,7 +30,7 @@ export async function serve(shown: Pair, certificate?: ServerCertificate): Promi
 }
 
 /** Connects as a device that trusts only this root, and returns the accepted fingerprint or the error. */
-export function visit(server: Server, root: string, name: string): Promise<string> {
+export function connectTrustingRoot(server: Server, root: string, name: string): Promise<string> {
   const address = server.address()
   const port = typeof address === 'object' && address ? address.port : 0
   const servername = /^[\d.]+$/.test(name) ? '' : name

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
-import type { FindingRow, NotificationTarget, TargetChoices } from '@steward/contracts'
+import type { FindingRow, NotificationTarget, TargetSettings } from '@steward/contracts'
 import { cluster, type RunWorld } from '../../../changes/runs/testing/world.ts'
 import { freePort } from '../../../testing/listen.ts'
 import { eventually, clusterStatusOf, pollInRealTime } from '../../../testing/steward.ts'
-import type { TypedTarget } from '../targets.ts'
+import type { TargetInput } from '../targets.ts'
 
 /** Starts an MQTT broker on this machine, and waits until it accepts connections. */
 export async function startMosquitto(program: string | null, directory: string) {
@@ -23,25 +23,25 @@ export async function startMosquitto(program: string | null, directory: string) 
   return { broker, port }
 }
 
-export async function forwardIn({ simulator, steward }: RunWorld, seconds: number): Promise<void> {
+export async function advanceClocks({ simulator, steward }: RunWorld, seconds: number): Promise<void> {
   await simulator.advance(seconds)
   steward.clock.jump(seconds)
 }
 
 /** Advances PVE's and Steward's time, and waits for the next reading and check. */
-export async function passIn(world: RunWorld, seconds: number): Promise<void> {
-  await forwardIn(world, seconds)
+export async function advanceAndAwaitCheck(world: RunWorld, seconds: number): Promise<void> {
+  await advanceClocks(world, seconds)
   const from = world.steward.clock.now() / 1000 - 1
   await eventually(async () => {
     const { parts } = await clusterStatusOf(world.root, cluster)
     if (parts.some(({ part, readAt }) => part === 'diagnosis' && (readAt ?? 0) >= from)) return true
-    await forwardIn(world, 1)
+    await advanceClocks(world, 1)
     return false
   }, 'a reading')
 }
 
 /** A target that gets every warning at once, as it is set up in a new installation. */
-export const choices: TargetChoices = {
+export const defaultTargetSettings: TargetSettings = {
   name: 'Phone',
   kind: 'ntfy',
   settings: {},
@@ -57,12 +57,12 @@ export const choices: TargetChoices = {
 export const saveTarget = (
   { root }: Pick<RunWorld, 'root'>,
   target: string,
-  more: Partial<TypedTarget>,
+  more: Partial<TargetInput>,
 ): Promise<NotificationTarget> =>
-  root.call('saveTarget', { params: { target }, body: { ...choices, secrets: {}, ...more } })
+  root.call('saveTarget', { params: { target }, body: { ...defaultTargetSettings, secrets: {}, ...more } })
 
 /** An open problem of a node; pass only the values that should differ. */
-export const problem = (id: string, more: Partial<FindingRow> = {}): FindingRow => ({
+export const testProblem = (id: string, more: Partial<FindingRow> = {}): FindingRow => ({
   id,
   rule: 'node-offline',
   area: 'node',

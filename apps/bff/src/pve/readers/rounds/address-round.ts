@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { agentAddresses, type GuestInterface } from '@steward/pve-format'
-import type { Gathered } from '../gathered.ts'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import type { Round, RoundContext, Target } from '../scheduler/round.ts'
-import { isThere } from '../sources/own-views.ts'
+import { reachableAgentAddresses, type GuestInterface } from '@steward/pve-format'
+import type { RoundResults } from '../gathered.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
+import { isNodeReadable } from '../sources/own-views.ts'
 
 const hour = 3600
 /** A guest is asked at these times after its start, because its agent and its DHCP lease take a while. */
@@ -17,7 +17,7 @@ const bootedSec = Math.max(...afterStartSec)
 const pauseSec = 6 * hour
 
 /** Asks running containers and guest agents for their IP addresses, which rarely change while a guest runs. */
-export const addressRound: Round = {
+export const addressRound: PollingRound = {
   id: 'addresses',
   section: null,
   everySec: { watched: 6 * hour, idle: 24 * hour },
@@ -25,23 +25,23 @@ export const addressRound: Round = {
   slow: true,
   last: true,
   early: true,
-  refusedRetryMs: noRightRetryMs * 15,
+  refusedRetryMs: forbiddenRetryMs * 15,
   targets: addressTargets,
   async read({ id }, context) {
     const guest = context.clusterState.guests.get(id)
     if (!guest) return
     const devices = await (guest.kind === 'lxc' ? askContainer(guest, context) : askAgent(guest, context))
-    noteAddresses(context.gathered, id, { devices, at: context.nowSec() })
+    recordGuestAddresses(context.gathered, id, { devices, at: context.nowSec() })
   },
 }
 
 /** Without an address in the response, the last known ones stay. */
-export function noteAddresses(
-  { reportedAddresses, facts: store }: Gathered,
+export function recordGuestAddresses(
+  { reportedAddresses, inputs: store }: RoundResults,
   id: string,
   { devices, at }: { devices: readonly GuestInterface[]; at: number },
 ): void {
-  const found = agentAddresses(devices, store.guestConfigs.read.get(id)?.value.values)
+  const found = reachableAgentAddresses(devices, store.guestConfigs.read.get(id)?.value.values)
   if (found.length > 0)
     reportedAddresses.set(
       id,
@@ -50,13 +50,18 @@ export function noteAddresses(
 }
 
 /** Guests without a known address come first: with thousands of guests, a whole round takes more than an hour. */
-function addressTargets(context: RoundContext): Target[] {
+function addressTargets(context: RoundContext): PollTarget[] {
   const { clusterState } = context
   const now = context.nowSec()
-  const [first, later]: [Target[], Target[]] = [[], []]
+  const [first, later]: [PollTarget[], PollTarget[]] = [[], []]
   for (const guest of clusterState.guests.values()) {
     const { id, state, startedAt, lock } = guest
-    if (state !== 'running' || startedAt === null || lock !== null || !isThere(clusterState.nodes.get(guest.node)))
+    if (
+      state !== 'running' ||
+      startedAt === null ||
+      lock !== null ||
+      !isNodeReadable(clusterState.nodes.get(guest.node))
+    )
       continue
     const stage = afterStartSec.findLastIndex((sec) => now - startedAt >= sec)
     if (stage < 0 || (guest.kind === 'qemu' && !mayAskAgent(guest, context))) continue
@@ -67,7 +72,7 @@ function addressTargets(context: RoundContext): Target[] {
 }
 
 function mayAskAgent({ id, startedAt }: GuestRow, context: RoundContext): boolean {
-  const { agentEnabled, agentFailedAt, facts: store } = context.gathered
+  const { agentEnabled, agentFailedAt, inputs: store } = context.gathered
   if (!agentEnabled.has(id)) return false
   const pinged = store.agents.read.get(id)
   const failedAt = Math.max(agentFailedAt.get(id) ?? 0, pinged && !pinged.value.answers ? pinged.readAt : 0)

@@ -1,10 +1,10 @@
 import type { PveApi } from '@steward/pve-client'
-import type { Renumbered } from '../../../changes/runs/renumbered.ts'
-import type { BackupRun } from '../gathered.ts'
-import { noteRead } from '../reading-store.ts'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import type { Round } from '../scheduler/round.ts'
-import { isThere } from '../sources/own-views.ts'
+import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
+import type { FinishedBackupTask } from '../gathered.ts'
+import { recordReading } from '../reading-store.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import type { PollingRound } from '../scheduler/round.ts'
+import { isNodeReadable } from '../sources/own-views.ts'
 
 /** The most backup tasks to read per node. Older ones say nothing about the present. */
 const tasksAtMost = 40
@@ -13,41 +13,45 @@ const linesAtOnce = 5000
 const pagesAtMost = 6
 
 /** Reads a node's backup tasks again when one has ended. */
-export const backupRunsRound: Round = {
+export const backupTasksRound: PollingRound = {
   id: 'backupRuns',
   section: null,
   everySec: { watched: 6 * 3600, idle: 6 * 3600 },
   slow: true,
   last: true,
   early: true,
-  refusedRetryMs: noRightRetryMs * 15,
+  refusedRetryMs: forbiddenRetryMs * 15,
   targets({ clusterState }) {
     const ends = new Map<string, number>()
     for (const { type, node, endedAt } of clusterState.tasks.values())
       if (type === 'vzdump' && endedAt !== null) ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
     return [...clusterState.nodes.values()]
-      .filter(isThere)
+      .filter(isNodeReadable)
       .map(({ id }) => (ends.has(id) ? { id, due: String(ends.get(id)) } : { id }))
   },
   async read({ id: node }, { api, signal, gathered: { backupRuns }, renumbered, nowSec }) {
     const known = backupRuns.read.get(node)?.value ?? []
-    const value = await readBackupRuns(api, node, { known, renumbered: (await renumbered?.()) ?? [], signal })
-    noteRead(backupRuns, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/tasks` })
+    const value = await readFinishedBackupTasks(api, node, { known, renumbered: (await renumbered?.()) ?? [], signal })
+    recordReading(backupRuns, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/tasks` })
   },
 }
 
 /** `known`: tasks whose logs need not be read again. */
-type Options = { known: readonly BackupRun[]; renumbered: readonly Renumbered[]; signal?: AbortSignal }
+type Options = { known: readonly FinishedBackupTask[]; renumbered: readonly RenumberedGuest[]; signal?: AbortSignal }
 
 /**
  * Finished backups of a node, the newest first. PVE names the guest of a task with a single backup; for several guests,
  * only the task's log does.
  */
-export async function readBackupRuns(api: PveApi, node: string, options: Options): Promise<BackupRun[]> {
+export async function readFinishedBackupTasks(
+  api: PveApi,
+  node: string,
+  options: Options,
+): Promise<FinishedBackupTask[]> {
   const { known, renumbered, signal } = options
   const call = signal ? { signal } : {}
   const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: tasksAtMost }, call)
-  const runs: BackupRun[] = []
+  const runs: FinishedBackupTask[] = []
   let logs = 0
   for (const { upid, id, status, starttime: startedAt, endtime: at } of data) {
     if (at === undefined || (!id && (logs += 1) > logsAtMost)) continue
@@ -79,10 +83,10 @@ async function readLog(api: PveApi, task: { node: string; upid: string }, call: 
 
 /** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
 const byPresentVmid = (
-  results: BackupRun['results'],
+  results: FinishedBackupTask['results'],
   { node, at }: { node: string; at: number },
-  renumbered: readonly Renumbered[],
-): BackupRun['results'] =>
+  renumbered: readonly RenumberedGuest[],
+): FinishedBackupTask['results'] =>
   new Map(
     [...results].map(([vmid, isOk]) => {
       const moved = renumbered.find((one) => one.node === node && String(one.from) === vmid && at <= one.at)

@@ -2,22 +2,22 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
-import { environmentOf, eventually, startSteward, type Browser } from '../../../testing/steward.ts'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import { simulatorEnvironment, eventually, startSteward, type TestBrowser } from '../../../testing/steward.ts'
 
 const cluster = 'cluster'
 const rule = 'backup-verification-failed'
 
 test('damaged backups are found once a user signs in who may see them', async () => {
-  const simulator = await openSimulator(['--scenario', 'neglected'])
+  const simulator = await acquireSimulator(['--scenario', 'neglected'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const steward = await startSteward(environmentOf(simulator, tokenFile))
+  const steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   onTestFinished(async () => {
     await steward.end()
     await simulator.stop()
   })
-  const found = async (browser: Browser) =>
+  const found = async (browser: TestBrowser) =>
     (await browser.call('listFindings', { params: { cluster } })).rows.find((row) => row.rule === rule)
 
   const auditor = steward.browser()

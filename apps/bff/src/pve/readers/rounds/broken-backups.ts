@@ -1,9 +1,9 @@
 import type { StorageRow } from '@steward/contracts'
 import type { BrokenBackup } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
-import { may } from '../../../users/access/visibility.ts'
-import { NotYet } from '../reading-store.ts'
-import type { RoundContext, Target } from '../scheduler/round.ts'
+import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { NotReadableYetError } from '../reading-store.ts'
+import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 
 /** Storages of Proxmox Backup Server by name, each with a row of a node that can use it, or null if none can. */
 export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map<string, StorageRow | null> {
@@ -15,7 +15,7 @@ export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map
 }
 
 /** A storage becomes due at once when a user signs in who may see its backups. */
-export const serversToRead = ({ clusterState, backupViewerOf }: RoundContext): Target[] =>
+export const backupServerTargets = ({ clusterState, backupViewerOf }: RoundContext): PollTarget[] =>
   [...backupServers(clusterState)].flatMap(([storage, row]) => {
     if (!row) return []
     return backupViewerOf(storage) ? [{ id: storage, due: 'seen' }] : [{ id: storage }]
@@ -28,8 +28,8 @@ export const serversToRead = ({ clusterState, backupViewerOf }: RoundContext): T
 export async function listAllBackups({ node, storage }: StorageRow, { api, backupViewerOf, signal }: RoundContext) {
   const seer = backupViewerOf(storage)
   const permissions = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
-  if (permissions && !may(permissions, `/storage/${storage}`, 'Datastore.Allocate'))
-    throw new NotYet(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
+  if (permissions && !hasPrivilegeAt(permissions, `/storage/${storage}`, 'Datastore.Allocate'))
+    throw new NotReadableYetError(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
   return (await (seer ?? api).call('storageContent', { node, storage, content: 'backup' }, { signal })).data
 }
 

@@ -1,34 +1,34 @@
 import type { CallReply } from '@steward/pve-client'
 import { agentEnabled, type GuestConfig } from '@steward/diagnostics'
 import {
-  fixedAddresses,
-  isEnabled,
-  isRawKey,
-  likelyWebPage,
-  nameIn,
-  rawSettings,
-  usualWebPage,
-  webPageIn,
+  staticIpsOf,
+  isSettingEnabled,
+  isRawLxcKey,
+  guessWebPageFromNotes,
+  configuredGuestName,
+  groupRawLxcSettings,
+  defaultAppUrl,
+  findWebPageInNotes,
   type ConfigValues,
 } from '@steward/pve-format'
 import type { GuestConfigSummary, ClusterState } from '@steward/cluster-state'
-import type { Gathered } from '../gathered.ts'
+import type { RoundResults } from '../gathered.ts'
 import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
-import { noteMissing, noteRead, TooEarly } from '../reading-store.ts'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import type { Round, RoundContext, Target } from '../scheduler/round.ts'
-import { isOwnMachine } from '../sources/own-machine.ts'
-import { isThere } from '../sources/own-views.ts'
+import { recordMissingReading, recordReading, RetrySoonError } from '../reading-store.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
+import { isGuestRunningSteward } from '../sources/own-machine.ts'
+import { isNodeReadable } from '../sources/own-views.ts'
 
 /** PVE has no call that lists configurations, so they are read one by one. */
-export const configRound: Round = {
+export const configRound: PollingRound = {
   id: 'guestConfigs',
   section: 'guestConfigs',
   // A change that PVE has a task for is read at once.
   everySec: intervalsOf(readingDefinitions.guestConfigs),
   // PVE has no task for a change of a container, so that it is only noticed here.
   everySecOfFew: { watched: readingDefinitions.guestConfigs.everySec, idle: readingDefinitions.guestConfigs.everySec },
-  refusedRetryMs: noRightRetryMs * 10,
+  refusedRetryMs: forbiddenRetryMs * 10,
   targets: ({ clusterState, gathered }) => configTargets(clusterState, gathered),
   read: readConfig,
 }
@@ -37,37 +37,39 @@ export const configRound: Round = {
  * `/pending` returns both the current configuration and the changes that wait for the next start. "off on purpose"
  * needs the first, the rules need both.
  */
-async function readConfig({ id, due = '' }: Target, { api, signal, clusterState, gathered, nowSec }: RoundContext) {
+async function readConfig({ id, due = '' }: PollTarget, { api, signal, clusterState, gathered, nowSec }: RoundContext) {
   const guest = clusterState.guests.get(id)
   if (!guest) return
-  const readingSet = gathered.facts.guestConfigs
+  const readingSet = gathered.inputs.guestConfigs
   const at = { node: guest.node, vmid: guest.vmid }
   const read = async (): Promise<GuestConfig> => {
-    const found = configIn((await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data)
+    const found = parsePendingConfig(
+      (await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data,
+    )
     if (guest.kind === 'qemu') return found
     // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
     const raw =
       unchangedRawLines(readingSet.read.get(id)?.value.values, found.values) ??
-      rawSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
+      groupRawLxcSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
     return { ...found, values: { ...found.values, ...raw } }
   }
   const config = await read().catch((error: unknown) => {
-    noteMissing(readingSet, id, error)
+    recordMissingReading(readingSet, id, error)
     throw error
   })
   const { values } = config
-  if (isBeingMade(values['lock'])) throw new TooEarly(`${id} is still being created`)
-  noteRead(readingSet, id, {
+  if (isIncompleteConfigLock(values['lock'])) throw new RetrySoonError(`${id} is still being created`)
+  recordReading(readingSet, id, {
     value: config,
     readAt: nowSec(),
     call: `GET /nodes/${guest.node}/${guest.kind}/${id}/pending`,
   })
   gathered.configReadAs.set(id, due)
   gathered.guestConfigs.set(id, {
-    startsAtBoot: isEnabled(values, 'onboot'),
-    addresses: fixedAddresses(values).map((text) => ({ text, toldAt: null })),
+    startsAtBoot: isSettingEnabled(values, 'onboot'),
+    addresses: staticIpsOf(values).map((text) => ({ text, toldAt: null })),
     webPage: webPageHints(values),
-    runsSteward: isOwnMachine(values),
+    runsSteward: isGuestRunningSteward(values),
     readAt: nowSec(),
   })
   if (agentEnabled(config)) gathered.agentEnabled.add(id)
@@ -75,21 +77,25 @@ async function readConfig({ id, due = '' }: Target, { api, signal, clusterState,
 }
 
 function webPageHints(values: ConfigValues): GuestConfigSummary['webPage'] {
-  const [notes, name] = [values['description'] ?? '', nameIn(values) ?? '']
-  const hints = { written: webPageIn(notes), likely: likelyWebPage(notes, name), usual: usualWebPage(name) }
+  const [notes, name] = [values['description'] ?? '', configuredGuestName(values) ?? '']
+  const hints = {
+    written: findWebPageInNotes(notes),
+    likely: guessWebPageFromNotes(notes, name),
+    usual: defaultAppUrl(name),
+  }
   return (hints.written ?? hints.likely ?? hints.usual) === null ? undefined : hints
 }
 
 const unchangedRawLines = (last: ConfigValues | undefined, { digest }: ConfigValues): ConfigValues | null =>
   last && digest !== undefined && last['digest'] === digest
-    ? Object.fromEntries(Object.entries(last).filter(([key]) => isRawKey(key)))
+    ? Object.fromEntries(Object.entries(last).filter(([key]) => isRawLxcKey(key)))
     : null
 
 /**
  * The configuration and its pending changes in the reply of `/pending`. PVE's order is random, and objects with the same
  * keys only share their structure if these come in the same order, which saves megabytes with thousands of guests.
  */
-export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
+export const parsePendingConfig = (rows: CallReply<'qemuPending'>): GuestConfig => ({
   values: Object.fromEntries(
     rows
       .flatMap((row): [string, string][] => (row.value === undefined ? [] : [[row.key, row.value]]))
@@ -99,13 +105,17 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 })
 
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: Gathered): Target[] {
+function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: RoundResults): PollTarget[] {
   for (const { type, subject, endedAt, state } of clusterState.tasks.values())
     // A start often fails because of a change that had no task.
-    if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))
+    if (
+      endedAt !== null &&
+      (configChangingTaskPattern.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type)))
+    )
       changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
   const readable = [...clusterState.guests.values()].filter(
-    (guest) => !guest.template && !isBeingMade(guest.lock) && isThere(clusterState.nodes.get(guest.node)),
+    (guest) =>
+      !guest.template && !isIncompleteConfigLock(guest.lock) && isNodeReadable(clusterState.nodes.get(guest.node)),
   )
   return [
     ...readable.filter((guest) => guest.state === 'stopped'),
@@ -120,19 +130,22 @@ function configTargets(clusterState: ClusterState, { outdatedAt, changedAt }: Ga
  * Whether a lock means that the guest is still being created. Its configuration is incomplete: disks, password and keys
  * are added last.
  */
-export const isBeingMade = (lock: string | null | undefined) =>
+export const isIncompleteConfigLock = (lock: string | null | undefined) =>
   lock === 'clone' || lock === 'create' || lock === 'restore'
 
 /** Guests whose last configuration no longer counts: they are being made, or were changed since it was read. */
-export function outdatedConfigs(clusterState: ClusterState, gathered: Gathered): Set<string> {
+export function outdatedConfigs(clusterState: ClusterState, gathered: RoundResults): Set<string> {
   const dues = new Map(configTargets(clusterState, gathered).map(({ id, due = '' }) => [id, due]))
   const isOld = (id: string) => {
     const [now, then] = [dues.get(id), gathered.configReadAs.get(id)]
     return now !== undefined && then !== undefined && now !== then
   }
   return new Set(
-    [...clusterState.guests.values()].filter(({ id, lock }) => isBeingMade(lock) || isOld(id)).map(({ id }) => id),
+    [...clusterState.guests.values()]
+      .filter(({ id, lock }) => isIncompleteConfigLock(lock) || isOld(id))
+      .map(({ id }) => id),
   )
 }
 /** After one of these tasks a configuration is read at once. */
-export const changesConfig = /^(qmconfig|resize|move_volume|qmmove|qmtemplate|(qm|vz)(create|restore|rollback))$/
+export const configChangingTaskPattern =
+  /^(qmconfig|resize|move_volume|qmmove|qmtemplate|(qm|vz)(create|restore|rollback))$/

@@ -1,30 +1,32 @@
 import { disksOf } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { whole } from '../reading-store.ts'
-import type { RoundContext, Target } from '../scheduler/round.ts'
+import { clusterWideKey } from '../reading-store.ts'
+import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 
 /** Storages that guests refer to but PVE does not list: removed, or hidden from the account that reads. */
 function unlisted({ gathered, clusterState }: RoundContext): string[] {
-  const settings = gathered.facts.storageConfig.read.get(whole)
+  const settings = gathered.inputs.storageConfig.read.get(clusterWideKey)
   if (!settings) return []
   const known = new Set([
     ...settings.value.map(({ storage }) => storage),
     ...[...clusterState.storages.values()].map(({ storage }) => storage),
   ])
-  const named = [...gathered.facts.guestConfigs.read.values()].flatMap(({ value }) =>
+  const named = [...gathered.inputs.guestConfigs.read.values()].flatMap(({ value }) =>
     disksOf(value).flatMap(({ storage }) => (storage === null || known.has(storage) ? [] : [storage])),
   )
   return [...new Set(named)].toSorted()
 }
 
 /** Due as soon as a guest refers to another missing storage. */
-export const whenUnlisted = (context: RoundContext): Target[] => [{ id: whole, due: unlisted(context).join() }]
+export const unlistedStorageTargets = (context: RoundContext): PollTarget[] => [
+  { id: clusterWideKey, due: unlisted(context).join() },
+]
 
 /**
  * Finds the storages that were removed rather than hidden. PVE's error shows which, because it checks the permission
  * before it looks up the storage.
  */
-export async function readGoneStorages(_: string, context: RoundContext): Promise<string[]> {
+export async function readRemovedStorages(_: string, context: RoundContext): Promise<string[]> {
   const node = [...context.clusterState.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
   const asked = unlisted(context).map(async (storage) => {
     const refusal = await context.api

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openSimulator } from '@steward/testing/open-simulator'
-import { environmentOf, eventually, startSteward } from '../../../testing/steward.ts'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import { simulatorEnvironment, eventually, startSteward } from '../../../testing/steward.ts'
 
 const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({
   name: `backup/vm/${vmid}/2026-01-${10 + (days % 10)}T00:00:00Z`,
@@ -16,12 +16,12 @@ const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({
 })
 
 test('a guest whose only recent backup is damaged has an old backup', async () => {
-  const simulator = await openSimulator(['--scenario', 'small-firm'])
+  const simulator = await acquireSimulator(['--scenario', 'small-firm'])
   const volumes = [backup(100, 1, 'ok'), backup(101, 1, 'failed'), backup(101, 427, 'ok')]
   await simulator.ask('/world', { storages: [{ id: 'pbs', type: 'pbs', content: 'backup', total: 1e12, volumes }] })
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const steward = await startSteward(environmentOf(simulator, tokenFile))
+  const steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
   onTestFinished(async () => {
     await steward.end()
     await simulator.stop()

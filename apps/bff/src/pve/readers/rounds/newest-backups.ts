@@ -1,8 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
-import { presentVmid } from '../../../changes/runs/renumbered.ts'
-import type { RoundContext, Target } from '../scheduler/round.ts'
+import { currentVmidOfBackup } from '../../../changes/runs/renumbered.ts'
+import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'
 
 /** Storages for backups, a shared one once, each with a row of a node that can use it, or null if none can. */
@@ -15,9 +15,9 @@ export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Ma
 }
 
 /** While a user is signed in who may see its backups, a storage is due at once, and again after each backup. */
-export function storagesToRead({ clusterState, backupViewerOf }: RoundContext): Target[] {
+export function backupStorageTargets({ clusterState, backupViewerOf }: RoundContext): PollTarget[] {
   const backups = [...clusterState.tasks.values()].filter(({ type }) => type === 'vzdump')
-  return [...backupStorages(clusterState)].flatMap(([id, row]): Target[] => {
+  return [...backupStorages(clusterState)].flatMap(([id, row]): PollTarget[] => {
     if (!row) return []
     const ends = backups.map(({ node, endedAt }) => (row.shared || node === row.node ? (endedAt ?? 0) : 0))
     return backupViewerOf(row.storage) ? [{ id, due: `seen ${Math.max(0, ...ends)}` }] : [{ id }]
@@ -31,7 +31,7 @@ export async function readNewestBackups(id: string, context: RoundContext): Prom
   const newest = new Map<number, number>()
   for (const { vmid: filed, volid, ctime, verification } of await listAllBackups(row, context)) {
     if (filed === undefined || ctime === undefined || verification?.state === 'failed') continue
-    const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+    const vmid = currentVmidOfBackup({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
     newest.set(vmid, Math.max(ctime, newest.get(vmid) ?? 0))
   }
   return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))

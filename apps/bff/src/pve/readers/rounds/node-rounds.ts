@@ -1,47 +1,47 @@
 import { PveError } from '@steward/pve-client'
-import { afterFailures, lastTroubles } from '@steward/cluster-state'
+import { latestTasksAfterFailures, lastFailureActivityByNode } from '@steward/cluster-state'
 import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
-import { noteMissing, noteRead } from '../reading-store.ts'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import { targetsOf, type Round, type RoundContext, type Target } from '../scheduler/round.ts'
-import { arcOf, lastArc } from '../sources/arc.ts'
-import { isThere } from '../sources/own-views.ts'
+import { recordMissingReading, recordReading } from '../reading-store.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
+import { readZfsArcSize, lastZfsArcBytes } from '../sources/arc.ts'
+import { isNodeReadable } from '../sources/own-views.ts'
 
 const nodesThere = (context: RoundContext) =>
-  [...context.clusterState.nodes.values()].filter(isThere).map(({ name }) => name)
+  [...context.clusterState.nodes.values()].filter(isNodeReadable).map(({ name }) => name)
 
 /** Reads each node's status, which both the cluster state and the rules need. */
-export const detailsRound: Round = {
+export const nodeDetailsRound: PollingRound = {
   id: 'nodeDetails',
   section: 'nodeDetails',
   everySec: { ...intervalsOf(readingDefinitions.nodeStatus), watched: 30, watchedCalm: 45 },
-  refusedRetryMs: noRightRetryMs * 5,
-  targets: (context) => targetsOf(nodesThere(context)),
+  refusedRetryMs: forbiddenRetryMs * 5,
+  targets: (context) => toPollTargets(nodesThere(context)),
   read: readDetails,
 }
 
 /** PVE's list for the cluster has only 25 tasks of each node, so a busy hour pushes out the failures of the night. */
-export const failuresRound: Round = {
+export const failedTasksRound: PollingRound = {
   id: 'failures',
   section: 'nodeDetails',
   everySec: { watched: 300, idle: 900 },
-  refusedRetryMs: noRightRetryMs * 5,
+  refusedRetryMs: forbiddenRetryMs * 5,
   targets(context) {
-    const troubles = lastTroubles(context.clusterState.tasks.values())
+    const troubles = lastFailureActivityByNode(context.clusterState.tasks.values())
     return nodesThere(context).map((node) => ({ id: node, due: String(troubles.get(node) ?? 0) }))
   },
   read: readFailures,
 }
 
-export const historyRound: Round = {
+export const nodeLoadHistoryRound: PollingRound = {
   id: 'history',
   section: 'history',
   everySec: { watched: 300, idle: 600, calm: 1800 },
-  refusedRetryMs: noRightRetryMs * 5,
-  targets: (context) => targetsOf(nodesThere(context)),
+  refusedRetryMs: forbiddenRetryMs * 5,
+  targets: (context) => toPollTargets(nodesThere(context)),
   async read({ id: node }, { api, signal, gathered, nowSec }) {
     const rows = (await api.call('nodeRrd', { node, timeframe: 'day', cf: 'AVERAGE' }, { signal })).data
-    gathered.arc.set(node, { bytes: lastArc(rows), readAt: nowSec() })
+    gathered.arc.set(node, { bytes: lastZfsArcBytes(rows), readAt: nowSec() })
     gathered.history.set(node, toHistory(rows))
   },
 }
@@ -49,16 +49,16 @@ export const historyRound: Round = {
 /** Load metrics older than this are dropped: they are shown without an age, and would be mistaken for current ones. */
 const detailsLifeSec = 60
 
-async function readDetails({ id: node }: Target, context: RoundContext) {
+async function readDetails({ id: node }: PollTarget, context: RoundContext) {
   const { api, signal, nowSec, gathered } = context
   try {
     const { data } = await api.call('nodeStatus', { node }, { signal })
-    const value = { ...data, arc: await arcOf(node, data, context) }
+    const value = { ...data, arc: await readZfsArcSize(node, data, context) }
     gathered.nodeDetails.set(node, value)
     gathered.detailsReadAt.set(node, nowSec())
-    noteRead(gathered.facts.nodeStatus, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/status` })
+    recordReading(gathered.inputs.nodeStatus, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/status` })
   } catch (error) {
-    noteMissing(gathered.facts.nodeStatus, node, error)
+    recordMissingReading(gathered.inputs.nodeStatus, node, error)
     const age = nowSec() - (gathered.detailsReadAt.get(node) ?? 0)
     if (age >= detailsLifeSec || (error instanceof PveError && error.kind === 'forbidden'))
       gathered.nodeDetails.delete(node)
@@ -69,7 +69,7 @@ async function readDetails({ id: node }: Target, context: RoundContext) {
 const daySec = 24 * 3600
 const tasksAtMost = 500
 
-async function readFailures({ id: node }: Target, { api, signal, nowSec, gathered }: RoundContext) {
+async function readFailures({ id: node }: PollTarget, { api, signal, nowSec, gathered }: RoundContext) {
   const limit = tasksAtMost
   // PVE filters by the start, but a task that took all night counts when it failed.
   const since = nowSec() - 2 * daySec
@@ -78,7 +78,7 @@ async function readFailures({ id: node }: Target, { api, signal, nowSec, gathere
   // Most nodes have no failures and need only this one call.
   const first = Math.min(...failed.map(({ starttime }) => starttime))
   const later = failed.length === 0 ? [] : (await api.call('nodeTasks', { node, since: first, limit }, { signal })).data
-  gathered.failures.set(node, [...failed, ...afterFailures(failed, later)])
+  gathered.failures.set(node, [...failed, ...latestTasksAfterFailures(failed, later)])
 }
 
 /** PVE leaves a key out where it has no reading: that is a gap, never a zero. Thinned to about 144 points. */

@@ -1,11 +1,11 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { nothingGathered } from '../gathered.ts'
+import { emptyRoundResults } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readingRounds } from './reading-rounds.ts'
 
-const clusterState = assemble(
+const clusterState = buildClusterState(
   {
     now: 10_000,
     resources: [
@@ -36,9 +36,9 @@ const executor = { ide2: 'local-lvm:vm-1-cloudinit,media=cdrom' }
 /** Three guests with these configurations. Calls get the response of their name, or fail with it. */
 function setUp(configs: Record<string, Record<string, string>>, answers: Record<string, unknown>) {
   const asked: string[] = []
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   for (const [id, values] of Object.entries(configs))
-    gathered.facts.guestConfigs.read.set(id, { value: { values, pending: [] }, readAt: 1, call: 'x' })
+    gathered.inputs.guestConfigs.read.set(id, { value: { values, pending: [] }, readAt: 1, call: 'x' })
   const call = async (name: string) => {
     asked.push(name)
     const answer = answers[name]
@@ -47,7 +47,7 @@ function setUp(configs: Record<string, Record<string, string>>, answers: Record<
   }
   const context = roundContext(call, { clusterState, gathered })
   const round = (id: string) => readingRounds.find((one) => one.id === id)
-  const valueOf = (id: 'agents' | 'cloudInit') => gathered.facts[id].read.get('100')?.value
+  const valueOf = (id: 'agents' | 'cloudInit') => gathered.inputs[id].read.get('100')?.value
   return { asked, context, round, valueOf }
 }
 
@@ -100,7 +100,7 @@ test('a removed node is asked as soon as it is on, and not before', async () => 
     const lives = { ...context, removed: ['birch'], nowSec: () => now, reaches: async () => isOn }
     const [first = { id: '' }] = round('strangers')?.targets(lives) ?? []
     await round('strangers')?.read(first, lives)
-    expect(context.gathered.facts.strangers.read.get('*')?.value).toEqual(isOn ? ['birch'] : [])
+    expect(context.gathered.inputs.strangers.read.get('*')?.value).toEqual(isOn ? ['birch'] : [])
     expect(asked).toEqual(isOn ? ['clusterStatus'] : [])
     // Another target is due at once.
     now += 5
@@ -112,7 +112,7 @@ test('only services that PVE needs are read again and again while they are down'
   const { context, round } = setUp({}, {})
   const duesWith = (service: string) => {
     const value = [{ service, name: service, state: 'dead', 'active-state': 'inactive', 'unit-state': 'enabled' }]
-    context.gathered.facts.nodeServices.read.set('alder', { value, readAt: 1, call: 'x' })
+    context.gathered.inputs.nodeServices.read.set('alder', { value, readAt: 1, call: 'x' })
     return round('nodeServices')?.targets(context)
   }
   expect(duesWith('pvescheduler')).toEqual([{ id: 'alder', due: 'down 500' }])
@@ -133,7 +133,7 @@ test('replication is not read without quorum, because PVE would leave the call w
 })
 
 test('the guests without a backup job are read again as soon as the jobs have changed', async () => {
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const [jobs, notBackedUp] = ['backupJobs', 'notBackedUp'].map((name) => readingRounds.find(({ id }) => id === name))
   async function dueAfter(data: readonly object[]) {
     const context = roundContext(async () => ({ data }), { clusterState, gathered })

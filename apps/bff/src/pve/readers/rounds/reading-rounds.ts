@@ -1,34 +1,40 @@
 import { isDeepStrictEqual } from 'node:util'
-import { disksOf, missedSeverity, type GuestConfig } from '@steward/diagnostics'
-import { calls, PveError, type CallName } from '@steward/pve-client'
+import { disksOf, stoppedServiceSeverity, type GuestConfig } from '@steward/diagnostics'
+import { pveCalls, PveError, type CallName } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import { currentOf } from '../current.ts'
+import { interpretGuestStatus } from '../current.ts'
 import {
   readingNames,
   readingDefinitions,
   intervalsOf,
-  type Base,
+  type ReadingOptions,
   type ReadingName,
   type ReadingScope,
   type ReadingValues,
 } from '../reading-definitions.ts'
-import { noteMissing, noteRead, whole } from '../reading-store.ts'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import { targetsOf, type Round, type RoundContext, type Target } from '../scheduler/round.ts'
+import { recordMissingReading, recordReading, clusterWideKey } from '../reading-store.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
 import { readAgent } from '../sources/agent.ts'
-import { readCeph, whereCephMayBe } from '../sources/ceph.ts'
-import { nodesForSmart, readDisks } from '../sources/disks.ts'
+import { readCeph, cephPollTargets } from '../sources/ceph.ts'
+import { smartPollTargets, readDisks } from '../sources/disks.ts'
 import { readNodeTime } from '../sources/node-time.ts'
-import { isThere } from '../sources/own-views.ts'
-import { nodesThere, readPvestatd, silentFor, whenSilent, wroteAt } from '../sources/pvestatd.ts'
+import { isNodeReadable } from '../sources/own-views.ts'
+import {
+  readableNodes,
+  readPvestatd,
+  pvestatdSilenceSec,
+  stalledPvestatdTargets,
+  pvestatdLastWroteAt,
+} from '../sources/pvestatd.ts'
 import { readZfs } from '../sources/zfs.ts'
-import { readBrokenBackups, serversToRead } from './broken-backups.ts'
-import { readGoneStorages, whenUnlisted } from './gone-storages.ts'
-import { readNewestBackups, storagesToRead } from './newest-backups.ts'
+import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
+import { readRemovedStorages, unlistedStorageTargets } from './gone-storages.ts'
+import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
 
 type Reading<Name extends ReadingName> = {
   /** Defaults to every node, guest or storage in the reading's scope. */
-  targets?: (context: RoundContext) => readonly Target[]
+  targets?: (context: RoundContext) => readonly PollTarget[]
   read?: (id: string, context: RoundContext) => Promise<ReadingValues[Name]>
   /** The calls as they are shown to users; by default the call in the table. */
   source?: (id: string) => string
@@ -44,11 +50,11 @@ type Readings = { [Name in FromCall]?: Reading<Name> } & {
 
 const readings: Readings = {
   goneStorages: {
-    targets: whenUnlisted,
+    targets: unlistedStorageTargets,
     source: () => 'GET /nodes/…/storage/…/content',
-    read: readGoneStorages,
+    read: readRemovedStorages,
   },
-  ceph: { targets: whereCephMayBe, source: () => 'GET /cluster/ceph/status', read: readCeph },
+  ceph: { targets: cephPollTargets, source: () => 'GET /cluster/ceph/status', read: readCeph },
   strangers: {
     targets: whileRemoved,
     source: () => 'GET /cluster/status (removed nodes)',
@@ -59,7 +65,7 @@ const readings: Readings = {
   nodeServices: { targets: nodesForServices },
   nodeReplication: { targets: nodesWithQuorum },
   pvestatd: {
-    targets: whenSilent,
+    targets: stalledPvestatdTargets,
     source: () => 'GET /nodes/…/services/pvestatd/state, …/storage/…/status',
     read: readPvestatd,
   },
@@ -72,16 +78,16 @@ const readings: Readings = {
       return { interfaces: reply.data, changes: reply.changes ?? null }
     },
   },
-  nodeDisks: { targets: nodesForSmart, source: ofNode('disks/list'), read: readDisks },
+  nodeDisks: { targets: smartPollTargets, source: ofNode('disks/list'), read: readDisks },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
   qemuAnswers: {
-    targets: ({ clusterState }) => targetsOf(silentMachines(clusterState)),
+    targets: ({ clusterState }) => toPollTargets(possiblyFrozenVms(clusterState)),
     source: (id) => `GET /nodes/…/qemu/${id}/status/current`,
     read: readQemuAnswers,
   },
   cloudInit: {
     targets: (context) =>
-      targetsOf(machinesWith(context, (config) => disksOf(config).some(({ role }) => role === 'cloudinit'))),
+      toPollTargets(machinesWith(context, (config) => disksOf(config).some(({ role }) => role === 'cloudinit'))),
     source: (id) => `GET /nodes/…/qemu/${id}/cloudinit`,
     async read(id, { api, signal, clusterState }) {
       const guest = clusterState.guests.get(id)
@@ -90,22 +96,24 @@ const readings: Readings = {
     },
   },
   brokenBackups: {
-    targets: serversToRead,
+    targets: backupServerTargets,
     source: (storage) => `GET /nodes/…/storage/${storage}/content`,
     read: readBrokenBackups,
   },
   newestBackups: {
-    targets: storagesToRead,
+    targets: backupStorageTargets,
     source: (id) => `GET /nodes/…/storage/${id.split('/').at(-1)}/content`,
     read: readNewestBackups,
   },
   agents: { targets: agentsToAsk, source: (id) => `POST /nodes/…/qemu/${id}/agent/ping`, read: readAgent },
 }
 
-const followed = new Set<ReadingName | undefined>(Object.values<Base>(readingDefinitions).map(({ follows }) => follows))
+const followed = new Set<ReadingName | undefined>(
+  Object.values<ReadingOptions>(readingDefinitions).map(({ follows }) => follows),
+)
 
-function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Name>): Round {
-  const definition: Base & { call?: CallName } = readingDefinitions[name]
+function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Name>): PollingRound {
+  const definition: ReadingOptions & { call?: CallName } = readingDefinitions[name]
   const {
     targets = targetsPer(definition.per),
     read = readCall<Name>(definition),
@@ -115,7 +123,7 @@ function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Nam
     id: name,
     section: 'diagnosis',
     everySec: intervalsOf(definition),
-    refusedRetryMs: noRightRetryMs * 15,
+    refusedRetryMs: forbiddenRetryMs * 15,
     ...(definition.slow && { slow: definition.slow }),
     ...(definition.urgent && { urgent: definition.urgent }),
     ...(definition.last && { last: definition.last }),
@@ -125,16 +133,16 @@ function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Nam
         return changes ? { ...target, due: `${target.due ?? ''} after change ${changes}` } : target
       }),
     async read({ id }, context) {
-      const readingSet = context.gathered.facts[name]
+      const readingSet = context.gathered.inputs[name]
       try {
         const value = await read(id, context)
         const before = followed.has(name) ? readingSet.read.get(id) : undefined
         const { readingChanges } = context.gathered
         if (before && !isDeepStrictEqual(before.value, value))
           readingChanges.set(`${name}/${id}`, (readingChanges.get(`${name}/${id}`) ?? 0) + 1)
-        noteRead(readingSet, id, { value, readAt: context.nowSec(), call: source(id) })
+        recordReading(readingSet, id, { value, readAt: context.nowSec(), call: source(id) })
       } catch (error) {
-        noteMissing(readingSet, id, error)
+        recordMissingReading(readingSet, id, error)
         throw error
       }
     },
@@ -143,9 +151,13 @@ function readingRound<Name extends ReadingName>(name: Name, reading: Reading<Nam
 
 const targetsPer =
   (per: ReadingScope) =>
-  (context: RoundContext): Target[] =>
-    targetsOf(
-      per === 'cluster' ? [whole] : per === 'node' ? nodesThere(context) : guestsOn(context).map(({ id }) => id),
+  (context: RoundContext): PollTarget[] =>
+    toPollTargets(
+      per === 'cluster'
+        ? [clusterWideKey]
+        : per === 'node'
+          ? readableNodes(context)
+          : guestsOn(context).map(({ id }) => id),
     )
 
 type Called = { call?: CallName }
@@ -154,7 +166,7 @@ const readCall =
   <Name extends ReadingName>({ call }: Called) =>
   async (id: string, { api, signal }: RoundContext): Promise<ReadingValues[Name]> => {
     if (call === undefined) throw new Error('this reading has no call of its own')
-    const { data } = await api.call(call, id === whole ? {} : { node: id }, { signal })
+    const { data } = await api.call(call, id === clusterWideKey ? {} : { node: id }, { signal })
     // Safe cast: the table's type checks that the call's reply matches the reading's value.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return data as ReadingValues[Name]
@@ -163,7 +175,7 @@ const readCall =
 const sourceOf =
   ({ call }: Called) =>
   (id: string) =>
-    call === undefined ? '' : `GET ${calls[call].path.replace('{node}', id)}`
+    call === undefined ? '' : `GET ${pveCalls[call].path.replace('{node}', id)}`
 
 function ofNode(path: string) {
   return (node: string) => `GET /nodes/${node}/${path}`
@@ -176,42 +188,44 @@ const doubtAfterSec = 20
  * A dead service is checked every 20 s until it runs. A node that has fallen silent or lost the others is checked once
  * more at once.
  */
-function nodesForServices(context: RoundContext): Target[] {
+function nodesForServices(context: RoundContext): PollTarget[] {
   const members = [...context.clusterState.nodes.values()].filter(({ ghost }) => !ghost).length
-  return nodesThere(context).map((node) => {
-    const services = context.gathered.facts.nodeServices.read.get(node)?.value
-    if (services?.some((service) => missedSeverity(service, members) !== null))
+  return readableNodes(context).map((node) => {
+    const services = context.gathered.inputs.nodeServices.read.get(node)?.value
+    if (services?.some((service) => stoppedServiceSeverity(service, members) !== null))
       return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}` }
     if (context.clusterState.nodes.get(node)?.state === 'cut-off') return { id: node, due: 'cut off' }
-    const isSilent = wroteAt(node, context) > 0 && silentFor(node, context) >= doubtAfterSec
+    const isSilent = pvestatdLastWroteAt(node, context) > 0 && pvestatdSilenceSec(node, context) >= doubtAfterSec
     return isSilent ? { id: node, due: 'silent' } : { id: node }
   })
 }
 
 /** Without quorum, PVE waits ten seconds for a lock before it refuses to list them, which looks like a node that hangs. */
-function nodesWithQuorum(context: RoundContext): Target[] {
+function nodesWithQuorum(context: RoundContext): PollTarget[] {
   const { state, views } = context.clusterState.quorum
   const isCutOff = (node: string) => views.some((view) => view.node === node && view.quorate === false)
-  return state === 'lost' ? [] : targetsOf(nodesThere(context).filter((node) => !isCutOff(node)))
+  return state === 'lost' ? [] : toPollTargets(readableNodes(context).filter((node) => !isCutOff(node)))
 }
 
 /** Read at once after the network was reloaded: then its changes are no longer pending. */
-function nodesForNetwork(context: RoundContext): Target[] {
+function nodesForNetwork(context: RoundContext): PollTarget[] {
   const reloads = [...context.clusterState.tasks.values()].filter(
     ({ type, subject }) => type === 'srvreload' && subject === 'networking',
   )
-  return nodesThere(context).map((node) => {
+  return readableNodes(context).map((node) => {
     const last = Math.max(0, ...reloads.flatMap((task) => (task.node === node ? (task.endedAt ?? 0) : [])))
     return last === 0 ? { id: node } : { id: node, due: `reloaded ${last}` }
   })
 }
 
 /** A removed node that is switched on may start guests that run elsewhere, so every 5 s Steward checks whether it is on. */
-function whileRemoved({ removed, nowSec }: RoundContext): Target[] {
-  return removed.length === 0 ? [{ id: whole }] : [{ id: whole, due: String(Math.floor(nowSec() / 5)) }]
+function whileRemoved({ removed, nowSec }: RoundContext): PollTarget[] {
+  return removed.length === 0
+    ? [{ id: clusterWideKey }]
+    : [{ id: clusterWideKey, due: String(Math.floor(nowSec() / 5)) }]
 }
 
-function agentsToAsk(context: RoundContext): Target[] {
+function agentsToAsk(context: RoundContext): PollTarget[] {
   const { gathered, nowSec } = context
   return guestsOn(context)
     .filter(({ id, kind, state, startedAt }) => {
@@ -223,10 +237,10 @@ function agentsToAsk(context: RoundContext): Target[] {
 
 /** File systems with little free space are read again every hour, because they may fill up or be cleaned up. */
 const isFilling = ({ gathered }: RoundContext, id: string) =>
-  gathered.facts.agents.read.get(id)?.value.fileSystems?.some(({ used, max }) => used / max >= 0.85) ?? false
+  gathered.inputs.agents.read.get(id)?.value.fileSystems?.some(({ used, max }) => used / max >= 0.85) ?? false
 
 const guestsOn = ({ clusterState }: Pick<RoundContext, 'clusterState'>) =>
-  [...clusterState.guests.values()].filter((guest) => isThere(clusterState.nodes.get(guest.node)))
+  [...clusterState.guests.values()].filter((guest) => isNodeReadable(clusterState.nodes.get(guest.node)))
 
 async function readSnapshots(id: string, { api, signal, clusterState }: RoundContext) {
   const guest = clusterState.guests.get(id)
@@ -240,14 +254,14 @@ async function readQemuAnswers(id: string, { api, signal, clusterState }: RoundC
   const guest = clusterState.guests.get(id)
   if (!guest) return true
   const { data, ms } = await api.call('qemuStatus', { node: guest.node, vmid: guest.vmid }, { signal })
-  return currentOf(data, ms).qemuAnswers
+  return interpretGuestStatus(data, ms).qemuAnswers
 }
 
 /**
  * A QEMU that does not respond reports no disk metrics, and pvestatd then reports that it has never read or written
  * (qemu-server: src/PVE/QemuServer.pm vmstatus). A frozen QEMU is asked until it answers.
  */
-export const silentMachines = (clusterState: ClusterState) =>
+export const possiblyFrozenVms = (clusterState: ClusterState) =>
   guestsOn({ clusterState })
     .filter(({ id, kind, state, unknown }) => {
       if (kind !== 'qemu' || state !== 'running' || unknown !== null) return false
@@ -267,7 +281,7 @@ const machinesWith = (context: RoundContext, fits: (config: GuestConfig) => bool
     })
 
 const configOf = ({ gathered }: RoundContext, id: string): GuestConfig | null =>
-  gathered.facts.guestConfigs.read.get(id)?.value ?? null
+  gathered.inputs.guestConfigs.read.get(id)?.value ?? null
 /** Removed nodes that are on and still count members of this cluster as theirs. */
 async function readRemovedNodes(_: string, context: RoundContext): Promise<string[]> {
   const { api, signal, clusterState, removed, reaches } = context
@@ -291,7 +305,7 @@ async function readVnets(_: string, { api, signal }: RoundContext) {
 }
 
 /** One poller round per reading. Together they are reported as the section "diagnosis". */
-export const readingRounds: readonly Round[] = readingNames.flatMap((name) =>
+export const readingRounds: readonly PollingRound[] = readingNames.flatMap((name) =>
   // These also serve the lists of guests and nodes, and have their own rounds.
   name === 'guestConfigs' || name === 'nodeStatus' ? [] : readingRound(name, readings[name] ?? {}),
 )

@@ -1,10 +1,10 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test, vi } from 'vitest'
-import { nothingGathered } from '../gathered.ts'
-import { TooEarly } from '../reading-store.ts'
+import { emptyRoundResults } from '../gathered.ts'
+import { RetrySoonError } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { rounds } from './rounds.ts'
+import { pollingRounds } from './rounds.ts'
 
 const refusal = (kind: 'timeout' | 'forbidden') =>
   new PveError({ kind, reason: kind, call: 'nodeStatus', path: '/nodes/alder/status', retryable: false })
@@ -12,13 +12,13 @@ const refusal = (kind: 'timeout' | 'forbidden') =>
 /** One node whose status call succeeds or fails as the test says, at a time that the test sets. */
 function setUp() {
   const world = { now: 1000, error: null as Error | null }
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const call = async () => {
     if (world.error) throw world.error
     return { data: { loadavg: ['1.5'] } }
   }
   const context = roundContext(call, { nowSec: () => world.now, gathered })
-  const details = rounds.find(({ section }) => section === 'nodeDetails')
+  const details = pollingRounds.find(({ section }) => section === 'nodeDetails')
   const read = () => details?.read({ id: 'alder' }, context).catch(() => undefined)
   return { world, gathered, read, context }
 }
@@ -56,7 +56,7 @@ test('a node without failures gets one call, a node with failures also one for l
   }
   const context = roundContext(answer)
   const { gathered } = context
-  const failures = rounds.find(({ id }) => id === 'failures')
+  const failures = pollingRounds.find(({ id }) => id === 'failures')
   await failures?.read({ id: 'alder', due: '0' }, context)
   expect(gathered.failures.get('alder')?.map(({ upid }) => upid)).toEqual(['UPID:1', 'UPID:2'])
   expect(asked).toHaveLength(2)
@@ -68,7 +68,7 @@ test('a node without failures gets one call, a node with failures also one for l
 
 test('a configuration is read at once after a change', () => {
   const { context } = setUp()
-  const sweep = rounds.find(({ id }) => id === 'guestConfigs')
+  const sweep = pollingRounds.find(({ id }) => id === 'guestConfigs')
   const resources = [
     { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online' },
     { id: 'qemu/101', type: 'qemu' as const, node: 'alder', vmid: 101, status: 'running', uptime: 60 },
@@ -94,8 +94,11 @@ test('a configuration is read at once after a change', () => {
       qdevice: null,
       answers: [],
     }
-    const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
-    const clusterState = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
+    const { nodeDetails, guestConfigs, reportedAddresses } = emptyRoundResults()
+    const clusterState = buildClusterState(
+      { ...readings, nodeDetails, guestConfigs, reportedAddresses },
+      emptyClusterState,
+    )
     return sweep?.targets({ ...context, clusterState })
   }
   expect(targets([])).toEqual([{ id: '101' }])
@@ -108,22 +111,22 @@ test('a configuration is read at once after a change', () => {
 })
 
 test('the configuration of a guest that is being made is not kept, and is read again within seconds', async () => {
-  const sweep = rounds.find(({ id }) => id === 'guestConfigs')
+  const sweep = pollingRounds.find(({ id }) => id === 'guestConfigs')
   const rows = [{ key: 'lock', value: 'clone' }]
   const guest = { id: 'qemu/101', type: 'qemu' as const, node: 'alder', vmid: 101, status: 'stopped' }
   const context = roundContext(async () => ({ data: rows }), { clusterState: clusterStateOf('online', guest) })
   const { gathered } = context
-  await expect(sweep?.read({ id: '101' }, context)).rejects.toBeInstanceOf(TooEarly)
-  expect(gathered.facts.guestConfigs.read.size + gathered.facts.guestConfigs.missing.size).toBe(0)
+  await expect(sweep?.read({ id: '101' }, context)).rejects.toBeInstanceOf(RetrySoonError)
+  expect(gathered.inputs.guestConfigs.read.size + gathered.inputs.guestConfigs.missing.size).toBe(0)
   rows.pop()
   await sweep?.read({ id: '101' }, context)
-  expect(gathered.facts.guestConfigs.read.has('101')).toBe(true)
+  expect(gathered.inputs.guestConfigs.read.has('101')).toBe(true)
 })
 
 test('a node that accepts connections without answering is on, even if the cluster has lost it', async () => {
   const { context, gathered } = setUp()
-  const lostViews = rounds.find(({ id }) => id === 'lostViews')
-  const knocks = rounds.find(({ id }) => id === 'knocks')
+  const lostViews = pollingRounds.find(({ id }) => id === 'lostViews')
+  const knocks = pollingRounds.find(({ id }) => id === 'knocks')
   gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
   const reaches = async (_: string, reach: string) => reach === 'connects'
   const asked = { ...context, answeredBefore: new Set(['alder']), reaches }
@@ -137,8 +140,8 @@ test('a node that accepts connections without answering is on, even if the clust
 
 test('a node that refused connections just before the cluster lost it is off, without another wait', async () => {
   const { context, gathered, world } = setUp()
-  const lostViews = rounds.find(({ id }) => id === 'lostViews')
-  const knocks = rounds.find(({ id }) => id === 'knocks')
+  const lostViews = pollingRounds.find(({ id }) => id === 'lostViews')
+  const knocks = pollingRounds.find(({ id }) => id === 'knocks')
   const there = { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null }
   gathered.answers.set('alder', there)
   const asked = { ...context, answeredBefore: new Set(['alder']), reaches: async () => false }
@@ -157,7 +160,7 @@ test('a node whose view is unknown is asked at once, beside the others', () => {
   const { context, gathered } = setUp()
   const asked = { ...context, clusterState: clusterStateOf('online'), endpoints: new Set(['alder']) }
   const askedBy = () =>
-    rounds
+    pollingRounds
       .filter((round) => round.section === 'views' && round.id !== 'knocks' && round.targets(asked).length > 0)
       .map(({ id }) => id)
   expect(askedBy()).toEqual(['lostViews'])
@@ -165,11 +168,14 @@ test('a node whose view is unknown is asked at once, beside the others', () => {
   expect(askedBy()).toEqual(['views'])
 })
 
-function clusterStateOf(status: string, ...guests: NonNullable<Parameters<typeof assemble>[0]['resources']>) {
-  const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
+function clusterStateOf(status: string, ...guests: NonNullable<Parameters<typeof buildClusterState>[0]['resources']>) {
+  const { nodeDetails, guestConfigs, reportedAddresses } = emptyRoundResults()
   const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status }, ...guests]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
+  return buildClusterState(
+    { now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses },
+    emptyClusterState,
+  )
 }
 
 test('a stopped service stays the reason while the node takes seconds to say so again', async () => {
@@ -188,11 +194,11 @@ test('a stopped service stays the reason while the node takes seconds to say so 
     answeredBefore: new Set(['alder']),
     reaches: async (_: string, reach: string) => reach === 'connects',
   }
-  await rounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, asked)
+  await pollingRounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, asked)
   expect(gathered.answers.get('alder')).toBe(answer)
   vi.useFakeTimers()
   const api = { ...context.api, call: () => new Promise<never>(() => {}) }
-  void rounds
+  void pollingRounds
     .find(({ id }) => id === 'lostViews')
     ?.read({ id: 'alder' }, { ...asked, api, clusterState: clusterStateOf('offline') })
   await vi.advanceTimersByTimeAsync(10_000)

@@ -1,10 +1,10 @@
 import type { NodeRow } from '@steward/contracts'
 import { PveError, type CallReply } from '@steward/pve-client'
-import type { NodeAnswer } from '@steward/cluster-state'
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import type { Round, RoundContext, Target } from '../scheduler/round.ts'
+import type { NodeClusterView } from '@steward/cluster-state'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
 
-export const isLost = (node: NodeRow | undefined) => node?.state === 'offline' || node?.state === 'cut-off'
+export const isNodeLost = (node: NodeRow | undefined) => node?.state === 'offline' || node?.state === 'cut-off'
 /** A node without its cluster file system takes this long to report that (measured on 9.2: 3 to 13 s). */
 const lostAnswerMs = 20_000
 const silentAfterMs = 3_000
@@ -14,13 +14,13 @@ const silentAfterMs = 3_000
  */
 const trustedForSec = 45
 /** Within this time the cluster notices that a node is gone. */
-export const noticedBeforeSec = 15
+export const nodeLossDetectionSec = 15
 
 /**
  * Whether the node has reported a stopped service. Each such response takes seconds, so a slow one means nothing new:
  * only a response, a timeout or a refused connection replaces it.
  */
-const isExplained = (answer: NodeAnswer | undefined) =>
+const isExplained = (answer: NodeClusterView | undefined) =>
   answer?.notAsked === 'no-file-system' || answer?.notAsked === 'no-daemon'
 
 /** The cluster sees the node, which has answered before and now does not: it is asked again at once. */
@@ -33,50 +33,50 @@ const fellSilent = ({ name }: NodeRow, { gathered, answeredBefore }: RoundContex
 const isNew = ({ name }: NodeRow, { gathered }: RoundContext) => !gathered.answers.has(name)
 
 /** The nodes to ask for their own view. `isUrgent` selects those that must be asked at once, or else the others. */
-function viewTargets(context: RoundContext, isUrgent: boolean): Target[] {
+function viewTargets(context: RoundContext, isUrgent: boolean): PollTarget[] {
   const { clusterState, endpoints, mainEndpoint } = context
   // When the node that is read from has lost quorum, the earlier responses of the others are outdated.
   const alone = clusterState.quorum.views.some(({ node, quorate }) => node === mainEndpoint && quorate === false)
   return [...clusterState.nodes.values()]
     .filter((node) => endpoints.has(node.name) && node.name !== mainEndpoint)
-    .filter((node) => (isLost(node) || fellSilent(node, context) || isNew(node, context)) === isUrgent)
+    .filter((node) => (isNodeLost(node) || fellSilent(node, context) || isNew(node, context)) === isUrgent)
     .map((node) => {
       // A node that has just left or returned is asked at once.
       const since = clusterState.memory.presence.get(node.name)?.since ?? 0
-      const why = `${alone ? ' alone' : ''}${!isLost(node) && isUrgent ? ' again' : ''}`
+      const why = `${alone ? ' alone' : ''}${!isNodeLost(node) && isUrgent ? ' again' : ''}`
       return { id: node.name, due: `${since}${why}` }
     })
 }
 
 /** First among the rounds that can wait: it reveals a dead service, and the budget may not last for all. */
-export const ownViewRound: Round = {
+export const nodeViewRound: PollingRound = {
   id: 'views',
   section: 'views',
   everySec: { watched: 10, watchedCalm: 30, idle: 30, calm: 56 },
-  refusedRetryMs: noRightRetryMs,
+  refusedRetryMs: forbiddenRetryMs,
   targets: (context) => viewTargets(context, false),
   read: ({ id }, context) => readView(id, false, context),
 }
 
 /** A node that the cluster has lost may still answer Steward: its own view distinguishes a split from a dead node. */
-export const lostViewRound: Round = {
+export const lostNodeViewRound: PollingRound = {
   id: 'lostViews',
   section: 'views',
   everySec: { watched: 10, idle: 30 },
   urgent: true,
-  refusedRetryMs: noRightRetryMs,
+  refusedRetryMs: forbiddenRetryMs,
   targets: (context) => viewTargets(context, true),
   read: ({ id }, context) => readView(id, true, context),
 }
 
 /** Opening a connection costs a node next to nothing, so a node that no longer accepts any is soon noticed. */
-export const connectionRound: Round = {
+export const connectionRound: PollingRound = {
   id: 'knocks',
   section: 'views',
   // With the three seconds that a connection may take, this is over before the cluster has lost the node.
   everySec: { watched: 3, idle: 15, calm: 35 },
   urgent: true,
-  refusedRetryMs: noRightRetryMs,
+  refusedRetryMs: forbiddenRetryMs,
   targets: (context) => viewTargets(context, false).map(({ id }) => ({ id })),
   async read({ id: node }, { gathered, reaches, answeredBefore, nowSec }) {
     const answer = gathered.answers.get(node)
@@ -105,22 +105,24 @@ const isQuorate = (status: CallReply<'clusterStatus'>) =>
 
 async function readView(node: string, isUrgent: boolean, context: RoundContext) {
   const { api, signal, nowSec, clusterState, gathered, reaches } = context
-  const lost = isLost(clusterState.nodes.get(node))
+  const lost = isNodeLost(clusterState.nodes.get(node))
   const again = isUrgent && !lost
   const options = { signal, via: node, evenIfPaused: again, ...(lost ? { answerMs: lostAnswerMs } : {}) }
   const askedAt = nowSec()
   /** A slow response may arrive after that of a later request. */
-  const note = (answer: Omit<NodeAnswer, 'node'>) => {
+  const note = (answer: Omit<NodeClusterView, 'node'>) => {
     if ((gathered.answers.get(node)?.askedAt ?? 0) <= askedAt) gathered.answers.set(node, { node, askedAt, ...answer })
   }
-  const noteFailure = (notAsked: NodeAnswer['notAsked'], how: Pick<NodeAnswer, 'refused' | 'unreachable'> = {}) =>
-    note({ status: null, ha: null, readAt: null, notAsked, ...how, ...ownBefore(notAsked) })
-  const ownBefore = (notAsked: NodeAnswer['notAsked']): Pick<NodeAnswer, 'resources' | 'ownAt'> => {
+  const noteFailure = (
+    notAsked: NodeClusterView['notAsked'],
+    how: Pick<NodeClusterView, 'refused' | 'unreachable'> = {},
+  ) => note({ status: null, ha: null, readAt: null, notAsked, ...how, ...ownBefore(notAsked) })
+  const ownBefore = (notAsked: NodeClusterView['notAsked']): Pick<NodeClusterView, 'resources' | 'ownAt'> => {
     const { resources = null, ownAt = 0 } = gathered.answers.get(node) ?? {}
     return lost && resources && notAsked !== 'offline' && nowSec() - ownAt <= trustedForSec ? { resources, ownAt } : {}
   }
   // Steward may notice before the cluster, which takes eight seconds to be sure.
-  const noticed = (at: ReadonlyMap<string, number>) => askedAt - (at.get(node) ?? 0) <= noticedBeforeSec
+  const noticed = (at: ReadonlyMap<string, number>) => askedAt - (at.get(node) ?? 0) <= nodeLossDetectionSec
   if (lost && (noticed(gathered.unreached) || !(await reaches(node, 'connects')))) {
     gathered.unreached.delete(node)
     noteFailure('offline')
@@ -164,7 +166,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
 const isCertificateDoubted = (error: unknown) =>
   error instanceof PveError && (error.kind === 'certificate-changed' || error.kind === 'certificate-untrusted')
 
-const connectionErrorOf = (error: unknown): Pick<NodeAnswer, 'refused' | 'unreachable'> =>
+const connectionErrorOf = (error: unknown): Pick<NodeClusterView, 'refused' | 'unreachable'> =>
   !(error instanceof PveError) || error.kind !== 'unreachable'
     ? {}
     : error.reason.includes('refused')

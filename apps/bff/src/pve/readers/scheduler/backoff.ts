@@ -5,10 +5,10 @@
 export const backoffMs = (failures: number) => Math.min(60_000, 5000 * 1.5 ** Math.max(0, failures - 1))
 
 /** The retry interval for a section that PVE refuses for lack of permission, which may be granted later. */
-export const noRightRetryMs = 120_000
+export const forbiddenRetryMs = 120_000
 
 /**
  * A refused token is tried again only this often. A node that joins a cluster refuses all tokens for a while, and
  * retries must not lock the account.
  */
-export const refusedRetryMs = (failures: number) => Math.min(300_000, 30_000 * 2 ** Math.max(0, failures - 1))
+export const refusedTokenRetryMs = (failures: number) => Math.min(300_000, 30_000 * 2 ** Math.max(0, failures - 1))

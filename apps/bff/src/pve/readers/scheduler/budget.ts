@@ -1,7 +1,7 @@
 /**
  * The request budget: counts the requests of the last minute, and says whether there is room for a low-priority one.
  */
-export type Budget = {
+export type RequestBudget = {
   perMinute: number
   /** `own`: sent by Steward's own reading, not for a user. */
   note(atMs: number, own: boolean): void
@@ -20,7 +20,7 @@ export type Budget = {
 /** The share of the budget for polling. A fifth is reserved for interactive requests. */
 const shareOfReaders = 0.8
 
-export function createBudget(perMinute: number): Budget {
+export function createRequestBudget(perMinute: number): RequestBudget {
   let stamps: { atMs: number; own: boolean; isFree: boolean }[] = []
   let opened = 0
   const share = () => Math.ceil(budget.perMinute * shareOfReaders)
@@ -30,7 +30,7 @@ export function createBudget(perMinute: number): Budget {
     while (drop < stamps.length && (stamps[drop]?.atMs ?? 0) <= from) drop += 1
     if (drop > 0) stamps = stamps.slice(drop)
   }
-  const budget: Budget = {
+  const budget: RequestBudget = {
     perMinute,
     note: (atMs, own) => void stamps.push({ atMs, own, isFree: own && opened > 0 }),
     lastMinute(nowMs) {

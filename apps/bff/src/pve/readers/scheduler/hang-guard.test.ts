@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { createHangGuard, type GuardedCall, type Hang } from './hang-guard.ts'
+import { createHangGuard, type GuardedCall, type HungCall } from './hang-guard.ts'
 
 const minute = 60_000
 
-function setUp(known: readonly Hang[] = []) {
+function setUp(known: readonly HungCall[] = []) {
   const state = { now: 1_000_000_000, kept: known }
   const guard = createHangGuard({ now: () => state.now, known, save: (hangs) => (state.kept = hangs) })
   const ask = (what: Partial<GuardedCall<string>> = {}) =>

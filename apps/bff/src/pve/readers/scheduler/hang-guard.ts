@@ -12,12 +12,12 @@ export type HangGuard = {
   /** Since when slow calls to the node are paused; null when they are not. */
   restingSince(node: string): number | null
   /** Records when the node's metrics last changed, when it started, and when it rejoined the cluster (Unix seconds). */
-  observe(node: string, seen: Seen): void
+  observe(node: string, seen: NodeLifeSigns): void
   /** Clears a node's hangs after a user has confirmed that nothing hangs there. */
   forget(node: string): void
 }
 
-export type Seen = { metricsChangedAt: number | null; startedAt: number | null; returnedAt: number | null }
+export type NodeLifeSigns = { metricsChangedAt: number | null; startedAt: number | null; returnedAt: number | null }
 
 export type GuardedCall<T> = {
   node: string
@@ -37,7 +37,7 @@ export type GuardedCall<T> = {
 }
 
 /** A call that never returned. Kept across restarts, so that a new process does not send the same call again. */
-export type Hang = {
+export type HungCall = {
   node: string
   about: string
   storage?: string | undefined
@@ -55,8 +55,8 @@ export type Hang = {
 
 type Deps = {
   now(): number
-  known: readonly Hang[]
-  save(hangs: readonly Hang[]): void
+  known: readonly HungCall[]
+  save(hangs: readonly HungCall[]): void
 }
 
 const maxWaiting = 4
@@ -90,7 +90,7 @@ const isOfNode = (about: string) => about !== 'api' && !about.startsWith('guest/
 /** The statistics do not read disks, so their metrics may move while a disk hangs. */
 const isAskedByStatistics = (about: string) => isOfNode(about) && about !== 'node'
 
-const restMs = ({ about, tries, wasBusy }: Hang) => {
+const restMs = ({ about, tries, wasBusy }: HungCall) => {
   const factor = 2 ** (tries - 1)
   if (about === 'api') return Math.min(apiRestMs * factor, longestApiRestMs)
   if (wasBusy) return busyRestMs * factor
@@ -100,7 +100,7 @@ const restMs = ({ about, tries, wasBusy }: Hang) => {
 export function createHangGuard(deps: Deps): HangGuard {
   const hangs = new Map(deps.known.map((hang) => [keyOf(hang), hang]))
   /** Late calls: not yet a hang for this process, but treated as one after a restart. */
-  const unanswered = new Set<Hang>()
+  const unanswered = new Set<HungCall>()
   const queues = new Map<string, PQueue>()
   /** When each node's metrics last moved. */
   const moved = new Map<string, number | null>()
@@ -109,15 +109,15 @@ export function createHangGuard(deps: Deps): HangGuard {
 
   const keep = () => deps.save([...hangs.values(), ...unanswered])
   /** Hangs are stored, so they use the wall clock. If that was set back, the pause starts again instead of growing. */
-  function ageOf(hang: Hang): number {
+  function ageOf(hang: HungCall): number {
     hang.at = Math.min(hang.at, deps.now())
     return deps.now() - hang.at
   }
-  const rests = (hang: Hang | undefined) => hang !== undefined && ageOf(hang) < restMs(hang)
+  const rests = (hang: HungCall | undefined) => hang !== undefined && ageOf(hang) < restMs(hang)
   const ofNode = (node: string) => [...hangs.values()].filter((hang) => hang.node === node && !hang.isOver)
 
   /** The hang because of which this call may not be sent. */
-  function blockerOf({ node, about, slow }: Pick<GuardedCall<unknown>, 'node' | 'about' | 'slow'>): Hang | null {
+  function blockerOf({ node, about, slow }: Pick<GuardedCall<unknown>, 'node' | 'about' | 'slow'>): HungCall | null {
     const held = ofNode(node).filter(
       (hang) =>
         (hang.about === 'api' && rests(hang)) ||
@@ -128,7 +128,7 @@ export function createHangGuard(deps: Deps): HangGuard {
     return held[0] ?? null
   }
 
-  function newHang({ node, about, storage }: Pick<Hang, 'node' | 'about' | 'storage'>): Hang {
+  function newHang({ node, about, storage }: Pick<HungCall, 'node' | 'about' | 'storage'>): HungCall {
     const before = hangs.get(keyOf({ node, about }))
     const at = deps.now()
     const wasBusy = Math.abs(at - (late.get(node) ?? -Infinity)) < busyMs
@@ -155,7 +155,7 @@ export function createHangGuard(deps: Deps): HangGuard {
 
   async function attempt<T>(call: GuardedCall<T>): Promise<T> {
     const hang = blockerOf(call)
-    if (hang) throw new CallPaused(hang)
+    if (hang) throw new CallPausedError(hang)
     // A quick call that hangs is the node's API itself.
     const place = call.slow ? call : { node: call.node, about: 'api' }
     const held = newHang(place)
@@ -186,7 +186,7 @@ export function createHangGuard(deps: Deps): HangGuard {
     async run(call) {
       if (!call.slow) return attempt(call)
       const hang = blockerOf(call)
-      if (hang) throw new CallPaused(hang)
+      if (hang) throw new CallPausedError(hang)
       const queue = queues.get(call.node) ?? new PQueue({ concurrency: 1 })
       queues.set(call.node, queue)
       if (!call.own && queue.sizeBy({ priority: 0 }) >= maxWaiting)
@@ -226,11 +226,11 @@ export function createHangGuard(deps: Deps): HangGuard {
 const keyOf = ({ node, about }: { node: string; about: string }) => `${node} ${about}`
 
 /** A call that was not sent because an earlier one may still hang on the node. */
-export class CallPaused extends AppError {
+export class CallPausedError extends AppError {
   /** The storage that the earlier call waits for. */
   readonly storage: string | undefined
 
-  constructor({ node, about, storage, at }: Hang) {
+  constructor({ node, about, storage, at }: HungCall) {
     super(
       'pve-resting',
       `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has hung since ${new Date(at).toISOString()}. Steward does not repeat it while it may still hang there.`,

@@ -2,7 +2,7 @@ import type { ClusterStatus } from '@steward/contracts'
 import type { Clock } from '../../../runtime/clock.ts'
 
 /** Tracks the progress of a batch of readings, and estimates the remaining time. */
-export function createProgress(clock: Pick<Clock, 'monotonic'>) {
+export function createScanProgress(clock: Pick<Clock, 'monotonic'>) {
   const fromMs = clock.monotonic()
   let left: readonly string[] = []
   let done = 0

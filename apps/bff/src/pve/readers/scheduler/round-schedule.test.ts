@@ -1,13 +1,13 @@
-import { assemble, emptyClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { nothingGathered } from '../gathered.ts'
+import { emptyRoundResults } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { createBudget } from './budget.ts'
+import { createRequestBudget } from './budget.ts'
 import { createRoundSchedule } from './round-schedule.ts'
 
 test('a node that has long been silent is still checked every ten seconds, so that its return is soon noticed', async () => {
   const world = { now: 1_000_000_000, asked: 0 }
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online' }]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
   gathered.answers.set('alder', { node: 'alder', status: null, ha: null, readAt: null, notAsked: 'silent' })
@@ -17,7 +17,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
   }
   const context = roundContext(call, {
     nowSec: () => world.now / 1000,
-    clusterState: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyClusterState),
+    clusterState: buildClusterState({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyClusterState),
     readAt: 1,
     gathered,
     endpoints: new Set(['alder']),
@@ -25,7 +25,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
   })
   const schedule = createRoundSchedule({
     clock: { now: () => world.now, monotonic: () => world.now, sleep: async () => {} },
-    budget: createBudget(600),
+    budget: createRequestBudget(600),
     watched: () => true,
     isConnected: () => true,
     hasLists: () => true,
@@ -60,14 +60,19 @@ test('the first check reads everything that users wait for at once, without usin
     })),
   ]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  const budget = createBudget(10)
+  const budget = createRequestBudget(10)
   const context = roundContext(
     async (name: string) => {
       asked.push(name)
       budget.note(1_000_000_000, true)
       return { data: [] }
     },
-    { clusterState: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState) },
+    {
+      clusterState: buildClusterState(
+        { now: 1, resources, ...nothing, ...emptyRoundResults(), answers: [] },
+        emptyClusterState,
+      ),
+    },
   )
   const schedule = createRoundSchedule({
     clock: {
@@ -108,7 +113,10 @@ test('when thousands of guests cannot be read, that is reported without listing 
     ...guests.map((vmid) => ({ id: `lxc/${vmid}`, type: 'lxc' as const, node: 'alder', vmid, status: 'stopped' })),
   ]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  const clusterState = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState)
+  const clusterState = buildClusterState(
+    { now: 1, resources, ...nothing, ...emptyRoundResults(), answers: [] },
+    emptyClusterState,
+  )
   const counts = { failed: 0, listed: 0, reported: 0 }
   const values = clusterState.guests.values.bind(clusterState.guests)
   clusterState.guests.values = () => {
@@ -124,7 +132,7 @@ test('when thousands of guests cannot be read, that is reported without listing 
   )
   await createRoundSchedule({
     clock: { now: () => 1e9, monotonic: () => 1e9, sleep: () => new Promise(() => {}) },
-    budget: createBudget(10),
+    budget: createRequestBudget(10),
     watched: () => false,
     isConnected: () => true,
     hasLists: () => true,

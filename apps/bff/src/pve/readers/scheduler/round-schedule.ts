@@ -1,21 +1,21 @@
 import type { ClusterStatus, SectionName } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
 import type { Clock } from '../../../runtime/clock.ts'
-import { readAtOnce } from '../at-once.ts'
+import { readDueConcurrently } from '../at-once.ts'
 import { readingNames } from '../reading-definitions.ts'
-import { TooEarly, whole } from '../reading-store.ts'
-import { rounds } from '../rounds/rounds.ts'
+import { RetrySoonError, clusterWideKey } from '../reading-store.ts'
+import { pollingRounds } from '../rounds/rounds.ts'
 import { backoffMs } from './backoff.ts'
-import type { Budget } from './budget.ts'
+import type { RequestBudget } from './budget.ts'
 import { createDueQueue } from './due-queue.ts'
-import { CallPaused } from './hang-guard.ts'
-import { createPace } from './pace.ts'
-import { createProgress } from './progress.ts'
-import type { Round, RoundContext, Target } from './round.ts'
+import { CallPausedError } from './hang-guard.ts'
+import { createIntervalPicker } from './pace.ts'
+import { createScanProgress } from './progress.ts'
+import type { PollingRound, RoundContext, PollTarget } from './round.ts'
 
 type Deps = {
   clock: Clock
-  budget: Budget
+  budget: RequestBudget
   /** A user has a page of this cluster open. */
   watched: () => boolean
   isConnected: () => boolean
@@ -23,13 +23,13 @@ type Deps = {
   hasLists: () => boolean
   context: () => RoundContext
   clusterState: () => RoundContext['clusterState']
-  onRead(round: Round): void
+  onRead(round: PollingRound): void
   /** Called when more than half of a section's nodes or guests cannot be read. */
   onMostFailed(section: SectionName, error: unknown): void
 }
 
 /** `target` defaults to all targets of the round. A reading newer than `withinMs` is reused. */
-export type OutOfTurn = { round: string; target?: string | undefined; withinMs: number }
+export type RefreshRequest = { round: string; target?: string | undefined; withinMs: number }
 
 /** Decides which node, guest or storage is read next. Each function takes one step. */
 export type RoundSchedule = {
@@ -44,7 +44,7 @@ export type RoundSchedule = {
    */
   hurry: () => void
   /** Reads these targets out of turn. A user waits for it, so it resolves within seconds, while the rest goes on. */
-  readNow: (requests: readonly OutOfTurn[]) => Promise<void>
+  readNow: (requests: readonly RefreshRequest[]) => Promise<void>
   isHurried: () => boolean
   firstLook: () => Pick<ClusterStatus, 'firstLook'>
   /** Makes everything due again, except what the guests have already answered. */
@@ -61,7 +61,7 @@ const outOfTurnMs = 6000
 const quietTurns = 10
 
 type RoundKind = 'quick' | 'slow'
-type Turn = { round: Round; target: Target }
+type Turn = { round: PollingRound; target: PollTarget }
 type Entry = {
   nextAtMs: number
   /** When it was last read, if its interval alone decides when it is due. */
@@ -75,15 +75,16 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   /** One entry for each node, guest or storage of each round. */
   const entries = new Map<string, Entry>()
   const keyOf = ({ round, target }: Turn) => `${round.id}/${target.id}`
-  const turnsOf = (round: Round, now: RoundContext): Turn[] => round.targets(now).map((target) => ({ round, target }))
+  const turnsOf = (round: PollingRound, now: RoundContext): Turn[] =>
+    round.targets(now).map((target) => ({ round, target }))
   /** null if it was never read, or if a new reason has made it due since. */
   function entryOf(turn: Turn): Entry | null {
     const entry = entries.get(keyOf(turn))
     const { due } = turn.target
     return entry && (due === undefined || due === entry.due) ? entry : null
   }
-  const everyMs = createPace(deps.watched, deps.clusterState)
-  const intervalsOf = ({ everySec, everySecOfFew }: Round) =>
+  const everyMs = createIntervalPicker(deps.watched, deps.clusterState)
+  const intervalsOf = ({ everySec, everySecOfFew }: PollingRound) =>
     everySecOfFew && deps.clusterState().guests.size <= fewGuests ? everySecOfFew : everySec
   function dueAt(turn: Turn): number {
     const entry = entryOf(turn)
@@ -96,7 +97,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   const hurried = new Set<RoundKind>(['quick', 'slow'])
 
   const ofKind = (kind: RoundKind) =>
-    rounds.filter((round) => !round.urgent && (round.slow ? 'slow' : 'quick') === kind)
+    pollingRounds.filter((round) => !round.urgent && (round.slow ? 'slow' : 'quick') === kind)
 
   const takeNext = (kind: RoundKind) => async () => {
     if (!deps.isConnected()) return
@@ -118,10 +119,10 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   async function readAllDue(kind: RoundKind) {
     const among = ofKind(kind).filter(({ last }) => !last)
     const closeBudget = deps.budget.open()
-    const progress = createProgress(clock)
+    const progress = createScanProgress(clock)
     firstLook = () => progress.now()
     try {
-      await readAtOnce({
+      await readDueConcurrently({
         clock,
         signal: context().signal,
         due() {
@@ -150,12 +151,12 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     hasReadEarly = true
     if (deps.clusterState().guests.size > fewGuests) return
     const closeBudget = deps.budget.open()
-    await readAtOnce({
+    await readDueConcurrently({
       clock,
       signal: context().signal,
       due() {
         const now = context()
-        const due = rounds.flatMap((round) => (round.early ? dueOf(turnsOf(round, now)) : []))
+        const due = pollingRounds.flatMap((round) => (round.early ? dueOf(turnsOf(round, now)) : []))
         return Map.groupBy(due, ({ target }) => nodeOf(target.id, now))
       },
       read,
@@ -208,7 +209,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       deps.onRead(round)
     } catch (error) {
       if (now.signal.aborted) return
-      if (error instanceof TooEarly) {
+      if (error instanceof RetrySoonError) {
         settle({ nextAtMs: clock.monotonic() + backoffMs(1), failures: 0 })
         return
       }
@@ -216,7 +217,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       const refused = error instanceof PveError && (error.kind === 'forbidden' || error.kind === 'unauthorized')
       // An urgent target is never read less often than usual: otherwise its return would be noticed late.
       // Nor is a quick one that was held back because of another call, and so has not failed itself.
-      const isSoon = round.urgent || (!round.slow && error instanceof CallPaused)
+      const isSoon = round.urgent || (!round.slow && error instanceof CallPausedError)
       const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
       // A single unreadable guest or node does not fail the whole section.
@@ -224,10 +225,10 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     }
   }
 
-  async function readNow(requests: readonly OutOfTurn[]) {
+  async function readNow(requests: readonly RefreshRequest[]) {
     const now = context()
     const turns = requests.flatMap(({ round: id, target, withinMs }) => {
-      const all = rounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
+      const all = pollingRounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
       // Thousands of guests are only read in their turn.
       const named =
         target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((one) => one.target.id === target)
@@ -259,7 +260,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       return last.isMost
     }
     const now = context()
-    const all = rounds.filter((round) => round.section === section).flatMap((round) => turnsOf(round, now))
+    const all = pollingRounds.filter((round) => round.section === section).flatMap((round) => turnsOf(round, now))
     const isMost = all.filter((turn) => (entryOf(turn)?.failures ?? 0) > 0).length * 2 > all.length
     verdicts.set(section, { isMost, failuresLeft: all.length > manyTargets ? Math.floor(all.length / 20) : 0 })
     return isMost
@@ -274,7 +275,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     quick: takeNext('quick'),
     slow: takeNext('slow'),
     // These few calls ignore the budget: Steward must always know which nodes are on, and why one has fallen silent.
-    urgent: rounds
+    urgent: pollingRounds
       .filter(({ urgent }) => urgent)
       .map((round) => {
         /** By target and reason: a node that falls silent is asked again while the last request still hangs. */
@@ -299,7 +300,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     isHurried: () => hurried.size > 0,
     firstLook: () => firstLook(),
     forget(target) {
-      for (const { id } of rounds) entries.delete(`${id}/${target}`)
+      for (const { id } of pollingRounds) entries.delete(`${id}/${target}`)
     },
     clear() {
       const { guests } = context().clusterState
@@ -312,4 +313,6 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
 
 /** The node that has to respond; calls about the whole cluster are sent to one node. */
 const nodeOf = (id: string, { clusterState }: RoundContext) =>
-  clusterState.nodes.has(id) ? id : ((clusterState.guests.get(id) ?? clusterState.storages.get(id))?.node ?? whole)
+  clusterState.nodes.has(id)
+    ? id
+    : ((clusterState.guests.get(id) ?? clusterState.storages.get(id))?.node ?? clusterWideKey)

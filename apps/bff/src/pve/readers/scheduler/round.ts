@@ -1,10 +1,10 @@
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import type { Renumbered } from '../../../changes/runs/renumbered.ts'
-import type { Gathered } from '../gathered.ts'
-import type { Reach } from '../sources/own-views.ts'
-import type { Intervals } from './pace.ts'
+import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
+import type { RoundResults } from '../gathered.ts'
+import type { ReachabilityLevel } from '../sources/own-views.ts'
+import type { PollIntervals } from './pace.ts'
 
 export type RoundContext = {
   api: PveApi
@@ -18,19 +18,19 @@ export type RoundContext = {
   /** Whether a user has switched this rule off. */
   isRuleOff?: ((rule: string) => boolean) | undefined
   /** The guests that got another VMID when their node joined. */
-  renumbered?: (() => Promise<readonly Renumbered[]>) | undefined
+  renumbered?: (() => Promise<readonly RenumberedGuest[]>) | undefined
   signal: AbortSignal
   nowSec: () => number
   clusterState: ClusterState
   /** When its metrics were read (Unix seconds). */
   readAt: number
-  gathered: Gathered
+  gathered: RoundResults
   /** Names of the endpoints through which a node can be asked directly. */
   endpoints: ReadonlySet<string>
   /** Nodes that have answered Steward directly since it started: only their silence is a sign of trouble. */
   answeredBefore: ReadonlySet<string>
   /** Whether the node's proxy accepts a connection: if so, the node is on, whatever its API says. */
-  reaches: (node: string, reach: Reach) => Promise<boolean>
+  reaches: (node: string, reach: ReachabilityLevel) => Promise<boolean>
   /** Nodes that were removed from the cluster and whose address is still known. */
   removed: readonly string[]
   /** Rebuilds the cluster state at once, for an update that is known before the reading has completed. */
@@ -43,19 +43,19 @@ export type RoundContext = {
  * A node, guest or storage that a round reads. A `due` that differs from the last one makes the target due at once; without
  * a `due` only the interval counts.
  */
-export type Target = { id: string; due?: string }
+export type PollTarget = { id: string; due?: string }
 
 /** A kind of data that is polled target by target (node, guest or storage), each at its own interval. */
-export type Round = {
+export type PollingRound = {
   id: string
   /**
    * The section that failures are reported under; null: they are not reported, because each value shows its own age or
    * that it is unknown.
    */
   section: SectionName | null
-  everySec: Intervals
+  everySec: PollIntervals
   /** The intervals to use instead in a cluster with up to a hundred guests. */
-  everySecOfFew?: Intervals
+  everySecOfFew?: PollIntervals
   /** Needs a disk, a storage or a guest to answer, and may take half a minute. */
   slow?: true
   /** Needed for the most urgent problems: all due targets are read at once, beside everything else. */
@@ -64,10 +64,10 @@ export type Round = {
   last?: true
   /** Although `last`, it is read at once after the initial scan in a cluster with up to a hundred guests. */
   early?: true
-  targets(context: RoundContext): readonly Target[]
-  read(target: Target, context: RoundContext): Promise<void>
+  targets(context: RoundContext): readonly PollTarget[]
+  read(target: PollTarget, context: RoundContext): Promise<void>
   /** After PVE refused a target for lack of permissions, it is tried again this much later. */
   refusedRetryMs: number
 }
 
-export const targetsOf = (ids: readonly string[]): Target[] => ids.map((id) => ({ id }))
+export const toPollTargets = (ids: readonly string[]): PollTarget[] => ids.map((id) => ({ id }))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fillable } from './agent.ts'
+import { fillableFileSystems } from './agent.ts'
 
 const system = (name: string, mountpoint: string, type = 'ext4', used = 50) => ({
   name,
@@ -17,7 +17,7 @@ test('lists each device once and leaves out images that are always full', () => 
     system('sr0', '/media/cdrom', 'iso9660', 100),
     { name: 'sdb1', mountpoint: '/srv', type: 'xfs' },
   ]
-  expect(fillable(told)).toEqual([{ mount: '/', used: 50, max: 100 }])
+  expect(fillableFileSystems(told)).toEqual([{ mount: '/', used: 50, max: 100 }])
 })
 
 test('lists drives of Windows without its recovery partition', () => {
@@ -25,5 +25,5 @@ test('lists drives of Windows without its recovery partition', () => {
     system('\\\\?\\Volume{1}\\', 'System Reserved', 'NTFS', 95),
     system('\\\\?\\Volume{2}\\', 'C:\\', 'NTFS'),
   ]
-  expect(fillable(told).map(({ mount }) => mount)).toEqual(['C:\\'])
+  expect(fillableFileSystems(told).map(({ mount }) => mount)).toEqual(['C:\\'])
 })

@@ -1,15 +1,15 @@
-import { passedDevicesOf, type Agent, type FileSystem, type GuestConfig } from '@steward/diagnostics'
+import { passthroughDevicesOf, type GuestAgentStatus, type FileSystem, type GuestConfig } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
 import type { RoundContext } from '../scheduler/round.ts'
 
 type Place = { node: string; vmid: number }
 
 /** Checks whether a guest's agent responds, and if so reads the data that only the agent has. */
-export async function readAgent(id: string, context: RoundContext): Promise<Agent> {
+export async function readAgent(id: string, context: RoundContext): Promise<GuestAgentStatus> {
   const { api, signal, clusterState, gathered, nowSec } = context
   const guest = clusterState.guests.get(id)
   if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
-  const before = gathered.facts.agents.read.get(id)?.value
+  const before = gathered.inputs.agents.read.get(id)?.value
   const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())
   const place = { node: guest.node, vmid: guest.vmid }
   try {
@@ -19,7 +19,7 @@ export async function readAgent(id: string, context: RoundContext): Promise<Agen
       return { answers: false, message: error.reason, since: since(false) }
     throw error
   }
-  const config = gathered.facts.guestConfigs.read.get(id)?.value ?? null
+  const config = gathered.inputs.guestConfigs.read.get(id)?.value ?? null
   return {
     answers: true,
     message: null,
@@ -33,7 +33,7 @@ export async function readAgent(id: string, context: RoundContext): Promise<Agen
  * Reads the guest's kernel version. Only a rule about passed-through devices needs it, and old agents cannot report it.
  */
 async function readKernel(place: Place, config: GuestConfig | null, { api, signal }: RoundContext) {
-  if (config === null || passedDevicesOf(config).length === 0) return null
+  if (config === null || passthroughDevicesOf(config).length === 0) return null
   const result = await unlessRefused(api.call('agentOsinfo', place, { signal }))
   return result && 'kernel-release' in result && typeof result['kernel-release'] === 'string'
     ? result['kernel-release']
@@ -42,7 +42,7 @@ async function readKernel(place: Place, config: GuestConfig | null, { api, signa
 
 async function readFileSystems(place: Place, { api, signal }: RoundContext): Promise<FileSystem[] | null> {
   const result = await unlessRefused(api.call('agentFsinfo', place, { signal }))
-  return Array.isArray(result) ? fillable(result) : null
+  return Array.isArray(result) ? fillableFileSystems(result) : null
 }
 
 /** The agent has answered the ping, so a refused call only means that it does not support or allow the call. */
@@ -71,7 +71,7 @@ type Reported = {
  * File systems that can fill up: each device once, by its shortest path. Windows names its small system partitions in
  * words.
  */
-export function fillable(reported: readonly Reported[]): FileSystem[] {
+export function fillableFileSystems(reported: readonly Reported[]): FileSystem[] {
   const byDevice = new Map<string, FileSystem>()
   for (const { name, mountpoint = '', type = '', 'total-bytes': max = 0, 'used-bytes': used = 0 } of reported) {
     const held = byDevice.get(name)

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { watch } from '../../../testing/watcher.ts'
+import { watchScenario } from '../../../testing/watcher.ts'
 
 test('trouble of Ceph is found although the node that answers has no Ceph, without its muted checks', async () => {
-  const watcher = await watch({ scenario: 'small-firm' })
+  const watcher = await watchScenario({ scenario: 'small-firm' })
   onTestFinished(() => watcher.end())
   await watcher.simulator.event('node-power-off', { node: 'node4' })
   await watcher.wait(20)

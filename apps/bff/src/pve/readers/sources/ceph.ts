@@ -1,8 +1,8 @@
 import type { CephStatus } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
-import { whole } from '../reading-store.ts'
-import type { RoundContext, Target } from '../scheduler/round.ts'
-import { nodesThere } from './pvestatd.ts'
+import { clusterWideKey } from '../reading-store.ts'
+import type { RoundContext, PollTarget } from '../scheduler/round.ts'
+import { readableNodes } from './pvestatd.ts'
 
 /** PVE reports an error if Ceph was never installed or never set up. Neither is a problem. */
 const isAbsent = (error: unknown) =>
@@ -11,9 +11,9 @@ const isAbsent = (error: unknown) =>
 const absentForSec = 600
 
 /** Where there was no Ceph a moment ago, it is looked for less often. */
-export function whereCephMayBe({ gathered, nowSec }: Pick<RoundContext, 'gathered' | 'nowSec'>): Target[] {
-  const known = gathered.facts.ceph.read.get(whole)
-  return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: whole }]
+export function cephPollTargets({ gathered, nowSec }: Pick<RoundContext, 'gathered' | 'nowSec'>): PollTarget[] {
+  const known = gathered.inputs.ceph.read.get(clusterWideKey)
+  return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: clusterWideKey }]
 }
 
 export async function readCeph(_: string, context: RoundContext): Promise<CephStatus | null> {
@@ -36,7 +36,7 @@ async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStat
   const isUsed = [...clusterState.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
   const calls = [
     () => api.call('clusterCephStatus', {}, { signal }),
-    ...(isUsed ? nodesThere(context) : []).map((node) => () => api.call('cephStatus', { node }, { signal })),
+    ...(isUsed ? readableNodes(context) : []).map((node) => () => api.call('cephStatus', { node }, { signal })),
   ]
   for (const call of calls) {
     try {

@@ -1,27 +1,31 @@
 import { nodeRow } from '@steward/contracts/testing'
 import { emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { noteRead } from '../reading-store.ts'
+import { recordReading } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { celsiusOf, countsUp, nodesForSmart } from './disks.ts'
+import { smartTemperatureOf, isWearoutUnreliable, smartPollTargets } from './disks.ts'
 
 test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
-  expect(celsiusOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
-  expect(celsiusOf({ attributes: [{ id: '190', raw: '31' }] })).toBe(31)
-  expect(celsiusOf({ text: 'Critical Warning: 0x00\nTemperature:                        41 Celsius\n' })).toBe(41)
-  expect(celsiusOf({ text: 'Current Drive Temperature:     30 C\nDrive Trip Temperature:        60 C\n' })).toBe(30)
+  expect(smartTemperatureOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
+  expect(smartTemperatureOf({ attributes: [{ id: '190', raw: '31' }] })).toBe(31)
+  expect(smartTemperatureOf({ text: 'Critical Warning: 0x00\nTemperature:                        41 Celsius\n' })).toBe(
+    41,
+  )
+  expect(
+    smartTemperatureOf({ text: 'Current Drive Temperature:     30 C\nDrive Trip Temperature:        60 C\n' }),
+  ).toBe(30)
 })
 
 test('a disk without a sensor has no temperature', () => {
-  expect(celsiusOf({})).toBeNull()
-  expect(celsiusOf({ attributes: [{ id: '194', raw: '0' }] })).toBeNull()
-  expect(celsiusOf({ text: 'Temperature:  - Celsius' })).toBeNull()
+  expect(smartTemperatureOf({})).toBeNull()
+  expect(smartTemperatureOf({ attributes: [{ id: '194', raw: '0' }] })).toBeNull()
+  expect(smartTemperatureOf({ text: 'Temperature:  - Celsius' })).toBeNull()
 })
 
 test('a wearout that PVE took from attribute 230 is not believed', () => {
-  expect(countsUp({ wearout: 1 }, { attributes: [{ id: '230', value: 1 }] })).toBe(true)
+  expect(isWearoutUnreliable({ wearout: 1 }, { attributes: [{ id: '230', value: 1 }] })).toBe(true)
   expect(
-    countsUp(
+    isWearoutUnreliable(
       { wearout: 1 },
       {
         attributes: [
@@ -41,8 +45,12 @@ function askedAfter(hours: number, off: readonly string[] = []): string[] {
     isRuleOff: (rule) => off.includes(rule),
   })
   for (const type of nodes.keys())
-    noteRead(context.gathered.facts.nodeDisks, type, { value: [{ devpath: '/dev/sda', type }], readAt: 0, call: '' })
-  return nodesForSmart(context).map(({ id }) => id)
+    recordReading(context.gathered.inputs.nodeDisks, type, {
+      value: [{ devpath: '/dev/sda', type }],
+      readAt: 0,
+      call: '',
+    })
+  return smartPollTargets(context).map(({ id }) => id)
 }
 
 test('hard disks are woken once a day, and no disk is asked while both rules are off', () => {

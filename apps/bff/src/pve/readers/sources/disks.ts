@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
-import { maySleep, type NodeDisk } from '@steward/pve-format'
-import { targetsOf, type RoundContext, type Target } from '../scheduler/round.ts'
-import { nodesThere } from './pvestatd.ts'
+import { diskMaySpinDown, type NodeDisk } from '@steward/pve-format'
+import { toPollTargets, type RoundContext, type PollTarget } from '../scheduler/round.ts'
+import { readableNodes } from './pvestatd.ts'
 
 type Smart = {
   text?: string | undefined
@@ -14,13 +14,13 @@ const daySec = 86_400
  * PVE can only ask all disks of a node at once, which wakes those that sleep. So a node with hard disks is asked once a
  * day, and no node is asked while both rules about SMART values are off.
  */
-export function nodesForSmart(context: RoundContext): Target[] {
+export function smartPollTargets(context: RoundContext): PollTarget[] {
   const { gathered, nowSec, isRuleOff } = context
   if (isRuleOff?.('disk-health-failed') && isRuleOff('disk-worn')) return []
-  return targetsOf(
-    nodesThere(context).filter((node) => {
-      const last = gathered.facts.nodeDisks.read.get(node)
-      return !last?.value.some(maySleep) || nowSec() - last.readAt >= daySec
+  return toPollTargets(
+    readableNodes(context).filter((node) => {
+      const last = gathered.inputs.nodeDisks.read.get(node)
+      return !last?.value.some(diskMaySpinDown) || nowSec() - last.readAt >= daySec
     }),
   )
 }
@@ -40,8 +40,8 @@ export async function readDisks(node: string, { api, signal }: RoundContext) {
           throw error
         })
       : null
-    const wearout = smart && countsUp(disk, smart.data) ? 'N/A' : disk.wearout
-    measured.push({ ...disk, wearout, celsius: smart && celsiusOf(smart.data) })
+    const wearout = smart && isWearoutUnreliable(disk, smart.data) ? 'N/A' : disk.wearout
+    measured.push({ ...disk, wearout, celsius: smart && smartTemperatureOf(smart.data) })
   }
   return measured
 }
@@ -50,13 +50,13 @@ export async function readDisks(node: string, { api, signal }: RoundContext) {
  * PVE takes `Media_Wearout_Indicator` for the remaining life. As attribute 230 it counts up from 0 on some SSDs and down
  * on others, so a low value may be a new disk.
  */
-export const countsUp = ({ wearout }: Pick<NodeDisk, 'wearout'>, { attributes = [] }: Smart): boolean =>
+export const isWearoutUnreliable = ({ wearout }: Pick<NodeDisk, 'wearout'>, { attributes = [] }: Smart): boolean =>
   attributes.some(({ id, value }) => id?.trim() === '230' && value === Number(wearout))
 
 const hasSmart = ({ health }: NodeDisk) => health !== undefined && health !== 'UNKNOWN'
 
 /** ATA disks have attributes 194 or 190, "34 (Min/Max 19/52)"; NVMe and SAS disks a line of text. */
-export function celsiusOf({ attributes = [], text = '' }: Smart): number | null {
+export function smartTemperatureOf({ attributes = [], text = '' }: Smart): number | null {
   const raw = ['194', '190'].flatMap(
     (attributeId) => attributes.find(({ id }) => id?.trim() === attributeId)?.raw ?? [],
   )[0]

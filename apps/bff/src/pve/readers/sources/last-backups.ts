@@ -1,6 +1,6 @@
 import type { LastBackup } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
-import type { BackupRun, Gathered } from '../gathered.ts'
+import type { FinishedBackupTask, RoundResults } from '../gathered.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 
 /** Everything that is known about the backups of one VMID. */
@@ -9,7 +9,7 @@ export type BackupEvidence = {
   archivedAt: number | null
   /** When all backup storages had been listed; null if one has not been. */
   listedAt: number | null
-  runs: readonly (Pick<BackupRun, 'startedAt' | 'at'> & { isOk: boolean })[]
+  runs: readonly (Pick<FinishedBackupTask, 'startedAt' | 'at'> & { isOk: boolean })[]
   /** The result from before Steward was restarted. */
   stored: LastBackup | null
   /** Earlier backups belong to a former guest with this VMID. */
@@ -33,7 +33,7 @@ export function lastBackupOf({ archivedAt, listedAt, runs, stored, since }: Back
 }
 
 type Deps = {
-  gathered: Gathered
+  gathered: RoundResults
   clusterState: () => ClusterState
   restored: ClusterState | undefined
   since: (vmid: string) => number
@@ -46,7 +46,7 @@ export function createLastBackups({
   restored,
   since,
 }: Deps): (vmid: string) => LastBackup | null {
-  const { backupRuns, facts: store } = gathered
+  const { backupRuns, inputs: store } = gathered
   const stored = new Map([...(restored?.guests.values() ?? [])].map(({ id, lastBackup }) => [id, lastBackup]))
   const results = new Map<string, { since: number; backup: LastBackup | null }>()
   let index = { version: -1, ...indexOf(gathered) }
@@ -81,7 +81,7 @@ export function createLastBackups({
   }
 }
 
-function indexOf({ backupRuns, facts: store }: Gathered) {
+function indexOf({ backupRuns, inputs: store }: RoundResults) {
   const archives = new Map<string, number>()
   for (const { value } of store.newestBackups.read.values())
     for (const { vmid, takenAt } of value)

@@ -1,22 +1,22 @@
 import { connect, isIP } from 'node:net'
 import type { NodeRow } from '@steward/contracts'
 import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
-import type { NodeAnswer, ClusterState } from '@steward/cluster-state'
+import type { NodeClusterView, ClusterState } from '@steward/cluster-state'
 import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
 
 /**
  * The view of the node that was asked, and each other member's own view or why there is none. In a split, or while a
  * node is cut off, the nodes contradict each other and all views are needed.
  */
-export function ownViews(
-  main: NodeAnswer,
+export function collectNodeViews(
+  main: NodeClusterView,
   others: {
     clusterState: ClusterState
-    answers: ReadonlyMap<string, NodeAnswer>
+    answers: ReadonlyMap<string, NodeClusterView>
     /** Nodes that can be asked directly. */
     known: ReadonlySet<string>
   },
-): NodeAnswer[] {
+): NodeClusterView[] {
   const { clusterState, answers, known } = others
   const members = [...clusterState.nodes.values()].filter((node) => node.name !== main.node && !node.ghost)
   return [
@@ -35,7 +35,7 @@ export function ownViews(
 }
 
 /** Nodes that can be read from, including one that the cluster has lost but that answers Steward. */
-export const isThere = (node: NodeRow | null | undefined): boolean =>
+export const isNodeReadable = (node: NodeRow | null | undefined): boolean =>
   node?.state === 'online' || node?.state === 'cut-off'
 
 /** A node that is on accepts at once, and users should not wait longer than this to learn that it is off. */
@@ -45,9 +45,9 @@ const connectMs = 3_000
  * `connects`: its host accepts a connection, so it is on. `greets`: its API also starts TLS, so it is neither frozen
  * nor stuck.
  */
-export type Reach = 'connects' | 'greets'
+export type ReachabilityLevel = 'connects' | 'greets'
 
-export const reacher = (transport: PveTransport) => async (node: string, reach: Reach) => {
+export const createReachabilityProbe = (transport: PveTransport) => async (node: string, reach: ReachabilityLevel) => {
   const endpoint = [...transport.endpoints(), ...transport.aside()].find(({ name }) => name === node)
   return endpoint !== undefined && (reach === 'greets' ? greets(endpoint) : connects(endpoint))
 }
@@ -73,5 +73,5 @@ const connects = ({ host, port }: Place) =>
     socket.once('error', () => end(false))
   })
 
-export const answeredNodes = (transport: PveTransport): Set<string> =>
+export const nodesThatResponded = (transport: PveTransport): Set<string> =>
   new Set(transport.health().flatMap(({ name, lastAnswerAt }) => (lastAnswerAt === null ? [] : [name])))

@@ -4,7 +4,7 @@ import type { PveTask } from '@steward/pve-format'
 import type { ClusterState } from '@steward/cluster-state'
 import PQueue from 'p-queue'
 import type { Clock } from '../../../runtime/clock.ts'
-import { isThere } from './own-views.ts'
+import { isNodeReadable } from './own-views.ts'
 
 /** The state that a task leaves its guest in. Hibernation ends as `stopped`, but the same task may only pause. */
 const stateAfter = new Map([
@@ -33,7 +33,7 @@ type Deps = {
  * Asks a guest for its state when a task has started or stopped it. PVE's list shows that only with the next round of
  * pvestatd, up to ten seconds later (docs/pve-behaviour.md §7.1).
  */
-export function createPowerTasks({ api, clock, signal, clusterState, onState }: Deps) {
+export function createPowerTaskWatcher({ api, clock, signal, clusterState, onState }: Deps) {
   /** The tasks seen so far; null until the first list, whose tasks ended before Steward started polling. */
   let known: ReadonlySet<string> | null = null
   let askedAtMs: number[] = []
@@ -63,7 +63,7 @@ export function createPowerTasks({ api, clock, signal, clusterState, onState }: 
       // Of several tasks of a guest, the last one counts.
       for (const [id = '', type] of new Map(fresh.map((task) => [task.id, task.type]))) {
         const guest = guests.get(id)
-        if (!guest || guest.rawState === stateAfter.get(type) || !isThere(nodes.get(guest.node))) continue
+        if (!guest || guest.rawState === stateAfter.get(type) || !isNodeReadable(nodes.get(guest.node))) continue
         if (askedAtMs.length >= callsPerMinute) return
         askedAtMs.push(clock.monotonic())
         void calls.add(() => ask(guest))

@@ -1,11 +1,11 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
+import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { nothingGathered } from '../gathered.ts'
-import { whole } from '../reading-store.ts'
+import { emptyRoundResults } from '../gathered.ts'
+import { clusterWideKey } from '../reading-store.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { readPvestatd, whenSilent } from './pvestatd.ts'
+import { readPvestatd, stalledPvestatdTargets } from './pvestatd.ts'
 
 type Reading = { at: number; uptimes: { alder: number; birch: number } }
 
@@ -14,7 +14,7 @@ type Reading = { at: number; uptimes: { alder: number; birch: number } }
  * storage takes to answer (milliseconds).
  */
 function contextAfter(first: Reading, last: Reading, took: Record<string, number> = {}): RoundContext {
-  const gathered = nothingGathered()
+  const gathered = emptyRoundResults()
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null }
   const resources = (uptimes: Record<string, number>) => [
     ...Object.entries(uptimes).map(([node, uptime]) => ({
@@ -34,7 +34,7 @@ function contextAfter(first: Reading, last: Reading, took: Record<string, number
     })),
   ]
   const read = ({ at, uptimes }: Reading, before: ClusterState) =>
-    assemble({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
+    buildClusterState({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
   const clusterState = read(last, read(first, emptyClusterState))
   async function call(name: string, args: { storage?: string }, { answerMs = 8000 }) {
     const ms = took[args.storage ?? ''] ?? 10
@@ -48,7 +48,7 @@ function contextAfter(first: Reading, last: Reading, took: Record<string, number
 /** Alder has been silent for 15 seconds. */
 const lookAt = (took: Record<string, number>) =>
   readPvestatd(
-    whole,
+    clusterWideKey,
     contextAfter(
       { at: 10_000, uptimes: { alder: 5000, birch: 5000 } },
       { at: 10_015, uptimes: { alder: 5000, birch: 5015 } },
@@ -61,7 +61,7 @@ test('a node that writes every ten seconds is not called silent between two read
     { at: 10_000, uptimes: { alder: 5000, birch: 4995 } },
     { at: 10_009, uptimes: { alder: 5000, birch: 5005 } },
   )
-  expect(whenSilent(healthy)).toEqual([{ id: whole }])
+  expect(stalledPvestatdTargets(healthy)).toEqual([{ id: clusterWideKey }])
 })
 
 const never = Infinity

@@ -1,20 +1,20 @@
-import { isDown, type Pvestatd } from '@steward/diagnostics'
+import { isServiceDown, type PvestatdStatus } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { whole } from '../reading-store.ts'
-import { CallPaused } from '../scheduler/hang-guard.ts'
-import type { RoundContext, Target } from '../scheduler/round.ts'
-import { isThere } from './own-views.ts'
+import { clusterWideKey } from '../reading-store.ts'
+import { CallPausedError } from '../scheduler/hang-guard.ts'
+import type { RoundContext, PollTarget } from '../scheduler/round.ts'
+import { isNodeReadable } from './own-views.ts'
 
-export const nodesThere = (context: RoundContext) =>
+export const readableNodes = (context: RoundContext) =>
   [...context.clusterState.nodes.values()]
-    .filter((node) => isThere(node) && node.unknown !== 'no-right')
+    .filter((node) => isNodeReadable(node) && node.unknown !== 'no-right')
     .map((node) => node.name)
 
 /**
  * When pvestatd last wrote, taken from the uptime in its metrics: exact to the second however rarely they are read. 0
  * while the node is unknown.
  */
-export function wroteAt(node: string, { clusterState }: RoundContext): number {
+export function pvestatdLastWroteAt(node: string, { clusterState }: RoundContext): number {
   const motion = clusterState.memory.nodes.get(node)
   return motion ? motion.startedAt + motion.uptime : 0
 }
@@ -23,7 +23,8 @@ export function wroteAt(node: string, { clusterState }: RoundContext): number {
  * For how long a node had not written when its metrics were read. Measured at that moment: by now, each healthy node
  * may have written again.
  */
-export const silentFor = (node: string, context: RoundContext): number => context.readAt - wroteAt(node, context)
+export const pvestatdSilenceSec = (node: string, context: RoundContext): number =>
+  context.readAt - pvestatdLastWroteAt(node, context)
 
 /** Longer than one pvestatd interval plus two polls. */
 const certainAfterSec = 25
@@ -33,7 +34,7 @@ const certainAfterSec = 25
  * storage.
  */
 const nodesThatMayWait = (context: RoundContext) => [
-  ...nodesThere(context),
+  ...readableNodes(context),
   ...[...context.clusterState.nodes.values()]
     .filter(({ state, unknown }) => state === 'unknown' && unknown === 'statistics-stalled')
     .map(({ name }) => name),
@@ -41,21 +42,24 @@ const nodesThatMayWait = (context: RoundContext) => [
 
 /** pvestatd writes every 10 s. If all nodes are silent, something else may be wrong, so it takes longer to be certain. */
 function silentNodes(context: RoundContext): string[] {
-  const newest = Math.max(...[...context.clusterState.memory.nodes.keys()].map((node) => wroteAt(node, context)))
+  const newest = Math.max(
+    ...[...context.clusterState.memory.nodes.keys()].map((node) => pvestatdLastWroteAt(node, context)),
+  )
   // A node that is only late may write at any moment, so it comes after one that has fallen silent.
-  const certainly = (node: string) => Math.min(context.nowSec() - wroteAt(node, context), certainAfterSec)
-  const isLate = (node: string) => newest > wroteAt(node, context) && silentFor(node, context) >= 12
+  const certainly = (node: string) => Math.min(context.nowSec() - pvestatdLastWroteAt(node, context), certainAfterSec)
+  const isLate = (node: string) =>
+    newest > pvestatdLastWroteAt(node, context) && pvestatdSilenceSec(node, context) >= 12
   return nodesThatMayWait(context)
-    .filter((node) => wroteAt(node, context) > 0)
+    .filter((node) => pvestatdLastWroteAt(node, context) > 0)
     .filter((node) => certainly(node) >= certainAfterSec || isLate(node))
     .toSorted((a, b) => certainly(b) - certainly(a) || (a < b ? -1 : 1))
 }
 
-const knownOf = ({ gathered }: RoundContext) => gathered.facts.pvestatd.read.get(whole)?.value ?? []
+const knownOf = ({ gathered }: RoundContext) => gathered.inputs.pvestatd.read.get(clusterWideKey)?.value ?? []
 
-export function whenSilent(context: RoundContext): Target[] {
+export function stalledPvestatdTargets(context: RoundContext): PollTarget[] {
   const isSilent = silentNodes(context).length > 0 || knownOf(context).length > 0
-  return isSilent ? [{ id: whole, due: 'silent' }] : [{ id: whole }]
+  return isSilent ? [{ id: clusterWideKey, due: 'silent' }] : [{ id: clusterWideKey }]
 }
 
 /** Whether the API works at all: without the cluster file system every call takes seconds. */
@@ -66,7 +70,7 @@ const answers = (node: string, { api, signal }: RoundContext) =>
   )
 
 /** Checks one node each time, however many are silent. Earlier results for the others stay while they are silent. */
-export async function readPvestatd(_: string, context: RoundContext): Promise<readonly Pvestatd[]> {
+export async function readPvestatd(_: string, context: RoundContext): Promise<readonly PvestatdStatus[]> {
   const silent = silentNodes(context)
   const known = knownOf(context).filter(({ node }) => silent.includes(node))
   const next = silent.find((node) => !known.some((one) => one.node === node))
@@ -78,19 +82,19 @@ export async function readPvestatd(_: string, context: RoundContext): Promise<re
  * Finds why a node's metrics have stalled: pvestatd has stopped, or waits for a storage. Storages are queried one by
  * one, up to the first that hangs.
  */
-async function whySilent(node: string, context: RoundContext): Promise<Pvestatd | null> {
+async function whySilent(node: string, context: RoundContext): Promise<PvestatdStatus | null> {
   const { api, signal } = context
   const [{ data }, hanging] = await Promise.all([
     api.call('nodeServiceState', { node, service: 'pvestatd' }, { signal }),
     hangingStorage(node, context).catch(storageOfEarlierCall),
   ])
-  if (isDown(data)) return { node, runs: false, waitsFor: [] }
+  if (isServiceDown(data)) return { node, runs: false, waitsFor: [] }
   return hanging === null ? null : { node, runs: true, waitsFor: [hanging] }
 }
 
 /** No storage of a node is asked while an earlier call hangs there, but that call already names the one. */
 function storageOfEarlierCall(error: unknown): string | null {
-  if (error instanceof CallPaused) return error.storage ?? null
+  if (error instanceof CallPausedError) return error.storage ?? null
   throw error
 }
 
@@ -123,7 +127,7 @@ const tookMs = ({ answerMs, ...place }: Ask, { api, signal }: RoundContext) =>
   api.call('storageContent', { ...place, content: 'none' }, { signal, answerMs }).then(
     ({ ms }) => ms,
     (error: unknown) => {
-      if (error instanceof CallPaused) throw error
+      if (error instanceof CallPausedError) throw error
       return error instanceof PveError && error.kind === 'timeout' ? 'silent' : 'refused'
     },
   )

@@ -1,6 +1,6 @@
-import { noRightRetryMs } from '../scheduler/backoff.ts'
-import type { Round, RoundContext } from '../scheduler/round.ts'
-import { nodesThere, wroteAt } from './pvestatd.ts'
+import { forbiddenRetryMs } from '../scheduler/backoff.ts'
+import type { PollingRound, RoundContext } from '../scheduler/round.ts'
+import { readableNodes, pvestatdLastWroteAt } from './pvestatd.ts'
 
 /**
  * For this call PVE queries all storages of the node, and one that hangs would block a worker. pvestatd also queries
@@ -8,7 +8,7 @@ import { nodesThere, wroteAt } from './pvestatd.ts'
  */
 const answeredWithinSec = 5
 const wroteJustNow = (context: RoundContext) => (node: string) =>
-  context.nowSec() - wroteAt(node, context) <= answeredWithinSec
+  context.nowSec() - pvestatdLastWroteAt(node, context) <= answeredWithinSec
 
 const storagesOn = (node: string, { clusterState }: RoundContext): string =>
   [...clusterState.storages.values()]
@@ -20,15 +20,15 @@ const storagesOn = (node: string, { clusterState }: RoundContext): string =>
  * Reads each storage's reserved space, which can never be used. Neither the cluster's list nor the history has it, and
  * it rarely changes.
  */
-export const storageRoom: Round = {
+export const reservedSpaceRound: PollingRound = {
   id: 'storageRoom',
   section: 'nodeDetails',
   everySec: { watched: 600, idle: 1800 },
   slow: true,
-  refusedRetryMs: noRightRetryMs * 5,
+  refusedRetryMs: forbiddenRetryMs * 5,
   // A new storage is asked for at once: until then its size would include the reserved space, unlike the others'.
   targets: (context) =>
-    nodesThere(context)
+    readableNodes(context)
       .filter(wroteJustNow(context))
       .map((node) => ({ id: node, due: storagesOn(node, context) })),
   async read({ id: node }, { api, signal, gathered }) {

@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { emptyClusterState } from '@steward/cluster-state'
-import { nothingGathered } from '../gathered.ts'
+import { emptyRoundResults } from '../gathered.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 
 type Reply = { data?: unknown; ms?: number }
@@ -17,7 +17,7 @@ export const roundContext = <Args>(
   nowSec: () => 10_000,
   clusterState: emptyClusterState,
   readAt: 10_000,
-  gathered: nothingGathered(),
+  gathered: emptyRoundResults(),
   endpoints: new Set(),
   answeredBefore: new Set(),
   reaches: async () => true,

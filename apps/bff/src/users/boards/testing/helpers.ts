@@ -1,12 +1,12 @@
 import type { BoardReply, BoardTile, BoardView, GuestRow } from '@steward/contracts'
 import type { CallArgs } from '@steward/contracts/schemas'
 import { openWorld, type RunWorld } from '../../../changes/runs/testing/world.ts'
-import type { Browser } from '../../../testing/steward.ts'
+import type { TestBrowser } from '../../../testing/steward.ts'
 
-export const board = 'board00000000000'
-export const pin = '2468'
+export const testBoardId = 'board00000000000'
+export const testPin = '2468'
 
-export const tile = (key: string, name: string, guest: string, more: Partial<BoardTile> = {}): BoardTile => ({
+export const testTile = (key: string, name: string, guest: string, more: Partial<BoardTile> = {}): BoardTile => ({
   id: `tile${key}00000000000`,
   name,
   picture: 'film',
@@ -23,7 +23,7 @@ export type BoardWorld = RunWorld & {
   /** Saves the only board of these tests, replacing the earlier one. */
   saveBoard(body: Partial<CallArgs<'saveBoard'>['body']>): Promise<void>
   /** A tablet that shows the board. */
-  paired(name: string): Promise<Browser>
+  paired(name: string): Promise<TestBrowser>
 }
 
 export async function openBoardWorld(): Promise<BoardWorld> {
@@ -31,7 +31,7 @@ export async function openBoardWorld(): Promise<BoardWorld> {
   return Object.assign(world, {
     guests: async () => (await world.root.call('listGuests', { params: { cluster: 'cluster' } })).rows as GuestRow[],
     async saveBoard(more: Partial<CallArgs<'saveBoard'>['body']>) {
-      const before = (await world.root.call('listBoards')).find(({ id }) => id === board)
+      const before = (await world.root.call('listBoards')).find(({ id }) => id === testBoardId)
       const body = {
         name: 'Home',
         locale: 'en' as const,
@@ -40,19 +40,21 @@ export async function openBoardWorld(): Promise<BoardWorld> {
         version: before?.version ?? 0,
         ...more,
       }
-      await world.root.call('saveBoard', { params: { board }, body })
+      await world.root.call('saveBoard', { params: { board: testBoardId }, body })
     },
     async paired(name: string) {
       const tablet = world.steward.browser()
       const reply = await tablet.call('openBoard')
       if (reply.state !== 'waiting') throw new Error(`it is ${reply.state}`)
-      await world.root.call('approveBoardDevice', { body: { code: reply.code.toLowerCase(), name, board } })
+      await world.root.call('approveBoardDevice', {
+        body: { code: reply.code.toLowerCase(), name, board: testBoardId },
+      })
       return tablet
     },
   })
 }
 
-export function shownOn(reply: BoardReply): BoardView {
+export function boardViewOf(reply: BoardReply): BoardView {
   if (reply.state !== 'shown') throw new Error(`it is ${reply.state}`)
   return reply.board
 }
@@ -62,7 +64,7 @@ const valuesIn = (part: unknown): string[] =>
   typeof part === 'object' && part !== null ? Object.values(part).flatMap(valuesIn) : [String(part)]
 
 /** The details of the cluster that these answers reveal to a user at a tablet. */
-export async function leaksIn(world: BoardWorld, answers: readonly unknown[]): Promise<string[]> {
+export async function findLeakedDetails(world: BoardWorld, answers: readonly unknown[]): Promise<string[]> {
   const told = valuesIn(answers).join(' ')
   const params = { cluster: 'cluster' }
   const nodes = (await world.root.call('listNodes', { params })).rows

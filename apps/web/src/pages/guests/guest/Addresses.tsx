@@ -2,13 +2,13 @@ import type { GuestRow } from '@steward/contracts'
 import type { AgentInterfaces, GuestInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { pve, toApiError, useNow } from '../../../api/index.ts'
-import { PveSection, useClusterId } from '../../../cluster/index.ts'
+import { pveQuery, toApiError, useNow } from '../../../api/index.ts'
+import { PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
 import { formatAge, formatClock } from '../../../format/index.ts'
-import { type T, useSpeech, useT } from '../../../messages/index.ts'
-import { Button, CopyButton, inSentence, KeyValues, Quote, Unknown } from '../../../ui/index.ts'
-import { readAgent, refusalOf, type Told } from './agent.ts'
-import { addressOf } from './use-guest.ts'
+import { type T, useLocale, useT } from '../../../messages/index.ts'
+import { Button, CopyButton, sanitizeInlineName, KeyValues, UntrustedText, UnknownValue } from '../../../ui/index.ts'
+import { parseReportedInterfaces, agentRefusalOf, type ReportedInterface } from './agent.ts'
+import { guestPathParams } from './use-guest.ts'
 
 /** All known addresses with their age. On request the guest is asked now, which also shows why it reports none. */
 export function Addresses({ guest }: { guest: GuestRow }) {
@@ -35,7 +35,7 @@ export function Addresses({ guest }: { guest: GuestRow }) {
 
 function Known({ guest }: { guest: GuestRow }) {
   const t = useT()
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const now = useNow()
   return (
     <ul className="grid gap-1 text-sm touch:gap-4.5 touch:pb-3.5">
@@ -63,20 +63,20 @@ function whyNot({ state }: GuestRow, t: T): string | null {
 function Answer({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { node, vmid, kind } = addressOf(guest)
+  const { node, vmid, kind } = guestPathParams(guest)
   const once = { retry: false, staleTime: 60_000 } as const
   const agent = useQuery({
-    ...pve(cluster, 'guestAgentNetwork', { node, vmid }),
+    ...pveQuery(cluster, 'guestAgentNetwork', { node, vmid }),
     ...once,
     enabled: kind === 'qemu',
   })
   const container = useQuery({
-    ...pve(cluster, 'containerInterfaces', { node, vmid }),
+    ...pveQuery(cluster, 'containerInterfaces', { node, vmid }),
     ...once,
     enabled: kind === 'lxc',
   })
   const asked = kind === 'qemu' ? agent : container
-  const refusal = asked.error ? refusalOf(toApiError(asked.error)) : null
+  const refusal = asked.error ? agentRefusalOf(toApiError(asked.error)) : null
   const again = (
     <Button size="small" icon="restart" busy={asked.isFetching} onClick={() => void asked.refetch()}>
       {t('again')}
@@ -85,7 +85,7 @@ function Answer({ guest }: { guest: GuestRow }) {
   if (refusal)
     return (
       <>
-        <Unknown why={t(`guest:agentNo-${refusal}`)} />
+        <UnknownValue why={t(`guest:agentNo-${refusal}`)} />
         <div className="flex flex-wrap items-center gap-2">{again}</div>
       </>
     )
@@ -95,20 +95,20 @@ function Answer({ guest }: { guest: GuestRow }) {
       ? { privilege: 'VM.GuestAgent.Audit', path, role: 'PVEVMUser' }
       : { privilege: 'VM.Audit', path, role: 'PVEAuditor' }
   const show = (data: AgentInterfaces | readonly GuestInterface[]) => {
-    const told = readAgent(data)
-    if (told === 'blocked') return <Unknown why={t('guest:agentNo-blocked')} />
+    const told = parseReportedInterfaces(data)
+    if (told === 'blocked') return <UnknownValue why={t('guest:agentNo-blocked')} />
     return <ToldList told={told} />
   }
   return (
     <>
       {kind === 'qemu' ? (
-        <PveSection query={agent} right={right}>
+        <PveQueryBoundary query={agent} right={right}>
           {show}
-        </PveSection>
+        </PveQueryBoundary>
       ) : (
-        <PveSection query={container} right={right}>
+        <PveQueryBoundary query={container} right={right}>
           {show}
-        </PveSection>
+        </PveQueryBoundary>
       )}
       {asked.data && (
         <div className="flex flex-wrap items-center gap-2">
@@ -120,21 +120,21 @@ function Answer({ guest }: { guest: GuestRow }) {
   )
 }
 
-function ToldList({ told }: { told: readonly Told[] }) {
+function ToldList({ told }: { told: readonly ReportedInterface[] }) {
   const t = useT()
   const found = told.filter(({ addresses }) => addresses.length > 0)
   if (found.length === 0) return <p className="text-sm text-ink-2">{t('guest:askedNone')}</p>
   return (
     <KeyValues
       rows={found.map(({ name, mac, addresses }) => ({
-        label: inSentence(name, 40),
+        label: sanitizeInlineName(name, 40),
         value: addresses.map((address) => (
           <span key={address} className="flex flex-wrap items-center gap-x-2">
-            <Quote text={address} max={64} mono />
+            <UntrustedText text={address} max={64} mono />
             <CopyButton text={address.replace(/\/\d+$/, '')} short />
           </span>
         )),
-        raw: inSentence(mac ?? '', 40),
+        raw: sanitizeInlineName(mac ?? '', 40),
       }))}
     />
   )

@@ -1,13 +1,13 @@
 import type { GuestRow } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
-import { inSentence, Unknown } from '../../../ui/index.ts'
+import { sanitizeInlineName, UnknownValue } from '../../../ui/index.ts'
 
 /** Shown instead of the sections that need the guest's node, while that node is unreachable. */
-export function Away({ guest }: { guest: GuestRow }) {
+export function NodeUnreachableNotice({ guest }: { guest: GuestRow }) {
   const t = useT()
   return (
     <div className="pt-3 pb-7">
-      <Unknown why={t('guest:away', { node: inSentence(guest.node) })} />
+      <UnknownValue why={t('guest:away', { node: sanitizeInlineName(guest.node) })} />
     </div>
   )
 }

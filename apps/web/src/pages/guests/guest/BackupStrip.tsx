@@ -3,9 +3,9 @@ import { Link } from '@tanstack/react-router'
 import { useNow } from '../../../api/index.ts'
 import { useClusterId } from '../../../cluster/index.ts'
 import { daysBetween, formatDay } from '../../../format/index.ts'
-import { useSpeech } from '../../../messages/index.ts'
+import { useLocale } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { cx, inSentence, Section } from '../../../ui/index.ts'
+import { cx, sanitizeInlineName, Section } from '../../../ui/index.ts'
 import { useRecentBackups } from './use-recent-backups.ts'
 
 const days = 14
@@ -13,7 +13,7 @@ const daySec = 86_400
 
 /** One cell for each of the last days: filled if a backup of that day still exists. */
 export function BackupStrip({ guest }: { guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
   const { storages, backups } = useRecentBackups(guest)
@@ -29,7 +29,7 @@ export function BackupStrip({ guest }: { guest: GuestRow }) {
   return (
     <Section
       label={t('guest:backups')}
-      small={t('guestSettings:onStorage', { storage: inSentence(storages.join(t('comma'))) })}
+      small={t('guestSettings:onStorage', { storage: sanitizeInlineName(storages.join(t('comma'))) })}
       action={restore}
       bare
     >

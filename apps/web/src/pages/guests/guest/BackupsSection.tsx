@@ -1,13 +1,13 @@
 import type { GuestBackup, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, toApiError, useHasOwnGuests, useNow, useSession } from '../../../api/index.ts'
+import { apiQuery, toApiError, useSeesOnlyOwnGuests, useNow, useSession } from '../../../api/index.ts'
 import { ClusterFrame, SignInLink, useClusterId, useStorages } from '../../../cluster/index.ts'
 import { formatAge, formatClock, formatDay, formatSize } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { toSearch, useOffered } from '../../../runs/index.ts'
-import { ButtonLink, Disclosure, Quote, RunTexts, Section, State } from '../../../ui/index.ts'
+import { toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
+import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { useMayRun } from './use-guest.ts'
 
 const shownAtFirst = 14
@@ -17,8 +17,8 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
-  const hasOwnGuests = useHasOwnGuests(cluster)
-  const query = useQuery({ ...q('listBackups', { params: { cluster, vmid: guest.id } }), enabled: signedIn })
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
+  const query = useQuery({ ...apiQuery('listBackups', { params: { cluster, vmid: guest.id } }), enabled: signedIn })
   const { rows = [], unread = [] } = query.data ?? {}
   const isHidden = hasOwnGuests || unread.includes('?')
   const source = {
@@ -61,9 +61,9 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
         )}
         {unread.length > 0 && (
           <p className="pt-2.5 text-sm">
-            <State mark="unknown" tone="unknown" wrap>
+            <StatusLabel mark="unknown" tone="unknown" wrap>
               {isHidden ? t('guest:backupsHidden') : t('guest:backupsUnread', { storages: unread.join(', ') })}
-            </State>
+            </StatusLabel>
           </p>
         )}
       </ClusterFrame>
@@ -72,7 +72,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
 }
 
 function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { takenAt, storage, bytes, notes, isProtected, isEncrypted, verified } = backup
   const about = [
@@ -88,21 +88,21 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
         {formatDay(takenAt, locale, now)} {formatClock(takenAt)}
       </time>
       <span className="min-w-0 flex-1 text-ink-2">
-        <Quote text={storage} max={60} /> · {about.join(' · ')}{' '}
+        <UntrustedText text={storage} max={60} /> · {about.join(' · ')}{' '}
         {verified !== null && verified !== 'ok' && (
-          <State mark="critical" tone="critical">
+          <StatusLabel mark="critical" tone="critical">
             {t('guest:backupBroken')}
-          </State>
+          </StatusLabel>
         )}
         {notes !== '' && (
           <span className="block text-xs text-ink-3">
-            <Quote text={notes} max={120} />
+            <UntrustedText text={notes} max={120} />
           </span>
         )}
       </span>
-      <RunTexts>
+      <WithRunStrings>
         <Ways backup={backup} guest={guest} />
-      </RunTexts>
+      </WithRunStrings>
     </li>
   )
 }
@@ -116,8 +116,8 @@ function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup:
     (row) => row.node === guest.node && row.storage === storage && row.state === 'available',
   )
   const from = isNear ? guest.node : node
-  if (!useOffered().has('guest-restore')) return null
-  const over = toSearch({ runbook: 'guest-restore', input: { vmid: guest.vmid, archive: volid, from, over: true } })
+  if (!useOfferedRunbooks().has('guest-restore')) return null
+  const over = toPlanSearch({ runbook: 'guest-restore', input: { vmid: guest.vmid, archive: volid, from, over: true } })
   return (
     <span className="flex flex-wrap gap-x-3 max-sm:basis-full">
       <Link

@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../../api/index.ts'
-import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
+import { pveQuery } from '../../../api/index.ts'
+import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { CodeBlock, Disclosure } from '../../../ui/index.ts'
-import { addressOf } from './use-guest.ts'
+import { guestPathParams } from './use-guest.ts'
 
 /** The files that PVE generates from a VM's cloud-init settings. */
 export function CloudInitData({ guest }: { guest: GuestRow }) {
@@ -24,15 +24,15 @@ export function CloudInitData({ guest }: { guest: GuestRow }) {
 function Generated({ guest, type }: { guest: GuestRow; type: 'user' | 'network' | 'meta' }) {
   const t = useT()
   const cluster = useClusterId()
-  const query = useQuery(pve(cluster, 'cloudInitDump', addressOf(guest), { type }))
+  const query = useQuery(pveQuery(cluster, 'cloudInitDump', guestPathParams(guest), { type }))
   return (
-    <PveSection query={query} right={auditRight(guest.id)}>
+    <PveQueryBoundary query={query} right={guestAuditPermission(guest.id)}>
       {(text) => (
         <div className="grid gap-1.5">
           <h3 className="text-sm text-ink-2">{t(`guest:ciDump-${type}`)}</h3>
           <CodeBlock label={t(`guest:ciDump-${type}`)} text={text} />
         </div>
       )}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }

@@ -1,13 +1,13 @@
 import type { GuestRow, ObjectHistory } from '@steward/contracts'
-import { useOwnFindings } from '../../../cluster/index.ts'
+import { useFindingsBySubject } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { cleanText, Meter, Quote, Section } from '../../../ui/index.ts'
+import { cleanText, Meter, UntrustedText, Section } from '../../../ui/index.ts'
 
 /** A container's root disk from the live list, and what a VM's agent last reported. */
 export function FileSystems({ guest, past }: { guest: GuestRow; past: ObjectHistory | null }) {
   const t = useT()
-  const findings = useOwnFindings()
+  const findings = useFindingsBySubject()
   const recorded = (past?.series ?? []).flatMap(({ unit, name, values, max, full }) => {
     const used = values.findLast((value) => value !== null) ?? null
     return unit === 'used' && used !== null && max ? [{ name: name || '/', used, max, full }] : []
@@ -26,7 +26,7 @@ export function FileSystems({ guest, past }: { guest: GuestRow; past: ObjectHist
             className="grid min-h-8.5 grid-cols-[6.125rem_minmax(0,1fr)_8.5rem] items-center gap-2 border-t border-line"
           >
             <span className="truncate text-ink-3">
-              <Quote text={name} max={60} mono />
+              <UntrustedText text={name} max={60} mono />
             </span>
             <Meter
               {...findings.meter(kind === 'lxc' ? 'containerDisk' : 'vmFileSystem', used / max)}

@@ -2,22 +2,38 @@ import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../../actions/index.ts'
 import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
-import { useHasOwnGuests, useNow } from '../../../api/index.ts'
-import { isAway, shutdownOf, useClusterId, useGuestState, useTasks } from '../../../cluster/index.ts'
+import { useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
+import {
+  isOnUnreachableNode,
+  pendingShutdownTaskOf,
+  useClusterId,
+  useGuestState,
+  useTasks,
+} from '../../../cluster/index.ts'
 import { formatDuration } from '../../../format/index.ts'
-import { saySystem } from '../../../guest-config/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
-import { paths, useAddress } from '../../../routes/index.ts'
-import { Badge, buttonClass, Crumbs, type HeadValue, Icon, ObjectHead, Quote, State, Tag } from '../../../ui/index.ts'
+import { osTypeLabel } from '../../../guest-config/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
+import { paths, useUrlSearch } from '../../../routes/index.ts'
+import {
+  Badge,
+  buttonClass,
+  Crumbs,
+  type HeadValue,
+  Icon,
+  ObjectHead,
+  UntrustedText,
+  StatusLabel,
+  Tag,
+} from '../../../ui/index.ts'
 import { LastBackupValue } from './LastBackupValue.tsx'
 import { useGuestConfig, useMayRun } from './use-guest.ts'
 
 export function GuestHead({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const hasOwnGuests = useHasOwnGuests(cluster)
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const config = useGuestConfig(guest)
-  const system = config.data ? saySystem(config.data.data, t) : config.isLoading ? '' : '?'
+  const system = config.data ? osTypeLabel(config.data.data, t) : config.isLoading ? '' : '?'
   const reachable: HeadValue[] = [
     { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
     { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
@@ -28,7 +44,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
       label: t('guestSettings:headSystem'),
       value: (
         <span className="min-w-14">
-          <Quote text={system} max={40} />
+          <UntrustedText text={system} max={40} />
         </span>
       ),
     },
@@ -47,7 +63,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
             </Link>
             <Icon name="right" size={12} />
             <Link {...paths.node(cluster, guest.node)}>
-              <Quote text={guest.node} max={63} />
+              <UntrustedText text={guest.node} max={63} />
             </Link>
           </>
         )}
@@ -65,20 +81,20 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
 }
 
 function TrueState({ guest }: { guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const now = useNow()
   const { mark, tone, word, reason, since } = useGuestState(guest)
-  const shutdown = shutdownOf(useTasks().rows, guest.id)
-  const isDiagnosed = useAddress().search.do === 'diagnose'
+  const shutdown = pendingShutdownTaskOf(useTasks().rows, guest.id)
+  const isDiagnosed = useUrlSearch().search.do === 'diagnose'
   // The diagnosis has the shutdown's age, as of its last reading.
   const hasAge = since !== null && !(shutdown && isDiagnosed)
   const said = hasAge ? t('guestSettings:stateFor', { state: word, age: formatDuration(now - since, locale) }) : word
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1">
-      <State mark={mark} tone={tone}>
-        <Quote text={said} max={80} />
-      </State>
-      {reason !== null && <Quote text={reason} max={160} />}
+      <StatusLabel mark={mark} tone={tone}>
+        <UntrustedText text={said} max={80} />
+      </StatusLabel>
+      {reason !== null && <UntrustedText text={reason} max={160} />}
       {guest.runsSteward && <Badge kind="ok">{t('guests:stewardWhy')}</Badge>}
     </p>
   )
@@ -87,7 +103,7 @@ function TrueState({ guest }: { guest: GuestRow }) {
 function Tags({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const mayEdit = useMayRun()('guest-config') && !isAway(guest)
+  const mayEdit = useMayRun()('guest-config') && !isOnUnreachableNode(guest)
   return (
     <>
       {guest.tags.map((tag) => (

@@ -1,18 +1,18 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../../api/index.ts'
-import { toneOf, useClusterId, useOwnFindings } from '../../../cluster/index.ts'
+import { worstFindingTone, useClusterId, useFindingsBySubject } from '../../../cluster/index.ts'
 import { formatClock, formatDay, daysBetween } from '../../../format/index.ts'
-import { useSpeech } from '../../../messages/index.ts'
+import { useLocale } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { State } from '../../../ui/index.ts'
+import { StatusLabel } from '../../../ui/index.ts'
 
 /** The date of the newest good backup, and whether a later one has failed. */
 export function LastBackupValue({ guest }: { guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
-  const tooOld = toneOf(useOwnFindings().guest(guest), 'guest-backup-old')
+  const tooOld = worstFindingTone(useFindingsBySubject().guest(guest), 'guest-backup-old')
   const { at = null, failed = false } = guest.lastBackup ?? {}
   const day = at === null ? '' : daysBetween(at, now) === 0 ? t('guestSettings:today') : formatDay(at, locale, now)
   const good = at === null ? t('guestSettings:none') : `${day} ${formatClock(at)}`
@@ -23,9 +23,9 @@ export function LastBackupValue({ guest }: { guest: GuestRow }) {
       {guest.lastBackup === null ? (
         <span className="text-ink-3">{t('guestSettings:notKnown')}</span>
       ) : tone ? (
-        <State mark={tone} tone={tone}>
+        <StatusLabel mark={tone} tone={tone}>
           {text}
-        </State>
+        </StatusLabel>
       ) : (
         text
       )}

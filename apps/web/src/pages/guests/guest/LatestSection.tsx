@@ -1,14 +1,14 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../../api/index.ts'
-import { taskState, useClusterId } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { taskStateDisplay, useClusterId } from '../../../cluster/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { AfterRun, confirmRun } from '../../../runs/index.ts'
-import { inSentence, Loading, Quote, RunTexts, Section, State } from '../../../ui/index.ts'
+import { RunFollowUp, confirmRun } from '../../../runs/index.ts'
+import { sanitizeInlineName, Loading, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { RunTitle } from './RunTitle.tsx'
-import { type GuestEvent, stateOf, useEvents } from './use-events.ts'
+import { type GuestEvent, pveTaskStateOf, useGuestEvents } from './use-events.ts'
 import { useMayRun } from './use-guest.ts'
 
 const shownAtMost = 5
@@ -16,7 +16,7 @@ const shownAtMost = 5
 export function LatestSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { events, isLoading, isComplete } = useEvents(guest)
+  const { events, isLoading, isComplete } = useGuestEvents(guest)
   // Nightly backups would push everything else out of the list.
   const backup = events.find(({ key }) => key.startsWith('backup'))
   const latest = events.filter((event) => event === backup || !event.key.startsWith('backup')).slice(0, shownAtMost)
@@ -46,38 +46,42 @@ export function LatestSection({ guest }: { guest: GuestRow }) {
 }
 
 function Event({ event: { time, text, user, task, run, undo } }: { event: GuestEvent }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
   const mayRun = useMayRun()
-  const state = task && stateOf(task)
-  const display = state && state !== 'ok' && taskState({ state, exit: task.status ?? null, unconfirmed: false }, t)
+  const state = task && pveTaskStateOf(task)
+  const display =
+    state && state !== 'ok' && taskStateDisplay({ state, exit: task.status ?? null, unconfirmed: false }, t)
   return (
     <li className="flex min-h-8.5 items-center gap-3 border-t border-line py-1 touch:min-h-touch">
-      <time className="w-23 flex-none text-ink-3 tabular-nums zh:w-28">{formatMoment(time, locale, now)}</time>
+      <time className="w-23 flex-none text-ink-3 tabular-nums zh:w-28">{formatDateTime(time, locale, now)}</time>
       <span className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 wrap-anywhere">
         {task ? (
           <Link {...paths.task(cluster, task.upid)} className="tap hover:underline">
             {text}
           </Link>
         ) : run ? (
-          <RunTexts>
+          <WithRunStrings>
             <RunTitle run={run} />
-            <AfterRun run={run} />
-          </RunTexts>
+            <RunFollowUp run={run} />
+          </WithRunStrings>
         ) : (
-          <Quote text={text} max={160} />
+          <UntrustedText text={text} max={160} />
         )}
         {display && (
-          <State mark={display.mark} tone={display.tone}>
+          <StatusLabel mark={display.mark} tone={display.tone}>
             {display.word}
-          </State>
+          </StatusLabel>
         )}
         {undo && mayRun(undo.runbook) && (
           <button
             type="button"
             className="link-action tap cursor-pointer"
-            aria-label={t('guestSettings:verbOf', { verb: t('guestSettings:undo'), label: inSentence(text, 80) })}
+            aria-label={t('guestSettings:verbOf', {
+              verb: t('guestSettings:undo'),
+              label: sanitizeInlineName(text, 80),
+            })}
             onClick={() => confirmRun(cluster, undo, t('guestSettings:undo'))}
           >
             {t('guestSettings:undo')}
@@ -86,7 +90,7 @@ function Event({ event: { time, text, user, task, run, undo } }: { event: GuestE
       </span>
       {user !== null && (
         <span className="text-ink-3 max-sm:hidden">
-          <Quote text={user} max={32} />
+          <UntrustedText text={user} max={32} />
         </span>
       )}
     </li>

@@ -7,8 +7,8 @@ import { describeConfig, guestSettings } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { buttonClass, Icon, Section } from '../../../ui/index.ts'
-import { loadEditor, RowValue } from './SettingGroup.tsx'
-import { useGuestConfig, useMayRun, usePending } from './use-guest.ts'
+import { loadEditor, SettingRowValue } from './SettingGroup.tsx'
+import { useGuestConfig, useMayRun, usePendingChanges } from './use-guest.ts'
 
 /** The settings that are changed most often. A pencil opens the row on its tab. */
 export function MainSettings({ guest }: { guest: GuestRow }) {
@@ -16,7 +16,7 @@ export function MainSettings({ guest }: { guest: GuestRow }) {
   const cluster = useClusterId()
   const mayRun = useMayRun()
   const query = useGuestConfig(guest)
-  const pending = usePending(guest)
+  const pending = usePendingChanges(guest)
   const config = query.data?.data
   const groups = config ? Object.values(describeConfig({ t, guest, config })).flat() : []
   const rows = groups.flatMap((group) => group.rows)
@@ -49,7 +49,7 @@ export function MainSettings({ guest }: { guest: GuestRow }) {
               <span className="w-24.5 flex-none text-ink-3">{label}</span>
               <span className="min-w-0 flex-1 truncate">
                 {row ? (
-                  <RowValue row={id === 'onboot' ? row : { ...row, detail: '' }} pending={pending} />
+                  <SettingRowValue row={id === 'onboot' ? row : { ...row, detail: '' }} pending={pending} />
                 ) : config ? (
                   t('guestSettings:none')
                 ) : (

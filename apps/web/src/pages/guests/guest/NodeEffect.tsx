@@ -1,18 +1,23 @@
 import type { GuestRow } from '@steward/contracts'
-import { type ConfigValues, memoryIn, parseDisk } from '@steward/pve-format'
+import { type ConfigValues, configuredMemoryMib, parseDisk } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { pve } from '../../../api/index.ts'
-import { useClusterId, useNodes, useOwnFindings, useStorages } from '../../../cluster/index.ts'
+import { pveQuery } from '../../../api/index.ts'
+import { useClusterId, useNodes, useFindingsBySubject, useStorages } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
-import type { Edit } from '../../../guest-config/index.ts'
+import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { cx, inSentence } from '../../../ui/index.ts'
-import { addressOf } from './use-guest.ts'
+import { cx, sanitizeInlineName } from '../../../ui/index.ts'
+import { guestPathParams } from './use-guest.ts'
 
-type Props = { guest: GuestRow; config: ConfigValues; edit: Edit; input: Readonly<Record<string, unknown>> | null }
+type Props = {
+  guest: GuestRow
+  config: ConfigValues
+  edit: SettingEdit
+  input: Readonly<Record<string, unknown>> | null
+}
 
 /** The effect of a change of memory, cores or a disk on the node or the storage. */
-export function NodeEffect(props: Props) {
+export function CapacityImpact(props: Props) {
   const { id, runbook } = props.edit
   if (id === 'memory') return <Memory {...props} />
   if (id === 'cpu') return <Cores {...props} />
@@ -24,9 +29,11 @@ const useNodeOf = (guest: GuestRow) => useNodes().rows.find(({ name }) => name =
 function Memory({ guest, config, input }: Props) {
   const t = useT()
   const { memory: used = null, memoryMax: max = null } = useNodeOf(guest) ?? {}
-  const day = useQuery(pve(useClusterId(), 'guestHistory', addressOf(guest), { timeframe: 'day', cf: 'MAX' }))
+  const day = useQuery(
+    pveQuery(useClusterId(), 'guestHistory', guestPathParams(guest), { timeframe: 'day', cf: 'MAX' }),
+  )
   const peak = Math.max(0, ...(day.data?.data ?? []).map((reading) => Number(reading['mem'] ?? 0)))
-  const configured = Number(memoryIn(config)) * 1024 ** 2
+  const configured = Number(configuredMemoryMib(config)) * 1024 ** 2
   const isRunning = guest.state === 'running'
   const now = isRunning ? (guest.memoryMax ?? configured) : configured
   const requested = typeof input?.['memory'] === 'number' ? input['memory'] * 1024 ** 2 : null
@@ -40,7 +47,7 @@ function Memory({ guest, config, input }: Props) {
       </p>
       {used !== null && max !== null && (
         <Gauge
-          label={t('guestSettings:memoryOf', { node: inSentence(guest.node) })}
+          label={t('guestSettings:memoryOf', { node: sanitizeInlineName(guest.node) })}
           {...{ used, max }}
           kind="memory"
           // A stopped guest takes all of it at its next start.
@@ -55,7 +62,7 @@ function Cores({ guest }: Props) {
   const t = useT()
   const count = useNodeOf(guest)?.cpuMax ?? null
   if (count === null) return null
-  return <p className="text-ink-3">{t('guestSettings:cpusOf', { node: inSentence(guest.node), count })}</p>
+  return <p className="text-ink-3">{t('guestSettings:cpusOf', { node: sanitizeInlineName(guest.node), count })}</p>
 }
 
 function Space({ guest, config, edit, input }: Props) {
@@ -68,7 +75,7 @@ function Space({ guest, config, edit, input }: Props) {
   if (name === null || used === null || max === null) return null
   const size = disk.size ?? 0
   const more = typeof input?.['gib'] === 'number' ? input['gib'] * 1024 ** 3 - size : input ? size : 0
-  const label = t('guestSettings:spaceOf', { storage: inSentence(name) })
+  const label = t('guestSettings:spaceOf', { storage: sanitizeInlineName(name) })
   return <Gauge kind="storage" {...{ label, used, max }} after={used + more} />
 }
 
@@ -77,7 +84,7 @@ type GaugeProps = { kind: 'memory' | 'storage'; label: string; used: number; aft
 function Gauge({ kind, label, used, after, max }: GaugeProps) {
   const t = useT()
   const percent = (value: number) => `${Math.min(100, (value / max) * 100)}%`
-  const { tone, mark } = useOwnFindings().meter(kind, after / max)
+  const { tone, mark } = useFindingsBySubject().meter(kind, after / max)
   const isTight = after > used && (tone !== undefined || after > max)
   return (
     <div>

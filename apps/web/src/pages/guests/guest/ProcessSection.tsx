@@ -2,13 +2,13 @@ import type { GuestRow } from '@steward/contracts'
 import type { GuestStatus } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { pve } from '../../../api/index.ts'
+import { pveQuery } from '../../../api/index.ts'
 import { useClusterId } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { KeyValues } from '../../../ui/index.ts'
 import { GroupFrame } from './SettingGroup.tsx'
-import { addressOf } from './use-guest.ts'
+import { guestPathParams } from './use-guest.ts'
 
 type Line = { label: string; value: ReactNode; raw?: string }
 
@@ -17,7 +17,7 @@ export function ProcessSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const isOn = guest.kind === 'qemu' && guest.state !== 'stopped'
   const status = useQuery({
-    ...pve(useClusterId(), 'guestStatus', addressOf(guest)),
+    ...pveQuery(useClusterId(), 'guestStatus', guestPathParams(guest)),
     enabled: isOn,
     refetchInterval: 15_000,
   })

@@ -6,7 +6,7 @@ import { serverNow } from '../../../api/index.ts'
 import { ErrorNotice, FormError, useClusterId } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { RowForm, type RowFormState } from '../../../forms/index.ts'
-import type { Edit } from '../../../guest-config/index.ts'
+import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import {
@@ -15,15 +15,21 @@ import {
   nextNight,
   PlanSummary,
   StartBar,
-  toSearch,
+  toPlanSearch,
   usePlan,
   type RunRequest,
 } from '../../../runs/index.ts'
-import { Button, ButtonLink, cx, Loading, Notice, Quote } from '../../../ui/index.ts'
-import { NodeEffect } from './NodeEffect.tsx'
+import { Button, ButtonLink, cx, Loading, Notice, UntrustedText } from '../../../ui/index.ts'
+import { CapacityImpact } from './NodeEffect.tsx'
 import { useMayRun } from './use-guest.ts'
 
-type Props = { guest: GuestRow; config: ConfigValues; edit: Edit; value: string | undefined; onClose: () => void }
+type Props = {
+  guest: GuestRow
+  config: ConfigValues
+  edit: SettingEdit
+  value: string | undefined
+  onClose: () => void
+}
 
 /** The content of an open settings row: its fields, and beside them the resulting plan. */
 export function RowEditor(props: Props) {
@@ -32,7 +38,7 @@ export function RowEditor(props: Props) {
   if (fields?.length === 0) {
     const shown = (
       <p className="wrap-anywhere lg:pt-2">
-        <Quote text={value} max={300} />
+        <UntrustedText text={value} max={300} />
       </p>
     )
     return <Columns {...props} fields={shown} input={{ vmid: guest.vmid, ...given }} isTouched />
@@ -94,7 +100,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         )}
       >
         {fields}
-        <NodeEffect guest={guest} config={config} edit={edit} input={asked} />
+        <CapacityImpact guest={guest} config={config} edit={edit} input={asked} />
         {mayReboot && (
           <div role="radiogroup" aria-label={t('guestSettings:when')}>
             {moments.map((one) => (
@@ -171,7 +177,7 @@ function RowPlan({ runRequest, cancel, onClose, ...start }: PlanProps) {
       </>
     )
   // The plan's own input has a reference in place of a password.
-  const fullPlan = paths.planRun(cluster, toSearch(uncheckedRequest(plan)))
+  const fullPlan = paths.planRun(cluster, toPlanSearch(uncheckedRequest(plan)))
   return (
     <>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}

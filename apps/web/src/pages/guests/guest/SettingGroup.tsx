@@ -3,11 +3,11 @@ import type { ConfigValues, PendingRow } from '@steward/pve-format'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useId } from 'react'
 import { useClusterId } from '../../../cluster/index.ts'
-import type { Edit, RowGroup, SettingRow } from '../../../guest-config/index.ts'
+import type { SettingEdit, RowGroup, SettingRow } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { toSearch } from '../../../runs/index.ts'
-import { cx, Loading, Menu, Quote, RunTexts } from '../../../ui/index.ts'
+import { toPlanSearch } from '../../../runs/index.ts'
+import { cx, Loading, Menu, UntrustedText, WithRunStrings } from '../../../ui/index.ts'
 import { useMayRun } from './use-guest.ts'
 
 /** The editor includes all forms, so it is loaded after the rows are shown. */
@@ -18,7 +18,7 @@ type Shared = {
   guest: GuestRow
   config: ConfigValues
   pending: readonly PendingRow[]
-  open: Edit | undefined
+  open: SettingEdit | undefined
   onOpen: (id: string | undefined) => void
 }
 
@@ -42,7 +42,7 @@ export function GroupFrame({ label, links, children }: { label: string; links?: 
   )
 }
 
-export function Group({ group, children, ...shared }: Shared & { group: RowGroup; children: ReactNode }) {
+export function SettingGroup({ group, children, ...shared }: Shared & { group: RowGroup; children: ReactNode }) {
   const t = useT()
   const cluster = useClusterId()
   const mayRun = useMayRun()
@@ -99,10 +99,10 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
   const { guest, config, pending, open, onOpen } = shared
   const { label, keys } = row
   const [first, ...others] = row.edits.filter(({ runbook }) => mayRun(runbook))
-  const choose = ({ id, runbook, given, opensPlan }: Edit) =>
+  const choose = ({ id, runbook, given, opensPlan }: SettingEdit) =>
     opensPlan
       ? void navigate(
-          paths.planRun(cluster, toSearch(uncheckedRequest({ runbook, input: { vmid: guest.vmid, ...given } }))),
+          paths.planRun(cluster, toPlanSearch(uncheckedRequest({ runbook, input: { vmid: guest.vmid, ...given } }))),
         )
       : onOpen(id)
   if (open && row.edits.includes(open))
@@ -120,9 +120,9 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
       className="grid min-h-10 touch:min-h-12 grid-cols-[5.5rem_minmax(0,1fr)_auto] items-center gap-x-4 border-line py-1 max-sm:gap-x-2.5 sm:grid-cols-[8.125rem_minmax(0,1fr)_auto] md:grid-cols-[8.125rem_minmax(0,1fr)_fit-content(30%)_minmax(7rem,auto)] touch:min-h-12 [[data-row]+&]:border-t"
     >
       <span className="wrap-anywhere text-ink-3">{label}</span>
-      <RowValue row={row} pending={pending} />
+      <SettingRowValue row={row} pending={pending} />
       <code className="truncate font-mono text-xs text-ink-3 max-md:hidden" title={raw.join('\n').slice(0, 600)}>
-        <Quote text={raw.join(' · ')} max={160} />
+        <UntrustedText text={raw.join(' · ')} max={160} />
       </code>
       <span className="flex items-center justify-end gap-2.5 whitespace-nowrap touch:gap-5">
         {first && (
@@ -151,16 +151,16 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
 }
 
 /** The value of the next start, with a note while the running guest has another. */
-export function RowValue({ row, pending }: { row: SettingRow; pending: readonly PendingRow[] }) {
+export function SettingRowValue({ row, pending }: { row: SettingRow; pending: readonly PendingRow[] }) {
   const t = useT()
   const { value, detail, isRisky, keys } = row
   return (
     <span className="min-w-0 wrap-anywhere">
-      <Quote text={value} max={300} />
+      <UntrustedText text={value} max={300} />
       {detail && (
         <span className={cx(isRisky ? 'text-warn' : 'text-ink-3')}>
           {' · '}
-          <Quote text={detail} max={300} />
+          <UntrustedText text={detail} max={300} />
         </span>
       )}
       {pending.some(({ key }) => keys.includes(key)) && (
@@ -177,7 +177,7 @@ function OpenRow({
   guest,
   config,
   onOpen,
-}: Shared & { label: string; value?: string; edit: Edit }) {
+}: Shared & { label: string; value?: string; edit: SettingEdit }) {
   const close = () => {
     onOpen(undefined)
     focusWhenClosed(edit.id)
@@ -195,11 +195,11 @@ function OpenRow({
       className="mt-0.5 mb-2 grid scroll-my-20 grid-cols-1 gap-x-4 gap-y-3 rounded-lg border border-line-2 bg-sheet p-4 max-sm:-mx-2 max-sm:px-3 lg:-ms-4 lg:min-h-50 lg:grid-cols-[8.0625rem_minmax(0,20.5rem)_minmax(0,1fr)] lg:py-5 lg:pe-5"
     >
       <h3 className="font-semibold wrap-anywhere lg:pt-2">{label}</h3>
-      <RunTexts fallback={waiting}>
+      <WithRunStrings fallback={waiting}>
         <Suspense fallback={waiting}>
           <RowEditor key={edit.id} guest={guest} config={config} edit={edit} value={value} onClose={close} />
         </Suspense>
-      </RunTexts>
+      </WithRunStrings>
     </div>
   )
 }

@@ -2,18 +2,18 @@ import type { GuestRow } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
-import { pve } from '../../../api/index.ts'
-import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
+import { pveQuery } from '../../../api/index.ts'
+import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
 import { describeConfig, findEdit, hasCloudInit, otherKeys } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { useAddress } from '../../../routes/index.ts'
-import { Disclosure, Quote } from '../../../ui/index.ts'
+import { useUrlSearch } from '../../../routes/index.ts'
+import { Disclosure, UntrustedText } from '../../../ui/index.ts'
 import { Addresses } from './Addresses.tsx'
 import { CloudInitData } from './CloudInitData.tsx'
 import { PendingSection } from './PendingSection.tsx'
 import { ProcessSection } from './ProcessSection.tsx'
-import { Group, GroupFrame, loadEditor } from './SettingGroup.tsx'
-import { addressOf, useGuestConfig, useMayRun, usePending } from './use-guest.ts'
+import { SettingGroup, GroupFrame, loadEditor } from './SettingGroup.tsx'
+import { guestPathParams, useGuestConfig, useMayRun, usePendingChanges } from './use-guest.ts'
 
 type Props = { guest: GuestRow; tab: 'hardware' | 'options' }
 
@@ -21,32 +21,32 @@ type Props = { guest: GuestRow; tab: 'hardware' | 'options' }
 export function SettingsTab(props: Props) {
   useEffect(() => void loadEditor(), [])
   return (
-    <PveSection query={useGuestConfig(props.guest)} right={auditRight(props.guest.id)}>
+    <PveQueryBoundary query={useGuestConfig(props.guest)} right={guestAuditPermission(props.guest.id)}>
       {(config) => <Groups {...props} config={config} />}
-    </PveSection>
+    </PveQueryBoundary>
   )
 }
 
 function Groups({ guest, tab, config }: Props & { config: ConfigValues }) {
   const t = useT()
   const mayRun = useMayRun()
-  const { search, change } = useAddress()
+  const { search, change } = useUrlSearch()
   const groups = useMemo(() => describeConfig({ t, guest, config })[tab], [t, guest, config, tab])
   const edit = findEdit(groups, search.edit)
   const shared = {
     guest,
     config,
-    pending: usePending(guest),
+    pending: usePendingChanges(guest),
     open: edit && mayRun(edit.runbook) && !edit.opensPlan ? edit : undefined,
     onOpen: (id: string | undefined) => change({ edit: id }),
   }
   return (
     <div>
       {groups.map((group) => (
-        <Group key={group.id} group={group} {...shared}>
+        <SettingGroup key={group.id} group={group} {...shared}>
           {group.id === 'cloud-init' && hasCloudInit(config) && <CloudInitData guest={guest} />}
           {group.id === 'network' && !guest.template && <Addresses guest={guest} />}
-        </Group>
+        </SettingGroup>
       ))}
       <PendingSection guest={guest} />
       {tab === 'options' ? <OtherKeys guest={guest} config={config} /> : <ProcessSection guest={guest} />}
@@ -57,7 +57,10 @@ function Groups({ guest, tab, config }: Props & { config: ConfigValues }) {
 function OtherKeys({ guest, config }: { guest: GuestRow; config: ConfigValues }) {
   const t = useT()
   // Only this call has a container's `lxc.*` lines.
-  const whole = useQuery({ ...pve(useClusterId(), 'guestConfig', addressOf(guest)), enabled: guest.kind === 'lxc' })
+  const whole = useQuery({
+    ...pveQuery(useClusterId(), 'guestConfig', guestPathParams(guest)),
+    enabled: guest.kind === 'lxc',
+  })
   const others = otherKeys({ t, guest, config: whole.data?.data ?? config })
   if (others.length === 0) return null
   return (
@@ -68,7 +71,7 @@ function OtherKeys({ guest, config }: { guest: GuestRow; config: ConfigValues })
             {others.map(({ key, value }, at) => (
               // An `lxc.*` line may occur several times.
               <li key={`${at} ${key}`}>
-                <Quote text={`${key}: ${value}`} max={600} mono />
+                <UntrustedText text={`${key}: ${value}`} max={600} mono />
               </li>
             ))}
           </ul>

@@ -2,22 +2,25 @@ import type { GuestRow, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { pve, useNow } from '../../../api/index.ts'
-import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
-import { formatAge, formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { pveQuery, useNow } from '../../../api/index.ts'
+import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
+import { formatAge, formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { confirmRun, toSearch, useOffered } from '../../../runs/index.ts'
-import { Button, Mark, Quote, RunTexts, Section } from '../../../ui/index.ts'
-import { toTree, type TreeLine } from './snapshot-tree.ts'
-import { addressOf, useMayRun, useSnapshots } from './use-guest.ts'
+import { confirmRun, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
+import { Button, StatusIcon, UntrustedText, WithRunStrings, Section } from '../../../ui/index.ts'
+import { toSnapshotTree, type SnapshotTreeLine } from './snapshot-tree.ts'
+import { guestPathParams, useMayRun, useSnapshots } from './use-guest.ts'
 
 export function SnapshotsSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
   const snapshots = useSnapshots(guest)
   // PVE knows which disks can have one.
-  const feature = useQuery({ ...pve(cluster, 'guestFeature', addressOf(guest), { feature: 'snapshot' }), retry: false })
+  const feature = useQuery({
+    ...pveQuery(cluster, 'guestFeature', guestPathParams(guest), { feature: 'snapshot' }),
+    retry: false,
+  })
   const isPossible = feature.data?.data.hasFeature !== 0
   const take = () => {
     const input = { vmid: guest.vmid, name: suggestSnapshotName(new Date()) }
@@ -30,9 +33,9 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
   )
   return (
     <Section label={t('guest:snapshots')} action={action}>
-      <PveSection query={snapshots} right={auditRight(guest.id)}>
+      <PveQueryBoundary query={snapshots} right={guestAuditPermission(guest.id)}>
         {(data) => {
-          const lines = toTree(data)
+          const lines = toSnapshotTree(data)
           if (lines.every(({ isNow }) => isNow)) return <p className="text-sm text-ink-2">{t('guest:noSnapshots')}</p>
           return (
             <ul className="text-sm">
@@ -42,14 +45,14 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
             </ul>
           )
         }}
-      </PveSection>
+      </PveQueryBoundary>
       {!isPossible && <p className="pt-2 text-sm text-ink-2">{t('guest:snapCannot')}</p>}
     </Section>
   )
 }
 
-function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine; guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: SnapshotTreeLine; guest: GuestRow }) {
+  const { t, locale } = useLocale()
   const now = useNow()
   const { name, snaptime, vmstate, description } = snapshot
   return (
@@ -57,27 +60,27 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine;
       style={{ '--depth': Math.min(depth, 8) }}
       className="grid grid-cols-[0.75rem_minmax(0,1fr)] items-baseline gap-x-2 border-t border-line py-2 ps-[calc(var(--depth)*1.125rem)] first:border-t-0 sm:grid-cols-[0.75rem_minmax(0,1fr)_auto_auto]"
     >
-      <Mark name={isNow ? 'run' : 'stop'} />
+      <StatusIcon name={isNow ? 'run' : 'stop'} />
       <span>
         <span className={isNow ? 'text-ink-3' : 'font-medium'}>
-          {isNow ? t('guest:snapNow') : <Quote text={name} max={40} />}
+          {isNow ? t('guest:snapNow') : <UntrustedText text={name} max={40} />}
         </span>
         {!isNow && vmstate === 1 && <span className="text-ink-3"> {t('guest:snapMemory')}</span>}
         {!isNow && description !== undefined && description.trim() !== '' && (
           <span className="block text-xs text-ink-3">
-            <Quote text={description.trim()} max={200} />
+            <UntrustedText text={description.trim()} max={200} />
           </span>
         )}
       </span>
       {snaptime !== undefined && !isNow && (
         <time className="text-ink-3 max-sm:col-start-2">
-          {formatMoment(snaptime, locale, now)} · {t('guest:snapAge', { age: formatAge(now - snaptime, locale) })}
+          {formatDateTime(snaptime, locale, now)} · {t('guest:snapAge', { age: formatAge(now - snaptime, locale) })}
         </time>
       )}
       {!isNow && (
-        <RunTexts>
+        <WithRunStrings>
           <Acts guest={guest} name={name} hasMemory={vmstate === 1} />
-        </RunTexts>
+        </WithRunStrings>
       )}
     </li>
   )
@@ -87,7 +90,7 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine;
 function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMemory: boolean }) {
   const t = useT()
   const cluster = useClusterId()
-  const offered = useOffered()
+  const offered = useOfferedRunbooks()
   const input = { vmid: guest.vmid, name }
   // A snapshot with memory resumes by itself; without, the guest would be off.
   const start = hasMemory ? {} : { start: guest.state === 'running' }
@@ -102,7 +105,7 @@ function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMe
         .map(({ request, word }) => (
           <Link
             key={request.runbook}
-            {...paths.planRun(cluster, toSearch(request))}
+            {...paths.planRun(cluster, toPlanSearch(request))}
             className="link-action tap"
             aria-label={`${word}: ${name}`}
           >

@@ -1,12 +1,12 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q, useHasOwnGuests } from '../../../api/index.ts'
-import { isAway, useClusterId } from '../../../cluster/index.ts'
+import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
+import { isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
 import { NotesSection } from '../../../notes/index.ts'
 import { type PageTab, TabRows } from '../../../ui/index.ts'
 import { TemplateSection } from '../../templates/index.ts'
-import { Trouble } from '../stuck/Trouble.tsx'
-import { Away } from './Away.tsx'
+import { GuestProblems } from '../stuck/Trouble.tsx'
+import { NodeUnreachableNotice } from './Away.tsx'
 import { BackupStrip } from './BackupStrip.tsx'
 import { FileSystems } from './FileSystems.tsx'
 import { LatestSection } from './LatestSection.tsx'
@@ -16,21 +16,21 @@ import { useGuestConfig } from './use-guest.ts'
 
 export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly PageTab[] }) {
   const cluster = useClusterId()
-  const hasOwnGuests = useHasOwnGuests(cluster)
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const config = useGuestConfig(guest)
   const past = useQuery({
-    ...q('readHistory', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
+    ...apiQuery('readHistory', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
     enabled: !hasOwnGuests && !guest.template,
   })
   return (
     <>
-      {!hasOwnGuests && <Trouble guest={guest} />}
+      {!hasOwnGuests && <GuestProblems guest={guest} />}
       <div className="grid grid-cols-1 gap-x-12 sm:pt-2.5 lg:grid-cols-[minmax(0,1fr)_20.625rem] lg:grid-rows-[auto_1fr]">
         <div>
           {guest.template ? (
             <TemplateSection guest={guest} />
-          ) : isAway(guest) ? (
-            <Away guest={guest} />
+          ) : isOnUnreachableNode(guest) ? (
+            <NodeUnreachableNotice guest={guest} />
           ) : (
             <UsageSection guest={guest} />
           )}

@@ -5,23 +5,23 @@ import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { useNow } from '../../../api/index.ts'
 import {
-  auditRight,
-  PveSection,
-  taskState,
+  guestAuditPermission,
+  PveQueryBoundary,
+  taskStateDisplay,
   seesOwnTasksOnly,
   useCluster,
   useClusterId,
   useNodes,
   useTasks,
 } from '../../../cluster/index.ts'
-import { formatDuration, formatMoment } from '../../../format/index.ts'
-import { type T, useSpeech, useT } from '../../../messages/index.ts'
+import { formatDuration, formatDateTime } from '../../../format/index.ts'
+import { type T, useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { StopTask } from '../../../runs/index.ts'
-import { type Column, DataTable, Quote, Section, State } from '../../../ui/index.ts'
-import { typeWord } from '../../activity/index.ts'
-import { nodesBefore } from './nodes-before.ts'
-import { stateOf } from './use-events.ts'
+import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../../ui/index.ts'
+import { taskTypeLabel } from '../../activity/index.ts'
+import { formerNodesOf } from './nodes-before.ts'
+import { pveTaskStateOf } from './use-events.ts'
 import { tasksQuery } from './use-guest.ts'
 
 const shownAtMost = 20
@@ -39,7 +39,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
   const columns = useMemo(() => toColumns(t, cluster, guest.id), [t, cluster, guest.id])
   return (
     <Section label={t('guest:tasks')}>
-      <PveSection query={tasks} right={auditRight(guest.id)}>
+      <PveQueryBoundary query={tasks} right={guestAuditPermission(guest.id)}>
         {(own) => {
           const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, shownAtMost)
           return data.length === 0 ? (
@@ -48,7 +48,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
             <DataTable label={t('guest:tasks')} columns={columns} rows={data} keyOf={({ upid }) => upid} />
           )
         }}
-      </PveSection>
+      </PveQueryBoundary>
     </Section>
   )
 }
@@ -56,7 +56,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
 /** Each node keeps the tasks that ran on it: after a migration the others have what came before. */
 function useTasksElsewhere(guest: GuestRow): PveTask[] {
   const cluster = useClusterId()
-  const asked = nodesBefore(guest, { nodes: useNodes().rows, tasks: useTasks().rows })
+  const asked = formerNodesOf(guest, { nodes: useNodes().rows, tasks: useTasks().rows })
   const replies = useQueries({
     queries: asked.map((node) => ({
       ...tasksQuery(cluster, guest, node),
@@ -72,28 +72,36 @@ function toColumns(t: T, cluster: string, guest: string): Column<PveTask>[] {
       id: 'what',
       head: t('guest:taskWhat'),
       width: '11rem',
-      cell: ({ type, upid }) => <Link {...paths.task(cluster, upid)}>{typeWord(type, t)}</Link>,
+      cell: ({ type, upid }) => <Link {...paths.task(cluster, upid)}>{taskTypeLabel(type, t)}</Link>,
     },
     {
       id: 'state',
       head: t('overview:state'),
       onPhone: 'below',
       cell: (task) => {
-        const display = taskState({ state: stateOf(task), exit: task.status ?? null, unconfirmed: false }, t)
+        const display = taskStateDisplay(
+          { state: pveTaskStateOf(task), exit: task.status ?? null, unconfirmed: false },
+          t,
+        )
         return (
-          <State wrap mark={display.mark} tone={display.tone}>
-            {display.word} {stateOf(task) === 'running' && <StopTask task={task} guest={guest} />}
+          <StatusLabel wrap mark={display.mark} tone={display.tone}>
+            {display.word} {pveTaskStateOf(task) === 'running' && <StopTask task={task} guest={guest} />}
             {display.reason !== null && display.reason !== 'RUNNING' && (
               <span className="text-ink-3">
                 {' · '}
-                <Quote text={display.reason} max={120} />
+                <UntrustedText text={display.reason} max={120} />
               </span>
             )}
-          </State>
+          </StatusLabel>
         )
       },
     },
-    { id: 'user', head: t('guest:taskUser'), onPhone: 'never', cell: ({ user }) => <Quote text={user} max={63} /> },
+    {
+      id: 'user',
+      head: t('guest:taskUser'),
+      onPhone: 'never',
+      cell: ({ user }) => <UntrustedText text={user} max={63} />,
+    },
     {
       id: 'when',
       head: t('guest:taskWhen'),
@@ -106,13 +114,13 @@ function toColumns(t: T, cluster: string, guest: string): Column<PveTask>[] {
 }
 
 function Moment({ at }: { at: number }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const now = useNow()
-  return <time className="text-ink-2">{formatMoment(at, locale, now)}</time>
+  return <time className="text-ink-2">{formatDateTime(at, locale, now)}</time>
 }
 
 function Took({ task }: { task: PveTask }) {
-  const { locale } = useSpeech()
+  const { locale } = useLocale()
   const now = useNow()
   return <span className="text-ink-2">{formatDuration((task.endtime ?? now) - task.starttime, locale, true)}</span>
 }

@@ -5,35 +5,42 @@ import {
   Chart,
   type ChartEvent,
   ChartGrid,
-  type Reading,
-  type Span,
-  spans,
-  toSpan,
-  toTable,
+  type ChartPoint,
+  type ChartSpan,
+  chartSpans,
+  parseChartSpan,
+  toChartTable,
 } from '../../../charts/index.ts'
-import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
-import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
-import { useAddress } from '../../../routes/index.ts'
+import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
+import {
+  formatClock,
+  formatDay,
+  formatPercent,
+  formatSize,
+  formatQuantity,
+  rateQuantity,
+} from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
+import { useUrlSearch } from '../../../routes/index.ts'
 import { cx, Section, Segmented } from '../../../ui/index.ts'
-import { useEvents } from './use-events.ts'
+import { useGuestEvents } from './use-events.ts'
 import { historyQuery } from './use-guest.ts'
 
 const minute = 60_000
-const noReadings: readonly Reading[] = []
+const noReadings: readonly ChartPoint[] = []
 
 /** Phones begin with two charts, so that the tabs fit on the first screen. */
 export function UsageSection({ guest }: { guest: GuestRow }) {
   const t = useT()
-  const { search, change } = useAddress()
-  const span = toSpan(search.span)
+  const { search, change } = useUrlSearch()
+  const span = parseChartSpan(search.span)
   const [showsAll, setShowsAll] = useState(false)
   const history = useQuery({
     ...historyQuery(useClusterId(), guest, span),
     refetchInterval: span === 'hour' ? minute : 10 * minute,
     placeholderData: keepPreviousData,
   })
-  const options = spans.map((value) => ({ value, label: t(`guest:span-${value}`) }))
+  const options = chartSpans.map((value) => ({ value, label: t(`guest:span-${value}`) }))
   const action = (
     <>
       <div className={cx(!showsAll && 'max-sm:hidden')}>
@@ -49,9 +56,9 @@ export function UsageSection({ guest }: { guest: GuestRow }) {
   return (
     <Section label={t('guest:charts')} action={action} bare>
       {history.error && !history.data ? (
-        <PveSection query={history} right={auditRight(guest.id)}>
+        <PveQueryBoundary query={history} right={guestAuditPermission(guest.id)}>
           {() => null}
-        </PveSection>
+        </PveQueryBoundary>
       ) : history.data?.data.length === 0 ? (
         <p className="text-sm text-ink-2">{t('guest:noHistory')}</p>
       ) : (
@@ -64,17 +71,17 @@ export function UsageSection({ guest }: { guest: GuestRow }) {
 }
 
 const bytes = (value: number) => formatSize(value)
-const rate = (value: number) => join(rateFigure(value))
+const rate = (value: number) => formatQuantity(rateQuantity(value))
 
-function Charts({ readings, guest, span }: { readings: readonly Reading[]; guest: GuestRow; span: Span }) {
-  const { t, locale } = useSpeech()
+function Charts({ readings, guest, span }: { readings: readonly ChartPoint[]; guest: GuestRow; span: ChartSpan }) {
+  const { t, locale } = useLocale()
   const { cpuMax, memoryMax } = guest
   const tables = useMemo(
     () => ({
-      cpu: toTable(readings, ['cpu']),
-      memory: toTable(readings, ['mem']),
-      disk: toTable(readings, ['diskread', 'diskwrite']),
-      net: toTable(readings, ['netin', 'netout']),
+      cpu: toChartTable(readings, ['cpu']),
+      memory: toChartTable(readings, ['mem']),
+      disk: toChartTable(readings, ['diskread', 'diskwrite']),
+      net: toChartTable(readings, ['netin', 'netout']),
     }),
     [readings],
   )
@@ -87,7 +94,7 @@ function Charts({ readings, guest, span }: { readings: readonly Reading[]; guest
           : formatDay(time, locale),
     [span, locale],
   )
-  const events = useEvents(guest).events.flatMap(({ time, label, undo }): ChartEvent[] =>
+  const events = useGuestEvents(guest).events.flatMap(({ time, label, undo }): ChartEvent[] =>
     label === undefined ? [] : [{ time, label, isChange: undo !== undefined }],
   )
   const named = (name: string) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ApiError } from '../../../api/client.ts'
-import { readAgent, refusalOf } from './agent.ts'
+import { parseReportedInterfaces, agentRefusalOf } from './agent.ts'
 
 const failed = (message: string) =>
   new ApiError('pve-failed', 'GET', {
@@ -11,11 +11,11 @@ const failed = (message: string) =>
   })
 
 test('each kind of refusal is recognised', () => {
-  expect(refusalOf(failed('No QEMU guest agent configured'))).toBe('notConfigured')
-  expect(refusalOf(failed('QEMU guest agent is not running'))).toBe('notRunning')
-  expect(refusalOf(failed('VM 100 is not running'))).toBe('guestOff')
-  expect(refusalOf(failed("VM 100 qga command 'guest-ping' failed - got timeout"))).toBe('timeout')
-  expect(refusalOf(failed('something else'))).toBeNull()
+  expect(agentRefusalOf(failed('No QEMU guest agent configured'))).toBe('notConfigured')
+  expect(agentRefusalOf(failed('QEMU guest agent is not running'))).toBe('notRunning')
+  expect(agentRefusalOf(failed('VM 100 is not running'))).toBe('guestOff')
+  expect(agentRefusalOf(failed("VM 100 qga command 'guest-ping' failed - got timeout"))).toBe('timeout')
+  expect(agentRefusalOf(failed('something else'))).toBeNull()
 })
 
 test('addresses of both kinds, and a refusal that looks like success', () => {
@@ -23,9 +23,11 @@ test('addresses of both kinds, and a refusal that looks like success', () => {
     { name: 'lo' },
     { name: 'eth0', 'hardware-address': 'aa', 'ip-addresses': [{ 'ip-address': '10.0.0.5', prefix: 24 }] },
   ]
-  expect(readAgent({ result: interfaces })).toEqual([{ name: 'eth0', mac: 'aa', addresses: ['10.0.0.5/24'] }])
-  expect(readAgent([{ name: 'eth0', hwaddr: 'bb', inet: '10.0.0.6/24' }])).toEqual([
+  expect(parseReportedInterfaces({ result: interfaces })).toEqual([
+    { name: 'eth0', mac: 'aa', addresses: ['10.0.0.5/24'] },
+  ])
+  expect(parseReportedInterfaces([{ name: 'eth0', hwaddr: 'bb', inet: '10.0.0.6/24' }])).toEqual([
     { name: 'eth0', mac: 'bb', addresses: ['10.0.0.6/24'] },
   ])
-  expect(readAgent({ result: { error: { class: 'CommandNotFound' } } })).toBe('blocked')
+  expect(parseReportedInterfaces({ result: { error: { class: 'CommandNotFound' } } })).toBe('blocked')
 })

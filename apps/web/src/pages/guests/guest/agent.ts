@@ -14,16 +14,18 @@ const refusals: readonly [RegExp, AgentRefusal][] = [
 ]
 
 /** The reason why the guest did not report its addresses; null for other errors. */
-export function refusalOf(error: ApiError): AgentRefusal | null {
+export function agentRefusalOf(error: ApiError): AgentRefusal | null {
   if (error.code === 'pve-timeout') return 'timeout'
   const said = error.body?.pve?.message ?? error.message
   return refusals.find(([pveMessage]) => pveMessage.test(said))?.[1] ?? null
 }
 
-export type Told = { name: string; mac: string | null; addresses: string[] }
+export type ReportedInterface = { name: string; mac: string | null; addresses: string[] }
 
 /** Parses the interfaces that a guest reports. An agent's own error arrives as a successful reply. */
-export function readAgent(reply: AgentInterfaces | readonly GuestInterface[]): Told[] | 'blocked' {
+export function parseReportedInterfaces(
+  reply: AgentInterfaces | readonly GuestInterface[],
+): ReportedInterface[] | 'blocked' {
   const list = 'result' in reply ? reply.result : reply
   if ('error' in list) return 'blocked'
   return list

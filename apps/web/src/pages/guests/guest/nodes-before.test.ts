@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { nodesBefore } from './nodes-before.ts'
+import { formerNodesOf } from './nodes-before.ts'
 
 const guest = { id: '107', node: 'pve2' }
 const online = (name: string) => ({ name, state: 'online' as const })
 
 test('after a migration the other nodes are asked for what came before, those that are off are not', () => {
   const nodes = [online('pve1'), online('pve2'), { name: 'pve3', state: 'offline' as const }]
-  expect(nodesBefore(guest, { nodes, tasks: [] })).toEqual(['pve1'])
+  expect(formerNodesOf(guest, { nodes, tasks: [] })).toEqual(['pve1'])
 })
 
 test('in a large cluster only nodes are asked that are known to have worked on it', () => {
@@ -16,5 +16,5 @@ test('in a large cluster only nodes are asked that are known to have worked on i
     { node: 'pve2', subject: '107' },
     { node: 'pve5', subject: '999' },
   ]
-  expect(nodesBefore(guest, { nodes, tasks })).toEqual(['pve7'])
+  expect(formerNodesOf(guest, { nodes, tasks })).toEqual(['pve7'])
 })

@@ -8,7 +8,7 @@ type Seen = {
 }
 
 /** Other nodes that may keep tasks of this guest from before a migration. In a large cluster only those known to have some. */
-export function nodesBefore(guest: Pick<GuestRow, 'id' | 'node'>, { nodes, tasks }: Seen): string[] {
+export function formerNodesOf(guest: Pick<GuestRow, 'id' | 'node'>, { nodes, tasks }: Seen): string[] {
   const others = nodes.flatMap(({ name, state }) => (name !== guest.node && state === 'online' ? [name] : []))
   if (others.length < askedAtMost) return others
   const known = new Set(tasks.flatMap(({ node, subject }) => (subject === guest.id ? [node] : [])))

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
-import { toTree } from './snapshot-tree.ts'
+import { toSnapshotTree } from './snapshot-tree.ts'
 
-const shape = (lines: ReturnType<typeof toTree>) => lines.map(({ snapshot, depth }) => `${depth} ${snapshot.name}`)
+const shape = (lines: ReturnType<typeof toSnapshotTree>) =>
+  lines.map(({ snapshot, depth }) => `${depth} ${snapshot.name}`)
 
 test('snapshots are listed under their parents', () => {
-  const tree = toTree([
+  const tree = toSnapshotTree([
     { name: 'current', parent: 'b' },
     { name: 'b', parent: 'a', snaptime: 20 },
     { name: 'a', snaptime: 10 },
@@ -15,10 +16,10 @@ test('snapshots are listed under their parents', () => {
 })
 
 test('missing parents and cycles lose no snapshot', () => {
-  expect(shape(toTree([{ name: 'a', parent: 'gone' }]))).toEqual(['0 a'])
+  expect(shape(toSnapshotTree([{ name: 'a', parent: 'gone' }]))).toEqual(['0 a'])
   expect(
     shape(
-      toTree([
+      toSnapshotTree([
         { name: 'a', parent: 'b' },
         { name: 'b', parent: 'a' },
       ]),

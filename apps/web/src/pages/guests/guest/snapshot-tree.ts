@@ -1,17 +1,17 @@
 import type { Snapshot } from '@steward/pve-format'
 
-export type TreeLine = { snapshot: Snapshot; depth: number; isNow: boolean }
+export type SnapshotTreeLine = { snapshot: Snapshot; depth: number; isNow: boolean }
 
 /** PVE's pseudo-snapshot for the current state. */
 const nowName = 'current'
 
 /** Snapshots below their parents, oldest first. Those without their parent are at the root, and loops are cut. */
-export function toTree(snapshots: readonly Snapshot[]): TreeLine[] {
+export function toSnapshotTree(snapshots: readonly Snapshot[]): SnapshotTreeLine[] {
   const known = new Set(snapshots.map(({ name }) => name))
   const children = Map.groupBy(snapshots, ({ parent, name }) =>
     parent !== undefined && known.has(parent) && parent !== name ? parent : '',
   )
-  const lines: TreeLine[] = []
+  const lines: SnapshotTreeLine[] = []
   const seen = new Set<string>()
   const walk = (parent: string, depth: number) => {
     const branch = (children.get(parent) ?? []).toSorted((a, b) => (a.snaptime ?? Infinity) - (b.snaptime ?? Infinity))

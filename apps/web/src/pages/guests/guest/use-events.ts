@@ -1,14 +1,14 @@
 import type { GuestRow, RunRow, TaskRow } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { q, useHasOwnGuests } from '../../../api/index.ts'
-import { isAway, useClusterId } from '../../../cluster/index.ts'
-import { sayChange } from '../../../guest-config/index.ts'
+import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
+import { isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
+import { describeConfigChange } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import type { RunRequest } from '../../../runs/index.ts'
-import { inSentence } from '../../../ui/index.ts'
+import { sanitizeInlineName } from '../../../ui/index.ts'
 import { revertInput } from '../../../versions/index.ts'
-import { typeWord } from '../../activity/index.ts'
+import { taskTypeLabel } from '../../activity/index.ts'
 import { tasksQuery, useGuestRuns } from './use-guest.ts'
 import { useRecentBackups } from './use-recent-backups.ts'
 
@@ -29,7 +29,7 @@ export type GuestEvent = {
 }
 
 /** In a node's own list a running task says RUNNING; elsewhere it has no status. */
-export function stateOf({ status, endtime }: PveTask): TaskRow['state'] {
+export function pveTaskStateOf({ status, endtime }: PveTask): TaskRow['state'] {
   if (status === 'RUNNING' || (status === undefined && endtime === undefined)) return 'running'
   if (status === 'OK') return 'ok'
   if (status === undefined || status === 'unexpected status') return 'unknown'
@@ -41,7 +41,7 @@ export function stateOf({ status, endtime }: PveTask): TaskRow['state'] {
  * shown in the header.
  */
 function isNews(task: PveTask): boolean {
-  const state = stateOf(task)
+  const state = pveTaskStateOf(task)
   if (task.type === 'vzdump' || task.type === 'qmconfig') return state !== 'ok'
   return !/proxy|shell/.test(task.type) && !(state === 'running' && /shutdown|reboot/.test(task.type))
 }
@@ -55,19 +55,19 @@ const ofSettings =
 function useVersions(guest: GuestRow) {
   const cluster = useClusterId()
   return useQuery({
-    ...q('readVersions', { params: { cluster, kind: 'guest' }, query: { id: guest.id } }),
-    enabled: !useHasOwnGuests(cluster),
+    ...apiQuery('readVersions', { params: { cluster, kind: 'guest' }, query: { id: guest.id } }),
+    enabled: !useSeesOnlyOwnGuests(cluster),
     staleTime: 0,
     refetchInterval: 5000,
   })
 }
 
 /** A guest's tasks, backups and changes, newest first. */
-export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: boolean; isComplete: boolean } {
+export function useGuestEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: boolean; isComplete: boolean } {
   const t = useT()
   const tasks = useQuery({
     ...tasksQuery(useClusterId(), guest, guest.node),
-    enabled: !isAway(guest),
+    enabled: !isOnUnreachableNode(guest),
     refetchInterval: 15_000,
   })
   const stored = useVersions(guest)
@@ -88,21 +88,21 @@ export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: b
       undo: null,
     })),
     ...(tasks.data?.data ?? []).filter(isNews).map((task): GuestEvent => {
-      const text = typeWord(task.type, t)
-      const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && stateOf(task) === 'ok'
+      const text = taskTypeLabel(task.type, t)
+      const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && pveTaskStateOf(task) === 'ok'
       return { key: task.upid, time: task.starttime, text, user: task.user, task, ...(isDrawn && { label: text }) }
     }),
     ...(backups ?? []).map(({ time, storage }) => ({
       key: `backup ${storage} ${time}`,
       time,
-      text: t('guestSettings:backupTo', { storage: inSentence(storage) }),
+      text: t('guestSettings:backupTo', { storage: sanitizeInlineName(storage) }),
       label: t('guestSettings:backup'),
       user: null,
     })),
     ...versions.slice(0, 12).map(({ id, at, by, changes }) => ({
       key: `version ${id}`,
       time: by?.at ?? at,
-      text: sayChange(changes, { t, guest, config: settings }),
+      text: describeConfigChange(changes, { t, guest, config: settings }),
       label: change,
       user: by?.user ?? null,
       undo: revertInput({ kind: 'guest', subject: guest.id, changes, settings }),

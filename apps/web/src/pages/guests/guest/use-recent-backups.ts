@@ -1,6 +1,6 @@
 import type { GuestRow, StorageRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
-import { pve } from '../../../api/index.ts'
+import { pveQuery } from '../../../api/index.ts'
 import { useClusterId, useStorages } from '../../../cluster/index.ts'
 
 export type RecentBackups = {
@@ -29,7 +29,7 @@ export function useRecentBackups(guest: GuestRow): RecentBackups {
   const asked = [...new Map(near.map((row) => [row.storage, row])).values()].slice(0, askedAtMost)
   const replies = useQueries({
     queries: asked.map(({ node, storage }) => ({
-      ...pve(cluster, 'storageContent', { node, storage }, { content: 'backup', vmid: guest.vmid }),
+      ...pveQuery(cluster, 'storageContent', { node, storage }, { content: 'backup', vmid: guest.vmid }),
       staleTime: 60_000,
     })),
   })

@@ -1,6 +1,6 @@
 import type { StuckReply } from '@steward/contracts'
-import { sayStuck, withAge } from '../../../cluster/index.ts'
-import { useSpeech } from '../../../messages/index.ts'
+import { translateStuckString, withFormattedDuration } from '../../../cluster/index.ts'
+import { useLocale } from '../../../messages/index.ts'
 import { cx, Icon, type IconName } from '../../../ui/index.ts'
 
 type Station = StuckReply['stations'][number]
@@ -32,7 +32,7 @@ const variants: Record<Station['state'], Variant> = {
  * cause, and dashed was not checked.
  */
 export function StuckChain({ stations }: { stations: readonly Station[] }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
     <ol className="grid pt-2 lg:auto-cols-[minmax(0,1fr)] lg:grid-flow-col">
       {stations.map((station, index) => {
@@ -52,10 +52,10 @@ export function StuckChain({ stations }: { stations: readonly Station[] }) {
               />
             )}
             <p className="text-xs text-ink-3">
-              {sayStuck(t, `station-${station.name}`)} · {sayStuck(t, `state-${station.state}`)}
+              {translateStuckString(t, `station-${station.name}`)} · {translateStuckString(t, `state-${station.state}`)}
             </p>
             <p className={cx('text-sm leading-[1.4] text-pretty wrap-anywhere', word)}>
-              {sayStuck(t, said, withAge(station.params, locale))}
+              {translateStuckString(t, said, withFormattedDuration(station.params, locale))}
             </p>
           </li>
         )

@@ -1,21 +1,21 @@
 import type { GuestRow, StuckReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q, toApiError } from '../../../api/index.ts'
+import { apiQuery, toApiError } from '../../../api/index.ts'
 import {
   ErrorNotice,
-  sayStuck,
+  translateStuckString,
   stuckGuide,
   stuckGuideTitle,
   useClusterId,
   useTasks,
-  withAge,
+  withFormattedDuration,
 } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { FixLink } from '../../../runs/index.ts'
-import { Card, CodeLine, KeyValues, Loading, Notice, Quote, Section } from '../../../ui/index.ts'
-import { ChangedBefore } from '../../../versions/index.ts'
-import { failingSince } from './failing-since.ts'
+import { Card, CodeLine, KeyValues, Loading, Notice, UntrustedText, Section } from '../../../ui/index.ts'
+import { PrecedingChanges } from '../../../versions/index.ts'
+import { startsFailingSince } from './failing-since.ts'
 import { StuckChain } from './StuckChain.tsx'
 
 /**
@@ -26,13 +26,15 @@ export function StuckSection({ guest, isLive }: { guest: GuestRow; isLive: boole
   const t = useT()
   const cluster = useClusterId()
   const query = useQuery({
-    ...q('readStuck', { params: { cluster, vmid: guest.id } }),
+    ...apiQuery('readStuck', { params: { cluster, vmid: guest.id } }),
     refetchInterval: isLive ? 10_000 : false,
   })
   return (
     <Section
-      label={sayStuck(t, 'title')}
-      small={query.data ? sayStuck(t, 'checked', { time: formatClock(query.data.checkedAt, true) }) : undefined}
+      label={translateStuckString(t, 'title')}
+      small={
+        query.data ? translateStuckString(t, 'checked', { time: formatClock(query.data.checkedAt, true) }) : undefined
+      }
     >
       {query.error ? (
         <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
@@ -46,28 +48,29 @@ export function StuckSection({ guest, isLive }: { guest: GuestRow; isLive: boole
 }
 
 function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const tasks = useTasks().rows
-  const params = withAge(reply.params, locale)
+  const params = withFormattedDuration(reply.params, locale)
   const holds = reply.verdict !== 'not-stuck'
   return (
     <div className="grid content-start gap-4">
       <div>
         <h3 className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-          {sayStuck(t, `verdict-${reply.verdict}`, params)}
+          {translateStuckString(t, `verdict-${reply.verdict}`, params)}
         </h3>
-        <p className="text-sm text-ink-2">{sayStuck(t, `more-${reply.verdict}`, params)}</p>
+        <p className="text-sm text-ink-2">{translateStuckString(t, `more-${reply.verdict}`, params)}</p>
       </div>
-      <ChangedBefore about={`guest/${guest.id}`} since={failingSince(tasks, guest.id)} />
+      <PrecedingChanges about={`guest/${guest.id}`} since={startsFailingSince(tasks, guest.id)} />
       <StuckChain stations={reply.stations} />
       {reply.missing.length > 0 && (
         <p className="text-sm text-ink-2">
-          {sayStuck(t, 'missing')}: {reply.missing.map((key) => sayStuck(t, `missing-${key}`)).join('; ')}
+          {translateStuckString(t, 'missing')}:{' '}
+          {reply.missing.map((key) => translateStuckString(t, `missing-${key}`)).join('; ')}
         </p>
       )}
       {reply.fix !== null && holds && <NextStep fix={reply.fix} guest={guest} reply={reply} />}
       {guest.lock === null && (reply.verdict === 'guest-ignores-request' || reply.verdict === 'waiting-shutdown') && (
-        <Notice>{sayStuck(t, 'lockFile')}</Notice>
+        <Notice>{translateStuckString(t, 'lockFile')}</Notice>
       )}
       {guest.state === 'running' && !holds && <Forecast reply={reply} />}
       {reply.stations.some((station) => station.evidence !== null) && (
@@ -77,8 +80,8 @@ function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
               ? []
               : [
                   {
-                    label: sayStuck(t, `station-${name}`),
-                    value: <Quote text={evidence} max={200} mono />,
+                    label: translateStuckString(t, `station-${name}`),
+                    value: <UntrustedText text={evidence} max={200} mono />,
                     raw: readAt === null ? '' : formatClock(readAt, true),
                   },
                 ],
@@ -104,7 +107,7 @@ function NextStep({ fix, guest, reply }: { fix: string; guest: GuestRow; reply: 
   const t = useT()
   return (
     <Card variant="next">
-      <p className="text-sm font-medium">{sayStuck(t, 'next')}</p>
+      <p className="text-sm font-medium">{translateStuckString(t, 'next')}</p>
       <p className="font-medium">{stuckGuideTitle(t, fix)}</p>
       <FixLink fixes={[fix]} vmid={guest.vmid} variant="primary" />
       {stuckGuide(t, fix, commandNames(guest, reply)).map((line) =>
@@ -124,10 +127,11 @@ function Forecast({ reply: { forecast } }: { reply: StuckReply }) {
   const t = useT()
   return (
     <p className="text-sm">
-      <b className="font-medium">{sayStuck(t, 'forecast')}</b> {sayStuck(t, `will-${forecast.will}`)}{' '}
+      <b className="font-medium">{translateStuckString(t, 'forecast')}</b>{' '}
+      {translateStuckString(t, `will-${forecast.will}`)}{' '}
       <span className="text-ink-2">
-        {sayStuck(t, `why-${forecast.why}`, forecast.params)}
-        {forecast.waitsSec !== null && ` ${sayStuck(t, 'waits', { seconds: forecast.waitsSec })}`}
+        {translateStuckString(t, `why-${forecast.why}`, forecast.params)}
+        {forecast.waitsSec !== null && ` ${translateStuckString(t, 'waits', { seconds: forecast.waitsSec })}`}
       </span>
     </p>
   )

@@ -1,18 +1,18 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useOverdueShutdown, useOwnFindings, useTasks } from '../../../cluster/index.ts'
+import { useOverdueShutdown, useFindingsBySubject, useTasks } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { useAddress } from '../../../routes/index.ts'
-import { HelpTexts } from '../../../ui/index.ts'
-import { OwnProblems } from '../../findings/index.ts'
+import { useUrlSearch } from '../../../routes/index.ts'
+import { WithHelpStrings } from '../../../ui/index.ts'
+import { ObjectProblems } from '../../findings/index.ts'
 import { StuckSection } from './StuckSection.tsx'
 
 const odd = new Set<GuestRow['state']>(['io-error', 'internal-error', 'guest-panicked', 'prelaunch'])
 
 /** The guest's problems, and the stuck diagnosis if something blocks it or the user has requested it. */
-export function Trouble({ guest }: { guest: GuestRow }) {
-  const isAsked = useAddress().search.do === 'diagnose'
-  const findings = useOwnFindings().guest(guest)
+export function GuestProblems({ guest }: { guest: GuestRow }) {
+  const isAsked = useUrlSearch().search.do === 'diagnose'
+  const findings = useFindingsBySubject().guest(guest)
   const isOverdue = useOverdueShutdown(guest.id) !== null
   // A backup job's task names no guest.
   const isBusy = useTasks().rows.some(
@@ -26,11 +26,11 @@ export function Trouble({ guest }: { guest: GuestRow }) {
   return (
     <div className="pt-2.5 empty:hidden">
       {/* The head already says that the shutdown hangs, and has the button that ends it. */}
-      <OwnProblems rows={findings.filter(({ rule }) => rule !== 'shutdown-stuck')} />
+      <ObjectProblems rows={findings.filter(({ rule }) => rule !== 'shutdown-stuck')} />
       {isAsked || isHeld ? (
-        <HelpTexts rows={3}>
+        <WithHelpStrings rows={3}>
           <StuckSection guest={guest} isLive={hasLock || isBusy || isHeld} />
-        </HelpTexts>
+        </WithHelpStrings>
       ) : (
         isOverdue && <AskWhy />
       )}

@@ -3,7 +3,7 @@ import type { TaskRow } from '@steward/contracts'
 const starts = new Set(['qmstart', 'vzstart'])
 
 /** The first failed start since the last one that worked. null: the last start worked, or none is known. */
-export function failingSince(tasks: readonly TaskRow[], guest: string): number | null {
+export function startsFailingSince(tasks: readonly TaskRow[], guest: string): number | null {
   const own = tasks
     .filter(
       ({ subject, type, state }) =>

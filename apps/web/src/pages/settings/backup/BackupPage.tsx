@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { q, toApiError } from '../../../api/index.ts'
+import { apiQuery, toApiError } from '../../../api/index.ts'
 import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Loading, PageHead } from '../../../ui/index.ts'
@@ -12,7 +12,7 @@ import { RestoreSection } from './RestoreSection.tsx'
 /** Steward's backups of itself, and what is left to do after its data or its key was lost. */
 export function BackupPage() {
   const t = useT()
-  const { data, error, refetch } = useQuery({ ...q('readOwnData'), refetchInterval: 60_000 })
+  const { data, error, refetch } = useQuery({ ...apiQuery('readOwnData'), refetchInterval: 60_000 })
   return (
     <>
       <SettingsCrumbs />

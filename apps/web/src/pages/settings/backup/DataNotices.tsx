@@ -2,32 +2,32 @@ import type { DataRollback, LostSecret } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { Button, Point, Points, Quote, Section } from '../../../ui/index.ts'
+import { Button, StatusListItem, StatusList, UntrustedText, Section } from '../../../ui/index.ts'
 
 export function RollbackSection({ rollback: { cause, at, to, devices } }: { rollback: DataRollback }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
-    <Section label={t('ownData:rollback')} small={formatMoment(at, locale)} heavy>
+    <Section label={t('ownData:rollback')} small={formatDateTime(at, locale)} heavy>
       <div className="grid max-w-[68ch] content-start gap-4">
         <p>{t(`ownData:cause-${cause}`)}</p>
         <p>
-          {to !== null && `${t('ownData:rollbackTo', { time: formatMoment(to, locale) })} `}
+          {to !== null && `${t('ownData:rollbackTo', { time: formatDateTime(to, locale) })} `}
           {t('ownData:rollbackCheck')}
         </p>
         {devices.length > 0 && (
-          <Points>
+          <StatusList>
             {devices.map((name, index) => (
-              <Point key={index} mark="notice">
-                <Quote text={name} max={80} /> ·{' '}
+              <StatusListItem key={index} mark="notice">
+                <UntrustedText text={name} max={80} /> ·{' '}
                 <Link className="link" {...paths.boards()}>
                   {t('ownData:pairAgain')}
                 </Link>
-              </Point>
+              </StatusListItem>
             ))}
-          </Points>
+          </StatusList>
         )}
         <Dismiss notice="rollback" />
       </div>
@@ -58,16 +58,16 @@ export function LostSecretsSection({ secrets }: { secrets: readonly LostSecret[]
     <Section label={t('ownData:lost')} heavy>
       <div className="grid max-w-[68ch] content-start gap-4">
         <p>{t('ownData:lostWhy')}</p>
-        <Points>
+        <StatusList>
           {secrets.map((secret) => (
-            <Point key={`${secret.kind}/${secret.id}`} mark="warn" small={t(`ownData:effect-${secret.kind}`)}>
+            <StatusListItem key={`${secret.kind}/${secret.id}`} mark="warn" small={t(`ownData:effect-${secret.kind}`)}>
               <Link className="link" {...placeOf(secret)}>
                 {t(`ownData:lost-${secret.kind}`)}
               </Link>{' '}
-              {secret.name !== '' && <Quote text={secret.name} max={80} />}
-            </Point>
+              {secret.name !== '' && <UntrustedText text={secret.name} max={80} />}
+            </StatusListItem>
           ))}
-        </Points>
+        </StatusList>
         <Dismiss notice="lost-secrets" />
       </div>
     </Section>

@@ -1,12 +1,12 @@
 import { backupPath } from '@steward/contracts'
-import { api, fullAddress } from '../../../api/index.ts'
+import { api, absoluteUrlOf } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Section } from '../../../ui/index.ts'
 import { PasswordForm } from './PasswordForm.tsx'
 
 async function download(password: string) {
   const { id } = await api.makeBackup({ body: { password } })
-  location.assign(fullAddress(backupPath(id)))
+  location.assign(absoluteUrlOf(backupPath(id)))
 }
 
 export function DownloadSection() {

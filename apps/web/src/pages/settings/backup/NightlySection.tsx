@@ -1,13 +1,13 @@
 import { type NightlyBackup, nightlyCopiesKept, type OwnData } from '@steward/contracts'
-import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, queryClient, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { formatClock, formatMoment, formatSize } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
-import { Button, Disclosure, KeyValues, Notice, Quote, Section, State } from '../../../ui/index.ts'
+import { formatClock, formatDateTime, formatSize } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
+import { Button, Disclosure, KeyValues, Notice, UntrustedText, Section, StatusLabel } from '../../../ui/index.ts'
 import { PasswordForm } from './PasswordForm.tsx'
 
 async function show(reply: Promise<OwnData>) {
-  queryClient.setQueryData(q('readOwnData').queryKey, await reply)
+  queryClient.setQueryData(apiQuery('readOwnData').queryKey, await reply)
   await invalidate('readSession')
 }
 
@@ -31,7 +31,7 @@ export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
   )
   const files = copies.map(({ name, bytes }) => (
     <span key={name} className="block">
-      <Quote text={name} mono /> · {formatSize(bytes)}
+      <UntrustedText text={name} mono /> · {formatSize(bytes)}
     </span>
   ))
   return (
@@ -44,7 +44,7 @@ export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
         <KeyValues
           rows={[
             { label: t('ownData:result'), value: <LastResult nightly={nightly} /> },
-            { label: t('ownData:folder'), value: <Quote text={folder} max={300} mono /> },
+            { label: t('ownData:folder'), value: <UntrustedText text={folder} max={300} mono /> },
             ...(copies.length > 0 ? [{ label: t('ownData:copies'), value: files }] : []),
           ]}
         />
@@ -76,24 +76,24 @@ export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
 }
 
 function LastResult({ nightly: { isOn, copies, failure } }: { nightly: NightlyBackup }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const [newest] = copies
-  if (!isOn) return <State mark="off">{t('ownData:off')}</State>
+  if (!isOn) return <StatusLabel mark="off">{t('ownData:off')}</StatusLabel>
   if (failure)
     return (
       <span className="grid gap-1" role="alert">
-        <State mark="warn" tone="warn" wrap>
+        <StatusLabel mark="warn" tone="warn" wrap>
           {t('ownData:failed', {
-            time: formatMoment(failure.at, locale),
+            time: formatDateTime(failure.at, locale),
             cause: t(`ownData:problem-${failure.problem}`),
           })}
-        </State>
-        <Quote text={failure.message} max={600} mono />
+        </StatusLabel>
+        <UntrustedText text={failure.message} max={600} mono />
       </span>
     )
   return (
-    <State mark={newest ? 'ok' : 'unknown'} wrap>
-      {newest ? t('ownData:verified', { time: formatMoment(newest.at, locale) }) : t('ownData:noCopy')}
-    </State>
+    <StatusLabel mark={newest ? 'ok' : 'unknown'} wrap>
+      {newest ? t('ownData:verified', { time: formatDateTime(newest.at, locale) }) : t('ownData:noCopy')}
+    </StatusLabel>
   )
 }

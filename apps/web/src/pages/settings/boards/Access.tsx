@@ -1,7 +1,7 @@
 import type { Board, BoardAccess, CallResult } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { api, invalidate, q, toApiError, useSubmit } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, toApiError, useSubmit } from '../../../api/index.ts'
 import { ErrorNotice, FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import {
@@ -9,9 +9,9 @@ import {
   cleanText,
   Disclosure,
   Loading,
-  type MarkName,
+  type StatusIconName,
   Section,
-  State,
+  StatusLabel,
   TextField,
   type Tone,
 } from '../../../ui/index.ts'
@@ -22,12 +22,12 @@ const drawn = {
   missing: { mark: 'warn', tone: 'warn' },
   partly: { mark: 'warn', tone: 'warn' },
   unknown: { mark: 'unknown', tone: 'unknown' },
-} as const satisfies Record<BoardAccess['state'], { mark: MarkName; tone: Tone }>
+} as const satisfies Record<BoardAccess['state'], { mark: StatusIconName; tone: Tone }>
 
 /** Manages the tokens with which a board starts and shuts down guests: one per cluster, with no other permissions. */
-export function Access({ board }: { board: Board }) {
+export function BoardTokenSection({ board }: { board: Board }) {
   const t = useT()
-  const query = useQuery(q('listBoardAccess', { params: { board: board.id } }))
+  const query = useQuery(apiQuery('listBoardAccess', { params: { board: board.id } }))
   return (
     <Section label={t('boards:access')}>
       <div className="grid gap-4">
@@ -64,7 +64,7 @@ function OneAccess({ board, access: { cluster, name, state, calls } }: { board: 
     <div className="grid max-w-160 justify-items-start gap-3">
       <p className="text-sm">
         <span className="font-medium">{cleanText(name, 60).plain}</span>{' '}
-        <State {...drawn[state]}>{t(`boards:access-${state}`)}</State>
+        <StatusLabel {...drawn[state]}>{t(`boards:access-${state}`)}</StatusLabel>
       </p>
       {state !== 'ready' && (
         <>

@@ -1,19 +1,19 @@
-import type { TileSubject, UrlReply } from '@steward/contracts'
+import type { TileSubject, UrlTestReply } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, cleanText, Quote, State, TextField } from '../../../ui/index.ts'
+import { Button, cleanText, UntrustedText, StatusLabel, TextField } from '../../../ui/index.ts'
 
 type Address = { url: string; pageOf?: { cluster: string; vmid: string } | undefined }
 /** `pages`: the confirmed web pages of the tile's guests. */
 type Props = { pages: readonly Address[]; onAdd: (subject: TileSubject) => void }
 
 /** Tests a web address first. Addresses in the local network need the user's confirmation, for each one. */
-export function AddAddress({ pages, onAdd }: Props) {
+export function AddTileUrl({ pages, onAdd }: Props) {
   const t = useT()
   const [typed, setTyped] = useState('')
-  const [found, setFound] = useState<(UrlReply & Address & { isOpened: boolean }) | null>(null)
+  const [found, setFound] = useState<(UrlTestReply & Address & { isOpened: boolean }) | null>(null)
   const submit = useSubmit(async ({ url, pageOf }: Address, isOpened: boolean) => {
     const reply = await api.tryUrl({ body: { url, isOpened } })
     if (reply.result !== 'answers') return setFound({ ...reply, url, pageOf, isOpened })
@@ -63,9 +63,9 @@ export function AddAddress({ pages, onAdd }: Props) {
       )}
       {found?.result === 'silent' && (
         <div className="grid justify-items-start gap-2 text-sm">
-          <State mark="warn" tone="warn">
-            {t('boards:urlSilent')} <Quote text={found.told} max={120} mono />
-          </State>
+          <StatusLabel mark="warn" tone="warn">
+            {t('boards:urlSilent')} <UntrustedText text={found.told} max={120} mono />
+          </StatusLabel>
           <Button onClick={() => add(found, found.isOpened)}>{t('boards:urlAnyway')}</Button>
         </div>
       )}

@@ -1,23 +1,27 @@
 import type { Board, BoardTile } from '@steward/contracts'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
-import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, queryClient, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { newKey } from '../../../runs/index.ts'
+import { newIdempotencyKey } from '../../../runs/index.ts'
 import { Button, CheckField, FormBar, Loading, Section, SelectField, TextField } from '../../../ui/index.ts'
 import { NoticeList } from './NoticeList.tsx'
 import { PairFields, usePairing } from './PairFields.tsx'
 import { Preview } from './Preview.tsx'
 import { suggestTiles } from './suggest.ts'
 import { TileList } from './TileList.tsx'
-import { useSubjects } from './use-subjects.ts'
+import { useTileSubjects } from './use-subjects.ts'
 
 /** A new board starts with tiles for running guests: changing them is easier than beginning with nothing. */
 export function NewBoard() {
-  const { running, isLoading } = useSubjects()
-  return isLoading ? <Loading rows={6} /> : <BoardForm saved={null} first={() => suggestTiles(running, newKey)} />
+  const { running, isLoading } = useTileSubjects()
+  return isLoading ? (
+    <Loading rows={6} />
+  ) : (
+    <BoardForm saved={null} first={() => suggestTiles(running, newIdempotencyKey)} />
+  )
 }
 
 /** Creates the board's tokens. A failure is ignored here: the board's page reports it and offers alternatives. */
@@ -29,12 +33,12 @@ async function makeTokens(board: string): Promise<void> {
 type Props = { saved: Board | null; /** The tiles of a new one. */ first?: () => BoardTile[] }
 
 export function BoardForm({ saved, first = () => [] }: Props) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const navigate = useNavigate()
   const [board, setBoard] = useState<Board>(
     () =>
       saved ?? {
-        id: newKey(),
+        id: newIdempotencyKey(),
         name: t('boards:nameFirst'),
         locale,
         notices: [],
@@ -73,7 +77,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
     if (saved === null) await navigate(paths.board(id))
   })
   const others = async () =>
-    (await queryClient.fetchQuery({ ...q('listBoards'), staleTime: 0 })).find(({ id }) => id === board.id)
+    (await queryClient.fetchQuery({ ...apiQuery('listBoards'), staleTime: 0 })).find(({ id }) => id === board.id)
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
     if (!submit.busy && isWhole) submit.run(board.version)

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
-import { api, invalidate, q, toApiError } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, toApiError } from '../../../api/index.ts'
 import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
-import { Access } from './Access.tsx'
+import { BoardTokenSection } from './Access.tsx'
 import { BoardForm, NewBoard } from './BoardForm.tsx'
 import { Devices, PairForm } from './Devices.tsx'
 import { Embeds } from './Embeds.tsx'
@@ -18,7 +18,7 @@ export function BoardPage() {
   const t = useT()
   const navigate = useNavigate()
   const { board: id } = route.useParams()
-  const query = useQuery(q('listBoards'))
+  const query = useQuery(apiQuery('listBoards'))
   const board = query.data?.find((one) => one.id === id)
   const isThere = id === 'new' || board !== undefined
   const name = board && cleanText(board.name, 60).plain
@@ -39,7 +39,7 @@ export function BoardPage() {
         <>
           <Devices boards={[board]} />
           <PairForm key={`pair ${id}`} boards={[board]} />
-          {board.tiles.some(({ actions }) => actions.length > 0) && <Access board={board} />}
+          {board.tiles.some(({ actions }) => actions.length > 0) && <BoardTokenSection board={board} />}
           <BoardForm key={id} saved={board} />
           <Embeds board={board} />
           <Section label={t('boards:remove')}>

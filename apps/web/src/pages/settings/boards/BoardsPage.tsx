@@ -1,11 +1,11 @@
 import type { Board } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
-import { q, toApiError } from '../../../api/index.ts'
+import { apiQuery, toApiError } from '../../../api/index.ts'
 import { ClusterFrame } from '../../../cluster/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, Icon, PageHead, Quote, Section } from '../../../ui/index.ts'
+import { ButtonLink, type Column, DataTable, Icon, PageHead, UntrustedText, Section } from '../../../ui/index.ts'
 import { NewBoard } from './BoardForm.tsx'
 import { Devices, PairForm } from './Devices.tsx'
 
@@ -17,7 +17,7 @@ const boardColumns = (t: T): readonly Column<Board>[] => [
     head: t('boards:name'),
     cell: ({ id, name }) => (
       <Link {...paths.board(id)}>
-        <Quote text={name} max={60} />
+        <UntrustedText text={name} max={60} />
       </Link>
     ),
   },
@@ -31,7 +31,7 @@ const boardColumns = (t: T): readonly Column<Board>[] => [
 
 export function BoardsPage() {
   const t = useT()
-  const query = useQuery(q('listBoards'))
+  const query = useQuery(apiQuery('listBoards'))
   const { code } = route.useSearch()
   const boards = query.data ?? []
   const source = {

@@ -1,32 +1,32 @@
 import type { Board, BoardDevice } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
-import { api, invalidate, q, useSubmit } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { type T, useSpeech, useT } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { type T, useLocale, useT } from '../../../messages/index.ts'
 import {
   Button,
   cleanText,
   type Column,
   DataTable,
   IconButton,
-  Quote,
+  UntrustedText,
   Section,
   SelectField,
-  State,
+  StatusLabel,
 } from '../../../ui/index.ts'
 import { PairFields, usePairing } from './PairFields.tsx'
 
 type Given = { t: T; boards: readonly Board[]; when: (at: number) => string; onRemove: (device: string) => void }
 
 const deviceColumns = ({ t, boards, when, onRemove }: Given): readonly Column<BoardDevice>[] => [
-  { id: 'name', head: t('boards:device'), cell: ({ name }) => <Quote text={name} max={60} /> },
+  { id: 'name', head: t('boards:device'), cell: ({ name }) => <UntrustedText text={name} max={60} /> },
   {
     id: 'board',
     head: t('boards:board'),
     onPhone: 'below',
-    cell: ({ board }) => <Quote text={boards.find(({ id }) => id === board)?.name ?? ''} max={60} />,
+    cell: ({ board }) => <UntrustedText text={boards.find(({ id }) => id === board)?.name ?? ''} max={60} />,
   },
   {
     id: 'seen',
@@ -34,9 +34,9 @@ const deviceColumns = ({ t, boards, when, onRemove }: Given): readonly Column<Bo
     onPhone: 'below',
     cell: ({ isLocked, lastSeenAt }) =>
       isLocked ? (
-        <State mark="critical" tone="critical">
+        <StatusLabel mark="critical" tone="critical">
           {t('boards:locked')}
-        </State>
+        </StatusLabel>
       ) : (
         when(lastSeenAt)
       ),
@@ -58,8 +58,8 @@ const deviceColumns = ({ t, boards, when, onRemove }: Given): readonly Column<Bo
 
 /** The paired devices of these boards. */
 export function Devices({ boards }: { boards: readonly Board[] }) {
-  const { t, locale } = useSpeech()
-  const { data: all = [] } = useQuery({ ...q('listBoardDevices'), refetchInterval: 10_000 })
+  const { t, locale } = useLocale()
+  const { data: all = [] } = useQuery({ ...apiQuery('listBoardDevices'), refetchInterval: 10_000 })
   const data = all.filter(({ board }) => boards.some(({ id }) => id === board))
   const remove = useSubmit(async (device: string) => {
     await api.removeBoardDevice({ params: { device } })
@@ -72,7 +72,7 @@ export function Devices({ boards }: { boards: readonly Board[] }) {
       ) : (
         <DataTable
           label={t('boards:devices')}
-          columns={deviceColumns({ t, boards, when: (at) => formatMoment(at, locale), onRemove: remove.run })}
+          columns={deviceColumns({ t, boards, when: (at) => formatDateTime(at, locale), onRemove: remove.run })}
           rows={data}
           keyOf={({ id }) => id}
         />

@@ -1,10 +1,10 @@
 import { type Board, boardKeyHeader, type BoardEmbed, boardSummaryPath } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
-import { api, fullAddress, invalidate, q, useOwnAddress, useSubmit } from '../../../api/index.ts'
+import { api, absoluteUrlOf, invalidate, apiQuery, usePublicUrl, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import {
   Button,
   cleanText,
@@ -12,9 +12,9 @@ import {
   Entries,
   Entry,
   IconButton,
-  Quote,
+  UntrustedText,
   Section,
-  State,
+  StatusLabel,
   TextField,
 } from '../../../ui/index.ts'
 
@@ -22,8 +22,8 @@ type Made = BoardEmbed & { key: string }
 
 /** The board inside other pages: each has its own address, which can be revoked. */
 export function Embeds({ board: { id } }: { board: Board }) {
-  const { t, locale } = useSpeech()
-  const { data = [] } = useQuery(q('listEmbeds', { params: { board: id } }))
+  const { t, locale } = useLocale()
+  const { data = [] } = useQuery(apiQuery('listEmbeds', { params: { board: id } }))
   const [made, setMade] = useState<Made | null>(null)
   const remove = useSubmit(async (embed: string) => {
     await api.removeEmbed({ params: { board: id, embed } })
@@ -48,11 +48,11 @@ export function Embeds({ board: { id } }: { board: Board }) {
                 }
               >
                 <p className="font-medium">
-                  <Quote text={embed.name} max={60} />
+                  <UntrustedText text={embed.name} max={60} />
                 </p>
                 <p className="text-sm wrap-anywhere text-ink-2">
                   {embed.origins.join(' ')} ·{' '}
-                  {embed.lastSeenAt === null ? t('boards:embedNever') : formatMoment(embed.lastSeenAt, locale)}
+                  {embed.lastSeenAt === null ? t('boards:embedNever') : formatDateTime(embed.lastSeenAt, locale)}
                 </p>
                 {made?.id === embed.id && <Addresses embed={made} />}
               </Entry>
@@ -69,8 +69,8 @@ export function Embeds({ board: { id } }: { board: Board }) {
 /** An embed's two URLs: one for a frame that shows the board, and one for pages that request its data. */
 function Addresses({ embed: { id, key } }: { embed: Made }) {
   const t = useT()
-  const own = useOwnAddress()
-  const address = own ?? fullAddress('')
+  const own = usePublicUrl()
+  const address = own ?? absoluteUrlOf('')
   const none = 'remap: [{ value: "", to: "–" }]'
   const widget = [
     'widget:',
@@ -87,9 +87,9 @@ function Addresses({ embed: { id, key } }: { embed: Made }) {
     <div className="grid gap-2 pt-2 text-sm">
       <p>{t('boards:embedOnce')}</p>
       {own === null && (
-        <State mark="warn" wrap>
+        <StatusLabel mark="warn" wrap>
           {t('boards:embedHere')}
-        </State>
+        </StatusLabel>
       )}
       <p className="font-medium">{t('boards:embedFrame')}</p>
       <CodeBlock label={t('boards:embedFrame')} text={`${address}/embed/${id}#${key}`} />

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { api, invalidate, useOwnAddress } from '../../../api/index.ts'
+import { api, invalidate, usePublicUrl } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { TextField } from '../../../ui/index.ts'
@@ -30,7 +30,7 @@ export function usePairing(firstCode = ''): Pairing {
 /** The code that a tablet shows, and how it gets one. */
 export function PairFields({ pairing, required = false }: { pairing: Pairing; required?: boolean }) {
   const t = useT()
-  const address = useOwnAddress()
+  const address = usePublicUrl()
   return (
     <>
       <div className="pt-1.5 text-sm wrap-anywhere text-ink-2">

@@ -2,7 +2,7 @@ import { useSortable } from '@dnd-kit/sortable'
 import { type BoardTile, type TileAction, tileActions, tilePictures } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import {
-  AreaField,
+  TextAreaField,
   CheckField,
   cleanText,
   cx,
@@ -11,13 +11,13 @@ import {
   SelectField,
   TextField,
 } from '../../../ui/index.ts'
-import { PhotoField } from './PhotoField.tsx'
-import { type Choices, Watches } from './Watches.tsx'
 import { offeredActions } from './offered-actions.ts'
+import { PhotoField } from './PhotoField.tsx'
+import { type TileSubjectChoices, TileSubjectsField } from './Watches.tsx'
 
 type Props = {
   tile: BoardTile
-  choices: Choices
+  choices: TileSubjectChoices
   onChange: (tile: BoardTile) => void
   onRemove: () => void
 }
@@ -89,7 +89,7 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
   const hasGuests = tile.watches.some(({ kind }) => kind === 'guest')
   return (
     <div className="grid content-start gap-3">
-      <Watches
+      <TileSubjectsField
         watches={tile.watches}
         choices={choices}
         onChange={(watches) =>
@@ -112,7 +112,7 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
         </fieldset>
       )}
       <PhotoField photo={tile.photo} onChange={(photo) => change({ photo })} />
-      <AreaField
+      <TextAreaField
         label={t('boards:help')}
         rows={1}
         maxLength={300}

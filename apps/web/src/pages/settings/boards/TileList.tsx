@@ -2,11 +2,11 @@ import { closestCenter, DndContext, KeyboardSensor, PointerSensor, useSensor, us
 import { arrayMove, SortableContext, sortableKeyboardCoordinates, verticalListSortingStrategy } from '@dnd-kit/sortable'
 import type { BoardTile } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
-import { newKey } from '../../../runs/index.ts'
+import { newIdempotencyKey } from '../../../runs/index.ts'
 import { Button, cleanText } from '../../../ui/index.ts'
 import { tileFor } from './suggest.ts'
 import { TileEditor } from './TileEditor.tsx'
-import { keyOf, useSubjects } from './use-subjects.ts'
+import { tileSubjectKey, useTileSubjects } from './use-subjects.ts'
 
 const empty: Omit<BoardTile, 'id'> = {
   name: '',
@@ -23,9 +23,11 @@ type Props = { tiles: readonly BoardTile[]; onChange: (tiles: BoardTile[]) => vo
 /** The tiles in their order, which is changed by dragging, or with the space bar and the arrow keys. */
 export function TileList({ tiles, onChange }: Props) {
   const t = useT()
-  const { choices, running } = useSubjects()
-  const taken = new Set(tiles.flatMap(({ watches }) => watches.map(keyOf)))
-  const suggested = running.filter(({ row: { id }, cluster }) => !taken.has(keyOf({ cluster, kind: 'guest', id })))
+  const { choices, running } = useTileSubjects()
+  const taken = new Set(tiles.flatMap(({ watches }) => watches.map(tileSubjectKey)))
+  const suggested = running.filter(
+    ({ row: { id }, cluster }) => !taken.has(tileSubjectKey({ cluster, kind: 'guest', id })),
+  )
   const sensors = useSensors(
     useSensor(PointerSensor, { activationConstraint: { distance: 4 } }),
     useSensor(KeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
@@ -70,13 +72,13 @@ export function TileList({ tiles, onChange }: Props) {
         </DndContext>
       )}
       <div className="flex flex-wrap items-center gap-2">
-        <Button icon="plus" onClick={() => onChange([...tiles, { ...empty, id: newKey() }])}>
+        <Button icon="plus" onClick={() => onChange([...tiles, { ...empty, id: newIdempotencyKey() }])}>
           {t('boards:addTile')}
         </Button>
         {suggested.length > 0 && (
           <Button
             onClick={() =>
-              onChange([...tiles, ...suggested.map(({ row, cluster }) => tileFor(row, cluster, newKey()))])
+              onChange([...tiles, ...suggested.map(({ row, cluster }) => tileFor(row, cluster, newIdempotencyKey()))])
             }
           >
             {t('boards:suggest')}

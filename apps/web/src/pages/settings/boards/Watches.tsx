@@ -1,29 +1,33 @@
 import type { TileSubject } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { IconButton, SelectField } from '../../../ui/index.ts'
-import { AddAddress } from './AddAddress.tsx'
-import { type Choice, keyOf } from './use-subjects.ts'
+import { AddTileUrl } from './AddAddress.tsx'
+import { type TileSubjectChoice, tileSubjectKey } from './use-subjects.ts'
 
 const groups = ['guests', 'nodes', 'storages', 'backups'] as const
-export type Choices = Readonly<Record<(typeof groups)[number], readonly Choice[]>>
-type Props = { watches: readonly TileSubject[]; choices: Choices; onChange: (watches: TileSubject[]) => void }
+export type TileSubjectChoices = Readonly<Record<(typeof groups)[number], readonly TileSubjectChoice[]>>
+type Props = {
+  watches: readonly TileSubject[]
+  choices: TileSubjectChoices
+  onChange: (watches: TileSubject[]) => void
+}
 
 /** The subjects whose state a tile shows. */
-export function Watches({ watches, choices, onChange }: Props) {
+export function TileSubjectsField({ watches, choices, onChange }: Props) {
   const t = useT()
   const all = groups.flatMap((group) => choices[group])
-  const taken = new Set(watches.map(keyOf))
+  const taken = new Set(watches.map(tileSubjectKey))
   const nameOf = (subject: TileSubject) =>
     subject.kind === 'guest' && subject.isReplaced
       ? t('boards:replacedGuest', { vmid: subject.id })
-      : (all.find((one) => keyOf(one) === keyOf(subject))?.name ?? subject.id)
+      : (all.find((one) => tileSubjectKey(one) === tileSubjectKey(subject))?.name ?? subject.id)
   const add = (key: string) => {
-    const chosen = all.find((one) => keyOf(one) === key)
+    const chosen = all.find((one) => tileSubjectKey(one) === key)
     if (chosen) onChange([...watches, { cluster: chosen.cluster, kind: chosen.kind, id: chosen.id }])
   }
   const pages = choices.guests.flatMap((guest) => {
     const { cluster, id: vmid, webPage: url } = guest
-    const isOffered = url && taken.has(keyOf(guest)) && !watches.some(({ id }) => id === url)
+    const isOffered = url && taken.has(tileSubjectKey(guest)) && !watches.some(({ id }) => id === url)
     return isOffered ? [{ url, pageOf: { cluster, vmid } }] : []
   })
   return (
@@ -31,7 +35,7 @@ export function Watches({ watches, choices, onChange }: Props) {
       {watches.length > 0 && (
         <ul className="flex flex-wrap items-center gap-x-4 text-sm" aria-label={t('boards:watches')}>
           {watches.map((subject) => (
-            <li key={keyOf(subject)} className="flex min-w-0 items-center wrap-anywhere">
+            <li key={tileSubjectKey(subject)} className="flex min-w-0 items-center wrap-anywhere">
               {nameOf(subject)}
               <IconButton
                 icon="x"
@@ -47,16 +51,16 @@ export function Watches({ watches, choices, onChange }: Props) {
         {groups.map((group) => (
           <optgroup key={group} label={t(`boards:${group}`)}>
             {choices[group]
-              .filter((choice) => !taken.has(keyOf(choice)))
+              .filter((choice) => !taken.has(tileSubjectKey(choice)))
               .map((choice) => (
-                <option key={keyOf(choice)} value={keyOf(choice)}>
+                <option key={tileSubjectKey(choice)} value={tileSubjectKey(choice)}>
                   {choice.name}
                 </option>
               ))}
           </optgroup>
         ))}
       </SelectField>
-      <AddAddress pages={pages} onAdd={(address) => onChange([...watches, address])} />
+      <AddTileUrl pages={pages} onAdd={(address) => onChange([...watches, address])} />
     </div>
   )
 }

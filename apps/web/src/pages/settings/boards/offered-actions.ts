@@ -1,9 +1,12 @@
 import { type BoardTile, type TileAction, tileActions } from '@steward/contracts'
-import { type Choice, keyOf } from './use-subjects.ts'
+import { type TileSubjectChoice, tileSubjectKey } from './use-subjects.ts'
 
 /** The actions that can be allowed for a tile. Nothing on a board could start Steward again after a shutdown. */
-export function offeredActions({ watches }: Pick<BoardTile, 'watches'>, guests: readonly Choice[]): TileAction[] {
-  const own = new Set(guests.filter(({ runsSteward }) => runsSteward).map(keyOf))
-  const hasOther = watches.some((one) => one.kind === 'guest' && !own.has(keyOf(one)))
+export function offeredActions(
+  { watches }: Pick<BoardTile, 'watches'>,
+  guests: readonly TileSubjectChoice[],
+): TileAction[] {
+  const own = new Set(guests.filter(({ runsSteward }) => runsSteward).map(tileSubjectKey))
+  const hasOther = watches.some((one) => one.kind === 'guest' && !own.has(tileSubjectKey(one)))
   return tileActions.filter((action) => action !== 'shutdown' || hasOther)
 }

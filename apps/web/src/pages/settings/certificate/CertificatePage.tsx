@@ -1,22 +1,22 @@
 import type { OwnCertificate, RootCertificate } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { q, toApiError, useOwnAddress, useSession } from '../../../api/index.ts'
+import { apiQuery, toApiError, usePublicUrl, useSession } from '../../../api/index.ts'
 import { QrCode } from '../../../board/index.ts'
 import { ClusterFrame } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { PlainPage } from '../../../shell/index.ts'
 import { ButtonLink, Card, Disclosure, Fingerprint, Icon, KeyValues, PageHead, Section } from '../../../ui/index.ts'
 import { OpenToDevices } from '../OpenToDevices.tsx'
 import { InstallSteps } from './InstallSteps.tsx'
-import { ReplaceRoot } from './ReplaceRoot.tsx'
-import { systemHere, systems } from './systems.ts'
+import { ReplaceRootCertificate } from './ReplaceRoot.tsx'
+import { detectOperatingSystem, operatingSystems } from './systems.ts'
 
 /** Explains how to make a device trust this server. It needs no sign-in, because a new phone comes here first. */
 export function CertificatePage() {
   const t = useT()
-  const query = useQuery(q('readCertificate'))
+  const query = useQuery(apiQuery('readCertificate'))
   const isSignedIn = Boolean(useSession()?.session)
   const listState = {
     isLoading: query.isPending,
@@ -54,13 +54,13 @@ export function CertificatePage() {
 }
 
 function NothingToInstall({ certificate: { source, endsAt } }: { certificate: OwnCertificate }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
     <Card>
       <p className="font-medium">{t(source === 'given' ? 'certificate:given' : 'certificate:none')}</p>
       <p className="text-sm text-ink-2">
         {source === 'given'
-          ? t('certificate:givenWhy', { date: formatMoment(endsAt ?? 0, locale) })
+          ? t('certificate:givenWhy', { date: formatDateTime(endsAt ?? 0, locale) })
           : t('certificate:noneWhy')}
       </p>
       {source === 'none' && <OpenToDevices />}
@@ -69,12 +69,16 @@ function NothingToInstall({ certificate: { source, endsAt } }: { certificate: Ow
 }
 
 function Earlier({ certificate: { endsAt }, isSignedIn }: Omit<Props, 'root'>) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   return (
     <Card>
       <p className="font-medium">{t('certificate:earlier')}</p>
-      <p className="text-sm text-ink-2">{t('certificate:earlierWhy', { date: formatMoment(endsAt ?? 0, locale) })}</p>
-      {isSignedIn && <ReplaceRoot file={systems.find(({ id }) => id === systemHere(navigator))?.file ?? 'crt'} />}
+      <p className="text-sm text-ink-2">{t('certificate:earlierWhy', { date: formatDateTime(endsAt ?? 0, locale) })}</p>
+      {isSignedIn && (
+        <ReplaceRootCertificate
+          file={operatingSystems.find(({ id }) => id === detectOperatingSystem(navigator))?.file ?? 'crt'}
+        />
+      )}
     </Card>
   )
 }
@@ -82,9 +86,9 @@ function Earlier({ certificate: { endsAt }, isSignedIn }: Omit<Props, 'root'>) {
 type Props = { certificate: OwnCertificate; root: RootCertificate; isSignedIn: boolean }
 
 function Install({ certificate, root, isSignedIn }: Props) {
-  const { t, locale } = useSpeech()
-  const here = systemHere(navigator)
-  const own = useOwnAddress()
+  const { t, locale } = useLocale()
+  const here = detectOperatingSystem(navigator)
+  const own = usePublicUrl()
   const address = `${own}${paths.certificate().to}`
   return (
     <>
@@ -92,11 +96,11 @@ function Install({ certificate, root, isSignedIn }: Props) {
         <Card variant="next">
           <p className="font-medium">{t('certificate:notHere', { host: location.hostname })}</p>
           <p className="text-sm text-ink-2">{t('certificate:notHereWhy')}</p>
-          <ReplaceRoot file={systems.find(({ id }) => id === here)?.file ?? 'crt'} />
+          <ReplaceRootCertificate file={operatingSystems.find(({ id }) => id === here)?.file ?? 'crt'} />
         </Card>
       )}
       <Section label={t('certificate:here')} small={t(`certificate:system-${here}`)} heavy>
-        {systems
+        {operatingSystems
           .filter(({ id }) => id === here)
           .map((system) => (
             <InstallSteps key={system.id} system={system} root={root} />
@@ -114,7 +118,7 @@ function Install({ certificate, root, isSignedIn }: Props) {
       </Section>
       <Section label={t('certificate:others')}>
         <div className="grid gap-3">
-          {systems
+          {operatingSystems
             .filter(({ id }) => id !== here)
             .map((system) => (
               <Disclosure key={system.id} summary={t(`certificate:system-${system.id}`)}>
@@ -129,12 +133,12 @@ function Install({ certificate, root, isSignedIn }: Props) {
             rows={[
               { label: t('certificate:name'), value: root.name },
               { label: t('certificate:fingerprint'), value: <Fingerprint value={root.fingerprint} /> },
-              { label: t('certificate:until'), value: formatMoment(root.endsAt, locale) },
+              { label: t('certificate:until'), value: formatDateTime(root.endsAt, locale) },
               { label: t('certificate:permits'), value: t('certificate:permitsWhat') },
             ]}
           />
           {isSignedIn && certificate.isForHere && (
-            <ReplaceRoot file={systems.find(({ id }) => id === here)?.file ?? 'crt'} />
+            <ReplaceRootCertificate file={operatingSystems.find(({ id }) => id === here)?.file ?? 'crt'} />
           )}
         </div>
       </Section>

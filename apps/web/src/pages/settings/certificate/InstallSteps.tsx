@@ -1,11 +1,11 @@
-import { fullAddress } from '../../../api/index.ts'
+import { absoluteUrlOf } from '../../../api/index.ts'
 import { type RootCertificate, rootFilePath } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { buttonClass, CodeLine, Step, Steps } from '../../../ui/index.ts'
-import type { System } from './systems.ts'
+import type { OperatingSystem } from './systems.ts'
 
 /** The installation steps for one operating system, using the labels of its own menus. */
-export function InstallSteps({ system, root }: { system: System; root: RootCertificate }) {
+export function InstallSteps({ system, root }: { system: OperatingSystem; root: RootCertificate }) {
   const t = useT()
   const { id, file, steps } = system
   const command = id === 'pve' ? { step: 'pve-1', text: root.command } : system.command
@@ -15,7 +15,7 @@ export function InstallSteps({ system, root }: { system: System; root: RootCerti
         <Step key={step} number={at + 1} title={t(`certificate:${step}`, { name: root.name })}>
           {at === 0 && file && (
             <p className="pt-2">
-              <a className={buttonClass({ variant: 'primary' })} href={fullAddress(rootFilePath(file))}>
+              <a className={buttonClass({ variant: 'primary' })} href={absoluteUrlOf(rootFilePath(file))}>
                 {t('certificate:download')}
               </a>
             </p>

@@ -1,10 +1,10 @@
 import { type RootFile, rootFilePath } from '@steward/contracts'
-import { api, fullAddress } from '../../../api/index.ts'
+import { api, absoluteUrlOf } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
 
 /** Replaces the root certificate. `file`: the format in which this device needs the new one. */
-export function ReplaceRoot({ file }: { file: RootFile }) {
+export function ReplaceRootCertificate({ file }: { file: RootFile }) {
   const t = useT()
   return (
     <ConfirmDialog
@@ -15,7 +15,7 @@ export function ReplaceRoot({ file }: { file: RootFile }) {
         await api.replaceRoot()
         // The browser will warn about the new certificate. Open an API URL, which the service worker does not serve
         // from its cache.
-        location.assign(fullAddress(rootFilePath(file)))
+        location.assign(absoluteUrlOf(rootFilePath(file)))
       }}
     />
   )

@@ -1,7 +1,7 @@
 import type { RootFile } from '@steward/contracts'
 
 /** How an operating system installs a root certificate: the file format, and the command if a step has one. */
-export type System = {
+export type OperatingSystem = {
   id: 'ios' | 'android' | 'windows' | 'macos' | 'linux' | 'pve'
   file: RootFile | null
   steps: readonly StepKey[]
@@ -11,7 +11,7 @@ type StepKey = `${'ios' | 'android' | 'windows' | 'linux'}-${1 | 2 | 3}` | `maco
 
 const keychain = '~/Library/Keychains/login.keychain-db'
 
-export const systems: readonly System[] = [
+export const operatingSystems: readonly OperatingSystem[] = [
   { id: 'ios', file: 'mobileconfig', steps: ['ios-1', 'ios-2', 'ios-3'] },
   { id: 'android', file: 'crt', steps: ['android-1', 'android-2', 'android-3'] },
   { id: 'windows', file: 'crt', steps: ['windows-1', 'windows-2', 'windows-3'] },
@@ -37,7 +37,7 @@ export const systems: readonly System[] = [
 ]
 
 /** Detects this device's operating system. An iPad claims to be a Mac, but no Mac has a touch screen. */
-export function systemHere({ userAgent, maxTouchPoints }: Navigator): System['id'] {
+export function detectOperatingSystem({ userAgent, maxTouchPoints }: Navigator): OperatingSystem['id'] {
   if (/iPhone|iPad/.test(userAgent) || (/Mac OS X/.test(userAgent) && maxTouchPoints > 1)) return 'ios'
   if (/Android/.test(userAgent)) return 'android'
   if (/Windows/.test(userAgent)) return 'windows'

@@ -1,25 +1,35 @@
-import { isForPrograms, type Notification, type NotificationTarget } from '@steward/contracts'
+import { isMachineReadTarget, type Notification, type NotificationTarget } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { q, toApiError, useOwnAddress } from '../../../api/index.ts'
+import { apiQuery, toApiError, usePublicUrl } from '../../../api/index.ts'
 import { ClusterFrame } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { type T, useSpeech } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { type T, useLocale } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, Empty, Icon, PageHead, Quote, Section, State } from '../../../ui/index.ts'
+import {
+  ButtonLink,
+  type Column,
+  DataTable,
+  EmptyState,
+  Icon,
+  PageHead,
+  UntrustedText,
+  Section,
+  StatusLabel,
+} from '../../../ui/index.ts'
 import { PveSection } from './PveSection.tsx'
 import { TargetForm } from './TargetForm.tsx'
 import { UnsentSection } from './UnsentSection.tsx'
 
 const Outcome = ({ t, row: { state, tries, answer }, at }: { t: T; row: Notification; at?: string }) => (
   <>
-    <State mark={state === 'sent' ? 'ok' : 'critical'} tone={state === 'sent' ? 'plain' : 'critical'}>
+    <StatusLabel mark={state === 'sent' ? 'ok' : 'critical'} tone={state === 'sent' ? 'plain' : 'critical'}>
       {t(`notifications:state-${state}`)}
       {at !== undefined && `, ${at}`}
-    </State>
+    </StatusLabel>
     <p className="text-sm font-normal text-ink-2">
       {state === 'failed' && `${t('notifications:tries', { count: tries })}: `}
-      <Quote text={answer} max={200} />
+      <UntrustedText text={answer} max={200} />
     </p>
   </>
 )
@@ -30,7 +40,7 @@ const targetColumns = (t: T, when: (at: number) => string): readonly Column<Noti
     head: t('notifications:name'),
     cell: ({ id, name }) => (
       <Link {...paths.notificationTarget(id)}>
-        <Quote text={name} max={60} />
+        <UntrustedText text={name} max={60} />
       </Link>
     ),
   },
@@ -61,9 +71,9 @@ const targetColumns = (t: T, when: (at: number) => string): readonly Column<Noti
     onPhone: 'below',
     cell: ({ last, isExpired }) =>
       isExpired ? (
-        <State mark="critical" tone="critical" wrap>
+        <StatusLabel mark="critical" tone="critical" wrap>
           {t('notifications:expired')}
-        </State>
+        </StatusLabel>
       ) : last ? (
         <Outcome t={t} row={last} at={when(last.at)} />
       ) : (
@@ -77,23 +87,23 @@ const sentColumns = (
   nameOf: (id: string) => string,
   when: (at: number) => string,
 ): readonly Column<Notification>[] => [
-  { id: 'title', head: t('notifications:message'), cell: ({ title }) => <Quote text={title} max={200} /> },
+  { id: 'title', head: t('notifications:message'), cell: ({ title }) => <UntrustedText text={title} max={200} /> },
   {
     id: 'target',
     head: t('notifications:target'),
     onPhone: 'below',
-    cell: ({ target }) => <Quote text={nameOf(target)} max={60} />,
+    cell: ({ target }) => <UntrustedText text={nameOf(target)} max={60} />,
   },
   { id: 'state', head: t('notifications:state'), onPhone: 'below', cell: (row) => <Outcome t={t} row={row} /> },
   { id: 'when', head: t('notifications:when'), onPhone: 'below', width: '9rem', cell: ({ at }) => when(at) },
 ]
 
 export function NotificationsPage() {
-  const { t, locale } = useSpeech()
-  const targets = useQuery({ ...q('listTargets'), refetchInterval: 10_000 })
-  const address = useOwnAddress()
-  const sent = useQuery({ ...q('listNotifications'), refetchInterval: 10_000 })
-  const clusters = useQuery(q('listConnections'))
+  const { t, locale } = useLocale()
+  const targets = useQuery({ ...apiQuery('listTargets'), refetchInterval: 10_000 })
+  const address = usePublicUrl()
+  const sent = useQuery({ ...apiQuery('listNotifications'), refetchInterval: 10_000 })
+  const clusters = useQuery(apiQuery('listConnections'))
   const unread = (clusters.data ?? []).filter(({ reading }) => reading === 'sign-in').map(({ name }) => name)
   const nameOf = (id: string) => targets.data?.find((target) => target.id === id)?.name ?? id
   const source = {
@@ -119,42 +129,42 @@ export function NotificationsPage() {
         {isFirst && <TargetForm target={null} />}
         <Section label={t('notifications:targets')} heavy={!isFirst}>
           {isFirst ? (
-            <Empty title={t('notifications:none')}>{t('notifications:noneWhy')}</Empty>
+            <EmptyState title={t('notifications:none')}>{t('notifications:noneWhy')}</EmptyState>
           ) : (
             <DataTable
               label={t('notifications:targets')}
-              columns={targetColumns(t, (at) => formatMoment(at, locale))}
+              columns={targetColumns(t, (at) => formatDateTime(at, locale))}
               rows={targets.data ?? []}
               keyOf={({ id }) => id}
             />
           )}
-          {address === null && targets.data?.some(({ kind }) => kind !== 'push' && !isForPrograms(kind)) && (
+          {address === null && targets.data?.some(({ kind }) => kind !== 'push' && !isMachineReadTarget(kind)) && (
             <p className="pt-2.5 text-sm">
-              <State mark="unknown" tone="unknown" wrap>
+              <StatusLabel mark="unknown" tone="unknown" wrap>
                 {t('notifications:noAddress')}
-              </State>
+              </StatusLabel>
             </p>
           )}
           {unread.length > 0 && (
             <p className="pt-2.5 text-sm">
-              <State mark="unknown" tone="unknown" wrap>
+              <StatusLabel mark="unknown" tone="unknown" wrap>
                 {t('notifications:needsToken', { clusters: unread.join(', ') })}
-              </State>
+              </StatusLabel>
             </p>
           )}
         </Section>
         <UnsentSection
           targets={targets.data ?? []}
           clusters={new Map(clusters.data?.map(({ id, name }) => [id, name]))}
-          when={(at) => formatMoment(at, locale)}
+          when={(at) => formatDateTime(at, locale)}
         />
         <Section label={t('notifications:sent')}>
           {(sent.data ?? []).length === 0 ? (
-            <Empty title={t('notifications:noneSent')} />
+            <EmptyState title={t('notifications:noneSent')} />
           ) : (
             <DataTable
               label={t('notifications:sent')}
-              columns={sentColumns(t, nameOf, (at) => formatMoment(at, locale))}
+              columns={sentColumns(t, nameOf, (at) => formatDateTime(at, locale))}
               rows={sent.data ?? []}
               keyOf={({ id }) => String(id)}
             />
@@ -162,7 +172,7 @@ export function NotificationsPage() {
         </Section>
         <PveSection
           nameOf={(id) => clusters.data?.find((cluster) => cluster.id === id)?.name ?? id}
-          when={(at) => formatMoment(at, locale)}
+          when={(at) => formatDateTime(at, locale)}
         />
       </ClusterFrame>
     </>

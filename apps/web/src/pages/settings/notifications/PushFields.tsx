@@ -1,26 +1,26 @@
 import { useState } from 'react'
-import { q, queryClient, useSession, useSubmit } from '../../../api/index.ts'
+import { apiQuery, queryClient, useSession, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, State } from '../../../ui/index.ts'
-import { type PushRefusal, subscribe, type Subscription, whyNoPush } from './push.ts'
+import { Button, StatusLabel } from '../../../ui/index.ts'
+import { type PushRefusal, subscribeToPush, type PushSubscriptionKeys, pushUnavailableReason } from './push.ts'
 
 type Props = {
   isKept: boolean
   /** The browser has revoked the subscription. */
   isExpired: boolean
-  onAllowed: (subscription: Subscription, device: string) => void
+  onAllowed: (subscription: PushSubscriptionKeys, device: string) => void
 }
 
 /** The fields of a web push target. The browser's subscription supplies the values, so nothing is typed. */
 export function PushFields({ isKept, isExpired, onAllowed }: Props) {
   const t = useT()
   const user = useSession()?.session?.user ?? ''
-  const [refusal, setRefusal] = useState<PushRefusal | null>(whyNoPush)
+  const [refusal, setRefusal] = useState<PushRefusal | null>(pushUnavailableReason)
   const [isAllowed, setAllowed] = useState(false)
   const allow = useSubmit(async () => {
-    const { publicKey } = await queryClient.fetchQuery(q('readPushKey'))
-    const made = await subscribe(publicKey)
+    const { publicKey } = await queryClient.fetchQuery(apiQuery('readPushKey'))
+    const made = await subscribeToPush(publicKey)
     setRefusal(typeof made === 'string' ? made : null)
     if (typeof made === 'string') return
     setAllowed(true)
@@ -38,16 +38,16 @@ export function PushFields({ isKept, isExpired, onAllowed }: Props) {
     <div className="grid justify-items-start gap-2">
       <p className="text-sm text-ink-2">{t('notifications:pushWhy')}</p>
       {refusal !== null && (
-        <State mark="warn" wrap>
+        <StatusLabel mark="warn" wrap>
           {t(`notifications:pushNot-${refusal}`)}
-        </State>
+        </StatusLabel>
       )}
       {hasEnded && (
-        <State mark="warn" wrap>
+        <StatusLabel mark="warn" wrap>
           {t('notifications:pushExpired')}
-        </State>
+        </StatusLabel>
       )}
-      {said !== null && <State mark="ok">{said}</State>}
+      {said !== null && <StatusLabel mark="ok">{said}</StatusLabel>}
       {refusal !== 'insecure' && refusal !== 'missing' && !isAllowed && (
         <Button busy={allow.busy} onClick={() => allow.run()}>
           {t('notifications:pushAllow')}

@@ -1,17 +1,17 @@
 import { pveNotificationsPath, type PveSource } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { fullAddress, q, useOwnAddress } from '../../../api/index.ts'
+import { absoluteUrlOf, apiQuery, usePublicUrl } from '../../../api/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { ButtonLink, type Column, DataTable, Quote, Section } from '../../../ui/index.ts'
+import { ButtonLink, type Column, DataTable, UntrustedText, Section } from '../../../ui/index.ts'
 
 type Props = { nameOf: (cluster: string) => string; when: (at: number) => string }
 
 /** PVE's own notifications, which a run sets up for each cluster. */
 export function PveSection({ nameOf, when }: Props) {
   const t = useT()
-  const address = useOwnAddress() ?? fullAddress('')
-  const sources = useQuery({ ...q('listPveSources'), refetchInterval: 10_000 })
+  const address = usePublicUrl() ?? absoluteUrlOf('')
+  const sources = useQuery({ ...apiQuery('listPveSources'), refetchInterval: 10_000 })
   if (!sources.data || sources.data.length === 0) return null
   return (
     <Section label={t('notifications:pve')}>
@@ -27,7 +27,11 @@ export function PveSection({ nameOf, when }: Props) {
 }
 
 const columns = (t: T, { nameOf, when, address }: Props & { address: string }): readonly Column<PveSource>[] => [
-  { id: 'cluster', head: t('notifications:cluster'), cell: ({ cluster }) => <Quote text={nameOf(cluster)} max={60} /> },
+  {
+    id: 'cluster',
+    head: t('notifications:cluster'),
+    cell: ({ cluster }) => <UntrustedText text={nameOf(cluster)} max={60} />,
+  },
   {
     id: 'last',
     head: t('notifications:lastPve'),
@@ -35,7 +39,7 @@ const columns = (t: T, { nameOf, when, address }: Props & { address: string }): 
     cell: ({ messages: [last] }) =>
       last ? (
         <>
-          <Quote text={last.title} max={200} />
+          <UntrustedText text={last.title} max={200} />
           <p className="text-sm font-normal text-ink-2">{when(last.at)}</p>
         </>
       ) : (

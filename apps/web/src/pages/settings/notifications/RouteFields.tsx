@@ -1,16 +1,16 @@
-import { findingAreas, type Route } from '@steward/contracts'
+import { findingAreas, type NotificationFilter } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { q } from '../../../api/index.ts'
+import { apiQuery } from '../../../api/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { cleanText, CheckField, SelectField, TextField } from '../../../ui/index.ts'
 
-type Props = { route: Route; hasAreas?: boolean; onChange: (patch: Partial<Route>) => void }
+type Props = { route: NotificationFilter; hasAreas?: boolean; onChange: (patch: Partial<NotificationFilter>) => void }
 
 /** The filter for the problems of a target. Without one, it receives all. */
-export function RouteFields({ route, hasAreas = true, onChange }: Props) {
+export function ProblemFilterFields({ route, hasAreas = true, onChange }: Props) {
   const t = useT()
-  const clusters = useQuery(q('listConnections'))
+  const clusters = useQuery(apiQuery('listConnections'))
   const [tags, setTags] = useState(route.tags.join(' '))
   const known = (clusters.data ?? []).map(({ id, name }) => ({ id, name: cleanText(name, 60).plain }))
   return (

@@ -1,20 +1,20 @@
-import type { TargetChoices } from '@steward/contracts'
+import type { TargetSettings } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { CheckField, SelectField, TextField } from '../../../ui/index.ts'
-import { night } from './target-choices.ts'
-import { RouteFields } from './RouteFields.tsx'
+import { ProblemFilterFields } from './RouteFields.tsx'
+import { defaultQuietHours } from './target-choices.ts'
 
 const repeats = [1, 4, 12, 24]
 
-type Props = { choices: TargetChoices; onChange: (patch: Partial<TargetChoices>) => void }
+type Props = { choices: TargetSettings; onChange: (patch: Partial<TargetSettings>) => void }
 
 /** The problems that a target receives, at which times, and in which language. */
-export function SentFields({
+export function DeliveryFields({
   choices: { severity, route, quiet, repeatHours, monthly = false, locale },
   onChange,
 }: Props) {
   const t = useT()
-  const { timeZone } = night()
+  const { timeZone } = defaultQuietHours()
   return (
     <>
       <SelectField
@@ -30,11 +30,11 @@ export function SentFields({
           </option>
         ))}
       </SelectField>
-      <RouteFields route={route} onChange={(patch) => onChange({ route: { ...route, ...patch } })} />
+      <ProblemFilterFields route={route} onChange={(patch) => onChange({ route: { ...route, ...patch } })} />
       <CheckField
         label={t('notifications:quiet')}
         checked={quiet !== null}
-        onChange={(event) => onChange({ quiet: event.target.checked ? night() : null })}
+        onChange={(event) => onChange({ quiet: event.target.checked ? defaultQuietHours() : null })}
       />
       {quiet && (
         <div className="grid grid-cols-2 gap-3">

@@ -2,13 +2,13 @@ import {
   isTargetKind,
   targetFields,
   type NotificationTarget,
-  type TargetChoices,
+  type TargetSettings,
   type TargetField,
 } from '@steward/contracts'
 import { type T, useT } from '../../../messages/index.ts'
 import { CheckField, SelectField, TextField } from '../../../ui/index.ts'
 import { PushFields } from './PushFields.tsx'
-import { fieldsOf, valueOf } from './target-choices.ts'
+import { targetFieldsOf, targetFieldValue } from './target-choices.ts'
 
 /** The label of a field or choice of `targetFields`. A test checks that each exists. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the keys are made from data that `t` cannot list
@@ -18,8 +18,8 @@ type Secrets = Readonly<Record<string, string>>
 type Props = {
   /** null until the target is saved. */
   target: NotificationTarget | null
-  choices: TargetChoices
-  onChange: (patch: Partial<TargetChoices>) => void
+  choices: TargetSettings
+  onChange: (patch: Partial<TargetSettings>) => void
   secrets: Secrets
   onSecrets: (secrets: Secrets) => void
 }
@@ -63,12 +63,12 @@ export function ServiceFields({ target, choices, onChange, secrets, onSecrets }:
           }}
         />
       )}
-      {(choices.kind === 'push' ? [] : fieldsOf(choices)).map((field) => (
+      {(choices.kind === 'push' ? [] : targetFieldsOf(choices)).map((field) => (
         <ServiceField
           key={`${choices.kind} ${field.name}`}
           field={field}
           isKept={target?.kind === choices.kind && target.secrets.includes(field.name)}
-          value={field.secret ? (secrets[field.name] ?? '') : valueOf(choices, field)}
+          value={field.secret ? (secrets[field.name] ?? '') : targetFieldValue(choices, field)}
           onValue={(value) =>
             field.secret
               ? onSecrets({ ...secrets, [field.name]: value })

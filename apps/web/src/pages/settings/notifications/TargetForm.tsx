@@ -1,31 +1,36 @@
-import { isForPrograms, type NotificationTarget, type TargetChoices, type TestReply } from '@steward/contracts'
+import {
+  isMachineReadTarget,
+  type NotificationTarget,
+  type TargetSettings,
+  type TestNotificationReply,
+} from '@steward/contracts'
 import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { useSpeech } from '../../../messages/index.ts'
+import { useLocale } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { newKey } from '../../../runs/index.ts'
-import { Button, CheckField, FormBar, Mark, Quote, Section } from '../../../ui/index.ts'
-import { RouteFields } from './RouteFields.tsx'
-import { SentFields } from './SentFields.tsx'
+import { newIdempotencyKey } from '../../../runs/index.ts'
+import { Button, CheckField, FormBar, StatusIcon, UntrustedText, Section } from '../../../ui/index.ts'
+import { ProblemFilterFields } from './RouteFields.tsx'
+import { DeliveryFields } from './SentFields.tsx'
 import { ServiceFields } from './ServiceFields.tsx'
-import { bodyOf, firstChoices } from './target-choices.ts'
+import { targetRequestBody, newTargetSettings } from './target-choices.ts'
 
 const column = 'grid max-w-136 content-start gap-4'
 
 export function TargetForm({ target }: { target: NotificationTarget | null }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   const navigate = useNavigate()
-  const [id] = useState(() => target?.id ?? newKey())
-  const [choices, setChoices] = useState<TargetChoices>(target ?? firstChoices(locale))
+  const [id] = useState(() => target?.id ?? newIdempotencyKey())
+  const [choices, setChoices] = useState<TargetSettings>(target ?? newTargetSettings(locale))
   const [secrets, setSecrets] = useState<Record<string, string>>({})
-  const [reply, setReply] = useState<TestReply | null>(null)
-  const change = (patch: Partial<TargetChoices>) => setChoices((before) => ({ ...before, ...patch }))
+  const [reply, setReply] = useState<TestNotificationReply | null>(null)
+  const change = (patch: Partial<TargetSettings>) => setChoices((before) => ({ ...before, ...patch }))
 
   const asked = () => ({
     params: { target: id },
-    body: bodyOf(choices, secrets, t(`notifications:kind-${choices.kind}`)),
+    body: targetRequestBody(choices, secrets, t(`notifications:kind-${choices.kind}`)),
   })
   const save = useSubmit(async () => {
     await api.saveTarget(asked())
@@ -47,21 +52,23 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
           <ServiceFields target={target} choices={choices} onChange={change} secrets={secrets} onSecrets={setSecrets} />
         </div>
       </Section>
-      <Section label={t(isForPrograms(choices.kind) ? `notifications:kind-${choices.kind}` : 'notifications:problems')}>
+      <Section
+        label={t(isMachineReadTarget(choices.kind) ? `notifications:kind-${choices.kind}` : 'notifications:problems')}
+      >
         <div className={column}>
           {choices.kind === 'heartbeat' ? (
             <p className="text-sm text-ink-2">{t('notifications:heartbeatWhy')}</p>
           ) : choices.kind === 'homeassistant' ? (
             <>
               <p className="text-sm text-ink-2">{t('notifications:homeassistantWhy')}</p>
-              <RouteFields
+              <ProblemFilterFields
                 route={choices.route}
                 hasAreas={false}
                 onChange={(patch) => change({ route: { ...choices.route, ...patch } })}
               />
             </>
           ) : (
-            <SentFields choices={choices} onChange={change} />
+            <DeliveryFields choices={choices} onChange={change} />
           )}
           <CheckField
             label={t('notifications:enabled')}
@@ -75,10 +82,10 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
           <FormError error={save.error ?? test.error} />
           {reply && (
             <p className="flex gap-1.75 text-sm *:[svg]:mt-[0.25em]" role="status">
-              <Mark name={reply.sent ? 'ok' : 'critical'} />
+              <StatusIcon name={reply.sent ? 'ok' : 'critical'} />
               <span>
                 {t(reply.sent ? 'notifications:tested' : 'notifications:testFailed')}{' '}
-                <Quote text={reply.answer} max={300} mono />
+                <UntrustedText text={reply.answer} max={300} mono />
                 {reply.isPrivate && <span className="block">{t('allowPrivate')}</span>}
               </span>
             </p>

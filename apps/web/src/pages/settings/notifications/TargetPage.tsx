@@ -2,7 +2,7 @@ import type { NotificationTarget } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { Fragment } from 'react'
-import { api, invalidate, q, toApiError } from '../../../api/index.ts'
+import { api, invalidate, apiQuery, toApiError } from '../../../api/index.ts'
 import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -16,7 +16,7 @@ const route = getRouteApi('/inside/settings/notifications/$target')
 export function TargetPage() {
   const t = useT()
   const { target: id } = route.useParams()
-  const query = useQuery(q('listTargets'))
+  const query = useQuery(apiQuery('listTargets'))
   const target = query.data?.find((one) => one.id === id)
   const isThere = id === 'new' || target !== undefined
   return (

@@ -2,8 +2,8 @@ import type { NotificationTarget, ProblemGroup } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { api, invalidate, q, useSubmit } from '../../../api/index.ts'
-import { flagOf, FormError, sayRule } from '../../../cluster/index.ts'
+import { api, invalidate, apiQuery, useSubmit } from '../../../api/index.ts'
+import { badgeKindBySeverity, FormError, translateRuleString } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import {
@@ -12,12 +12,12 @@ import {
   Disclosure,
   Entries,
   Entry,
-  Point,
-  Points,
-  Quote,
-  RuleTexts,
+  StatusListItem,
+  StatusList,
+  UntrustedText,
+  WithRuleStrings,
   Section,
-  Unknown,
+  UnknownValue,
 } from '../../../ui/index.ts'
 
 type Props = {
@@ -30,7 +30,7 @@ type Props = {
 /** The open problems that were not sent to a target, each with its reason. */
 export function UnsentSection({ targets, clusters, when }: Props) {
   const t = useT()
-  const query = useQuery({ ...q('listProblemFates'), refetchInterval: 5000 })
+  const query = useQuery({ ...apiQuery('listProblemFates'), refetchInterval: 5000 })
   const [released, setReleased] = useState<readonly string[]>([])
   const groups = (query.data ?? []).filter(({ fate }) => fate !== 'told')
   const waiting = groups.filter(({ fate }) => fate === 'brought-along')
@@ -40,7 +40,7 @@ export function UnsentSection({ targets, clusters, when }: Props) {
   const nameOf = (cluster: string) => cleanText(clusters.get(cluster) ?? cluster, 60).plain
   return (
     <Section label={t('notifications:unsent')}>
-      {unknown && <Unknown why={t('notifications:unsentUnknown')} />}
+      {unknown && <UnknownValue why={t('notifications:unsentUnknown')} />}
       <Entries>
         {held.map((cluster) => (
           <Held
@@ -57,7 +57,7 @@ export function UnsentSection({ targets, clusters, when }: Props) {
             own.length > 0 && (
               <Entry key={id}>
                 <p className="font-medium">
-                  <Quote text={name} max={60} />
+                  <UntrustedText text={name} max={60} />
                 </p>
                 {own.map((group) => (
                   <Group
@@ -123,9 +123,9 @@ function Group({ group, cluster, when }: GroupProps) {
   const why = t(`notifications:fate-${fate === 'told' ? 'due' : fate}`, { time: until === null ? '' : when(until) })
   return (
     <Disclosure summary={`${cluster === null ? '' : `${cluster}: `}${t('notifications:unsentSome', { count, why })}`}>
-      <RuleTexts rows={2}>
+      <WithRuleStrings rows={2}>
         <Headlines group={group} />
-      </RuleTexts>
+      </WithRuleStrings>
     </Disclosure>
   )
 }
@@ -135,15 +135,15 @@ function Headlines({ group: { cluster, count, problems } }: Pick<GroupProps, 'gr
   const more = count - problems.length
   return (
     <>
-      <Points>
+      <StatusList>
         {problems.map(({ id, rule, severity, params }) => (
-          <Point key={id} mark={flagOf[severity]}>
+          <StatusListItem key={id} mark={badgeKindBySeverity[severity]}>
             <Link className="link" {...paths.finding(cluster, id)}>
-              {sayRule(t, rule, 'says', params)}
+              {translateRuleString(t, rule, 'says', params)}
             </Link>
-          </Point>
+          </StatusListItem>
         ))}
-      </Points>
+      </StatusList>
       {more > 0 && <p className="text-sm text-ink-2">{t('notifications:unsentMore', { count: more })}</p>}
     </>
   )

@@ -1,9 +1,9 @@
 /** The data that a server needs to reach one browser, named as in `targetFields`. */
-export type Subscription = { endpoint: string; p256dh: string; auth: string }
+export type PushSubscriptionKeys = { endpoint: string; p256dh: string; auth: string }
 export type PushRefusal = 'insecure' | 'missing' | 'blocked' | 'failed'
 
 /** Why this browser cannot subscribe to push messages; null if it can. */
-export function whyNoPush(): PushRefusal | null {
+export function pushUnavailableReason(): PushRefusal | null {
   if (!isSecureContext) return 'insecure'
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'missing'
   return Notification.permission === 'denied' ? 'blocked' : null
@@ -13,7 +13,7 @@ export function whyNoPush(): PushRefusal | null {
  * Asks the user for permission, then subscribes with the browser's push service. Browsers only allow this after a
  * click.
  */
-export async function subscribe(publicKey: string): Promise<Subscription | PushRefusal> {
+export async function subscribeToPush(publicKey: string): Promise<PushSubscriptionKeys | PushRefusal> {
   if ((await Notification.requestPermission()) !== 'granted') return 'blocked'
   const { pushManager } = await navigator.serviceWorker.ready
   try {

@@ -2,9 +2,9 @@ import { type FormEvent, useState } from 'react'
 import { api } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, Disclosure, Quote, TextField } from '../../../ui/index.ts'
+import { Button, Disclosure, UntrustedText, TextField } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'
-import { useChannelAct } from './use-channel-act.ts'
+import { useSshAccessMutation } from './use-channel-act.ts'
 
 export function AddressStep(props: StepProps) {
   const t = useT()
@@ -15,7 +15,7 @@ export function AddressStep(props: StepProps) {
   return (
     <>
       <p className="text-sm">
-        <Quote text={`${node.user}@${node.host}:${node.port}`} max={280} mono />
+        <UntrustedText text={`${node.user}@${node.host}:${node.port}`} max={280} mono />
       </p>
       <Disclosure summary={t('channel:change')}>
         <p className="text-ink-2">{t('channel:changeWhy')}</p>
@@ -30,7 +30,7 @@ function AddressForm({ cluster, node, onDone }: StepProps) {
   const [host, setHost] = useState(node.host)
   const [port, setPort] = useState(String(node.port))
   const [isPortWrong, setPortWrong] = useState(false)
-  const act = useChannelAct(cluster, onDone)
+  const act = useSshAccessMutation(cluster, onDone)
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
     const body = { host: host.trim(), port: Number(port) }

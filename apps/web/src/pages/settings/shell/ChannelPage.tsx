@@ -1,28 +1,37 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
-import { q, toApiError, useAdministers, useSession } from '../../../api/index.ts'
+import { apiQuery, toApiError, useIsClusterAdmin, useSession } from '../../../api/index.ts'
 import { ClusterFrame } from '../../../cluster/index.ts'
-import { loadChannelTexts, useT } from '../../../messages/index.ts'
+import { loadSshAccessStrings, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { Empty, Icon, LateTexts, Loading, Notice, PageHead, Quote, Section } from '../../../ui/index.ts'
+import {
+  EmptyState,
+  Icon,
+  WithLazyStrings,
+  Loading,
+  Notice,
+  PageHead,
+  UntrustedText,
+  Section,
+} from '../../../ui/index.ts'
 import { NotAdmin } from '../NotAdmin.tsx'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
-import { NodeChannel } from './NodeChannel.tsx'
+import { NodeSshAccess } from './NodeChannel.tsx'
 
 const route = getRouteApi('/inside/settings/clusters/$cluster/shell')
 
-export function ChannelPage() {
+export function SshAccessPage() {
   return (
-    <LateTexts load={loadChannelTexts} fallback={<Loading rows={6} />}>
+    <WithLazyStrings load={loadSshAccessStrings} fallback={<Loading rows={6} />}>
       <Page />
-    </LateTexts>
+    </WithLazyStrings>
   )
 }
 
 function Page() {
   const t = useT()
   const { cluster } = route.useParams()
-  const admin = useAdministers(cluster)
+  const admin = useIsClusterAdmin(cluster)
   const known = useSession()?.clusters.find(({ id }) => id === cluster)
   return (
     <>
@@ -32,7 +41,7 @@ function Page() {
           <>
             <Icon name="right" size={12} />
             <Link {...paths.clusterSetting(cluster)}>
-              <Quote text={known.name} max={64} />
+              <UntrustedText text={known.name} max={64} />
             </Link>
           </>
         )}
@@ -48,7 +57,7 @@ function Page() {
 function Nodes({ cluster }: { cluster: string }) {
   const t = useT()
   // Polled, because the live stream does not report another user's change or a run's failed attempt.
-  const query = useQuery({ ...q('readChannel', { params: { cluster } }), refetchInterval: 15_000 })
+  const query = useQuery({ ...apiQuery('readChannel', { params: { cluster } }), refetchInterval: 15_000 })
   const { data } = query
   const source = {
     isLoading: query.isPending,
@@ -57,9 +66,9 @@ function Nodes({ cluster }: { cluster: string }) {
   }
   return (
     <ClusterFrame source={source}>
-      {data?.nodes.length === 0 && <Empty title={t('channel:noNodes')}>{t('channel:noNodesWhy')}</Empty>}
+      {data?.nodes.length === 0 && <EmptyState title={t('channel:noNodes')}>{t('channel:noNodesWhy')}</EmptyState>}
       {data?.nodes.map((node) => (
-        <NodeChannel key={node.node} cluster={cluster} node={node} commands={data} />
+        <NodeSshAccess key={node.node} cluster={cluster} node={node} commands={data} />
       ))}
     </ClusterFrame>
   )

@@ -2,9 +2,9 @@ import { useState } from 'react'
 import { api } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, CheckField, CodeLine, KeyValues, Notice, Quote } from '../../../ui/index.ts'
+import { Button, CheckField, CodeLine, KeyValues, Notice, UntrustedText } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'
-import { useChannelAct } from './use-channel-act.ts'
+import { useSshAccessMutation } from './use-channel-act.ts'
 
 /**
  * The host key step: the user compares the key on the node before the first connection, and again whenever it changes.
@@ -21,7 +21,7 @@ export function KeyStep(props: StepProps) {
       {state === 'host-key-changed' && <Notice tone="critical">{t('channel:changedWhy')}</Notice>}
       <KeyValues
         rows={keys.flatMap(({ label, key }) =>
-          key === null ? [] : [{ label, value: <Quote text={key} max={80} mono /> }],
+          key === null ? [] : [{ label, value: <UntrustedText text={key} max={80} mono /> }],
         )}
       />
       {/* A confirmation for one key does not apply to another. */}
@@ -34,8 +34,8 @@ function Compare({ cluster, node, commands, onDone, fingerprint }: StepProps & {
   const t = useT()
   const [same, setSame] = useState(false)
   const params = { cluster, node: node.node }
-  const confirm = useChannelAct(cluster, onDone)
-  const probeAction = useChannelAct(cluster, onDone)
+  const confirm = useSshAccessMutation(cluster, onDone)
+  const probeAction = useSshAccessMutation(cluster, onDone)
   const isChanged = node.state === 'host-key-changed'
   return (
     <>

@@ -2,28 +2,35 @@ import type { ChannelNode } from '@steward/contracts'
 import { type ReactNode, useRef } from 'react'
 import { api } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
-import { formatMoment } from '../../../format/index.ts'
-import { useSpeech, useT } from '../../../messages/index.ts'
+import { formatDateTime } from '../../../format/index.ts'
+import { useLocale, useT } from '../../../messages/index.ts'
 import {
   Button,
   CodeBlock,
   CodeLine,
   Disclosure,
   Notice,
-  Quote,
+  UntrustedText,
   Section,
-  State,
+  StatusLabel,
   Step as StepItem,
   Steps,
 } from '../../../ui/index.ts'
 import { AddressStep } from './AddressStep.tsx'
 import { KeyStep } from './KeyStep.tsx'
-import { currentSteps, drawn, lookOf, problemOf, type Step, steps } from './looks.ts'
+import {
+  currentSteps,
+  sshStateIcons,
+  sshDisplayStateOf,
+  parseSshProblem,
+  type SshSetupStep,
+  sshSetupSteps,
+} from './looks.ts'
 import { ProbeList } from './ProbeList.tsx'
 import type { StepProps } from './step-props.ts'
-import { useChannelAct } from './use-channel-act.ts'
+import { useSshAccessMutation } from './use-channel-act.ts'
 
-const stepComponents: Record<Step, (props: StepProps) => ReactNode> = {
+const stepComponents: Record<SshSetupStep, (props: StepProps) => ReactNode> = {
   address: AddressStep,
   key: KeyStep,
   install: InstallStep,
@@ -31,18 +38,18 @@ const stepComponents: Record<Step, (props: StepProps) => ReactNode> = {
 }
 
 /** One node: its state, the four steps of the setup, and the removal. */
-export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow' | 'onDone'>) {
+export function NodeSshAccess({ cluster, node, commands }: Omit<StepProps, 'isNow' | 'onDone'>) {
   const t = useT()
   const verdict = useRef<HTMLHeadingElement>(null)
-  const variant = lookOf(node)
+  const variant = sshDisplayStateOf(node)
   const now = currentSteps(node)
   const shown = { cluster, node, commands, onDone: () => verdict.current?.focus() }
-  const isPast = (step: Step) => steps.indexOf(step) < steps.indexOf(now[0] ?? 'prove')
+  const isPast = (step: SshSetupStep) => sshSetupSteps.indexOf(step) < sshSetupSteps.indexOf(now[0] ?? 'prove')
   return (
     <Section
       heavy
-      label={<Quote text={node.node} max={63} />}
-      small={<State {...drawn[variant]}>{t(`channel:state-${variant}`)}</State>}
+      label={<UntrustedText text={node.node} max={63} />}
+      small={<StatusLabel {...sshStateIcons[variant]}>{t(`channel:state-${variant}`)}</StatusLabel>}
     >
       <div className="grid content-start gap-4">
         <div>
@@ -60,7 +67,7 @@ export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow'
         </div>
         <LastTry node={node} />
         <Steps label={t('channel:steps', { node: node.node })}>
-          {steps.map((step, index) => {
+          {sshSetupSteps.map((step, index) => {
             const StepComponent = stepComponents[step]
             const isNow = now.includes(step)
             const isDone = now.length === 0 || isPast(step)
@@ -88,27 +95,27 @@ export function NodeChannel({ cluster, node, commands }: Omit<StepProps, 'isNow'
 }
 
 function Proven({ at }: { at: number | null }) {
-  const { t, locale } = useSpeech()
+  const { t, locale } = useLocale()
   if (at === null) return null
-  return <p className="text-sm text-ink-2">{t('channel:provenAt', { time: formatMoment(at, locale) })}</p>
+  return <p className="text-sm text-ink-2">{t('channel:provenAt', { time: formatDateTime(at, locale) })}</p>
 }
 
 /** Why the last attempt failed, with the node's own message and what to check. */
 function LastTry({ node }: { node: ChannelNode }) {
   const t = useT()
-  const problem = problemOf(node)
+  const problem = parseSshProblem(node)
   if (!problem) return null
   return (
     <Notice tone="warn">
       <p>
-        <State mark="warn" wrap>
+        <StatusLabel mark="warn" wrap>
           {t(node.provenAt === null ? 'channel:lastTry' : 'channel:tryAfterProof', {
             why: t(`channel:problem-${problem.kind ?? 'other'}`),
           })}
-        </State>
+        </StatusLabel>
       </p>
       <p>
-        <Quote text={problem.message} max={300} mono />
+        <UntrustedText text={problem.message} max={300} mono />
       </p>
       {problem.kind === 'key-refused' && <p>{t('channel:keyCheck')}</p>}
       {problem.kind !== 'key-refused' && problem.kind !== 'refused-address' && <p>{t('channel:awayCheck')}</p>}
@@ -126,7 +133,7 @@ function InstallStep({ node, commands, isNow }: StepProps) {
         <p className="text-sm text-ink-2">{t('channel:installWhy')}</p>
       ) : (
         <p className="text-sm">
-          <State mark="ok">{t('channel:installDone')}</State>
+          <StatusLabel mark="ok">{t('channel:installDone')}</StatusLabel>
         </p>
       )}
       <Disclosure key={node.state} summary={t('channel:install')} open={isNow}>
@@ -149,7 +156,7 @@ function InstallStep({ node, commands, isNow }: StepProps) {
 
 function ProveStep({ cluster, node, isNow, onDone }: StepProps) {
   const t = useT()
-  const act = useChannelAct(cluster, onDone)
+  const act = useSshAccessMutation(cluster, onDone)
   const isFirst = node.state === 'unproven'
   return (
     <>
@@ -176,7 +183,7 @@ function ProveStep({ cluster, node, isNow, onDone }: StepProps) {
  */
 function RemoveSection({ cluster, node, commands, onDone }: Omit<StepProps, 'isNow'>) {
   const t = useT()
-  const act = useChannelAct(cluster, onDone)
+  const act = useSshAccessMutation(cluster, onDone)
   const isOff = node.state === 'off'
   return (
     <Disclosure summary={t('channel:remove')}>

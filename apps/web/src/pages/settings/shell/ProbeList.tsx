@@ -1,6 +1,6 @@
 import type { ChannelProbe } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
-import { Disclosure, Quote, State } from '../../../ui/index.ts'
+import { Disclosure, UntrustedText, StatusLabel } from '../../../ui/index.ts'
 
 const named = [
   'dispatcher',
@@ -61,11 +61,11 @@ function ProbeLine({ probe: { what, expects, ok, words: pveMessage } }: { probe:
   const t = useT()
   return (
     <li className="grid grid-cols-[6.5rem_minmax(0,1fr)] items-start gap-3 border-t border-line py-1.75">
-      <State mark={ok ? 'ok' : 'critical'} tone={ok ? 'plain' : 'critical'}>
+      <StatusLabel mark={ok ? 'ok' : 'critical'} tone={ok ? 'plain' : 'critical'}>
         {t(ok ? 'channel:passed' : 'channel:failed')}
-      </State>
+      </StatusLabel>
       <span>
-        {isNamed(what) ? t(`channel:what-${what}`) : <Quote text={what} max={80} mono />}
+        {isNamed(what) ? t(`channel:what-${what}`) : <UntrustedText text={what} max={80} mono />}
         {(!isNamed(what) || expects === 'refused') && (
           <span className="text-ink-2">
             {': '}
@@ -74,7 +74,7 @@ function ProbeLine({ probe: { what, expects, ok, words: pveMessage } }: { probe:
         )}
         {!ok && pveMessage !== '' && (
           <span className="block text-xs text-ink-3">
-            {t('channel:nodeSaid')} <Quote text={pveMessage} max={300} mono />
+            {t('channel:nodeSaid')} <UntrustedText text={pveMessage} max={300} mono />
           </span>
         )}
       </span>

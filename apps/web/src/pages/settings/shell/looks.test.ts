@@ -1,32 +1,34 @@
 import { expect, test } from 'vitest'
-import { currentSteps, lookOf, problemOf } from './looks.ts'
+import { currentSteps, sshDisplayStateOf, parseSshProblem } from './looks.ts'
 
 const node = { state: 'unproven', problem: null, seenHostKey: null } as const
 
 test('a node that cannot be reached is not shown as merely unproven', () => {
-  expect(lookOf(node)).toBe('unproven')
-  expect(lookOf({ ...node, problem: 'unreachable: connect ECONNREFUSED' })).toBe('away')
-  expect(lookOf({ ...node, problem: 'key-refused: All configured authentication methods failed' })).toBe('key-refused')
-  expect(lookOf({ ...node, state: 'unconfirmed', problem: 'timeout: no sign-in' })).toBe('away')
+  expect(sshDisplayStateOf(node)).toBe('unproven')
+  expect(sshDisplayStateOf({ ...node, problem: 'unreachable: connect ECONNREFUSED' })).toBe('away')
+  expect(sshDisplayStateOf({ ...node, problem: 'key-refused: All configured authentication methods failed' })).toBe(
+    'key-refused',
+  )
+  expect(sshDisplayStateOf({ ...node, state: 'unconfirmed', problem: 'timeout: no sign-in' })).toBe('away')
 })
 
 test('a try without a response does not take a proof away, nor hide a changed key', () => {
-  expect(lookOf({ ...node, state: 'proven', problem: 'unreachable: connect ECONNREFUSED' })).toBe('proven')
+  expect(sshDisplayStateOf({ ...node, state: 'proven', problem: 'unreachable: connect ECONNREFUSED' })).toBe('proven')
   const changed = {
     ...node,
     state: 'host-key-changed',
     problem: 'host-key-changed: the server shows another key',
   } as const
-  expect(lookOf(changed)).toBe('host-key-changed')
-  expect(problemOf(changed)).toBeNull()
+  expect(sshDisplayStateOf(changed)).toBe('host-key-changed')
+  expect(parseSshProblem(changed)).toBeNull()
 })
 
 test('values of an unknown kind are shown unchanged', () => {
-  expect(problemOf({ ...node, problem: 'unreachable: EHOSTUNREACH' })).toEqual({
+  expect(parseSshProblem({ ...node, problem: 'unreachable: EHOSTUNREACH' })).toEqual({
     kind: 'unreachable',
     message: 'EHOSTUNREACH',
   })
-  expect(problemOf({ ...node, problem: 'new-kind: words' })).toEqual({ kind: null, message: 'new-kind: words' })
+  expect(parseSshProblem({ ...node, problem: 'new-kind: words' })).toEqual({ kind: null, message: 'new-kind: words' })
 })
 
 test('the key comes after the address that shows one', () => {

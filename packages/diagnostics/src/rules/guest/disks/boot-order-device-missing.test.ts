@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { odd, template, vm } from '../../../testing/guests.ts'
+import { malformedValues, template, vmInputs } from '../../../testing/guests.ts'
 import { findingsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { bootOrderDeviceMissing as rule } from './boot-order-device-missing.ts'
 
@@ -7,19 +7,19 @@ const scsi0 = 'local-lvm:vm-100-disk-0'
 
 test('accepts an order whose devices all exist', () => {
   const values = { scsi0, net0: 'virtio=BC:24:11:00:00:01', ide2: 'none,media=cdrom', boot: 'order=scsi0;ide2;net0' }
-  expect(subjectsOf(rule, vm(values))).toEqual([])
-  expect(subjectsOf(rule, vm({ scsi0 }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs(values))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ scsi0 }))).toEqual([])
 })
 
 test('reports a missing device, with a higher severity if no other one can boot', () => {
-  expect(findingsOf(rule, vm({ scsi0, boot: 'order=scsi0;net0' }))).toMatchObject([
+  expect(findingsOf(rule, vmInputs({ scsi0, boot: 'order=scsi0;net0' }))).toMatchObject([
     { severity: 'notice', params: { guest: '100', devices: 'net0' } },
   ])
-  expect(findingsOf(rule, vm({ virtio0: scsi0, boot: 'order=scsi0' }))).toMatchObject([{ severity: 'warning' }])
+  expect(findingsOf(rule, vmInputs({ virtio0: scsi0, boot: 'order=scsi0' }))).toMatchObject([{ severity: 'warning' }])
 })
 
 test('ignores templates and odd input', () => {
-  expect(subjectsOf(rule, vm({ boot: 'order=scsi0' }, template))).toEqual([])
-  for (const boot of odd) expect(subjectsOf(rule, vm({ boot }))).toEqual([])
-  expect(subjectsOf(rule, vm({ scsi0, boot: 'order=;;<b>;scsi0' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ boot: 'order=scsi0' }, template))).toEqual([])
+  for (const boot of malformedValues) expect(subjectsOf(rule, vmInputs({ boot }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ scsi0, boot: 'order=;;<b>;scsi0' }))).toEqual([])
 })

@@ -1,11 +1,11 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { bootPlanOf } from '../../../helpers/boot-order.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
+import { analyzeBootOrder } from '../../../helpers/boot-order.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
 import { scanVms } from '../../../helpers/scan-configs.ts'
 
 const gone = scanVms((config) => {
-  const plan = bootPlanOf(config)
+  const plan = analyzeBootOrder(config)
   const missing = plan?.missing.filter((device) => /^[a-z]+\d+$/.test(device)) ?? []
   return plan && missing.length > 0 ? { missing, boots: plan.boots } : null
 })
@@ -20,8 +20,8 @@ export const bootOrderDeviceMissing = defineRule({
   fix: 'mend-boot-order',
   check: (facts) =>
     gone(facts).map(({ item, held: { missing, boots } }) =>
-      foundIn(item, ['boot', ...missing], {
-        params: { devices: listed(missing) },
+      guestMatch(item, ['boot', ...missing], {
+        params: { devices: joinSorted(missing) },
         severity: boots ? 'notice' : 'warning',
       }),
     ),

@@ -1,15 +1,15 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { bootPlanOf } from '../../../helpers/boot-order.ts'
+import { analyzeBootOrder } from '../../../helpers/boot-order.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { scanVms, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const disksPassedOver = scanVms((config) => {
-  const plan = bootPlanOf(config)
+  const plan = analyzeBootOrder(config)
   // If a boot device is missing, that is the cause, and another rule reports it.
   if (!plan || plan.boots || plan.missing.length > 0) return null
-  return some(dataDisksOf(config).flatMap((disk) => (disk.storage === null ? [] : [disk.key])))
+  return nullIfEmpty(dataDisksOf(config).flatMap((disk) => (disk.storage === null ? [] : [disk.key])))
 })
 
 /** A guest that would not boot from any of its disks: it waits for the network or shows "No bootable device". */
@@ -21,6 +21,6 @@ export const bootOrderWithoutDisk = defineRule({
   fix: 'mend-boot-order',
   check: (facts) =>
     disksPassedOver(facts).map(({ item, held: keys }) =>
-      foundIn(item, ['boot', ...keys], { params: { disks: listed(keys) } }),
+      guestMatch(item, ['boot', ...keys], { params: { disks: joinSorted(keys) } }),
     ),
 })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, read, subjectsOf } from '../../../testing/inputs.ts'
+import { findingsOf, guest, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { containerDiskFull } from './container-disk-full.ts'
 
 const facts = (used: number | null, max: number | null, more = {}) => ({
-  guestUsage: read([guest(101, { kind: 'lxc', diskUsed: used, diskMax: max, ...more })]),
+  guestUsage: testReading([guest(101, { kind: 'lxc', diskUsed: used, diskMax: max, ...more })]),
 })
 
 test('accepts usage below the threshold', () => {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { percentOf } from '../../../helpers/numbers.ts'
 
@@ -26,7 +26,10 @@ export const containerDiskFull = defineRule({
           subject: guestSubject(guest, 'disk'),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
           params: { ...guestParams(guest), percent: Math.floor(percent) },
-          evidence: [seen(guestUsage, 'disk', guest.diskUsed), seen(guestUsage, 'maxdisk', guest.diskMax)],
+          evidence: [
+            evidenceFrom(guestUsage, 'disk', guest.diskUsed),
+            evidenceFrom(guestUsage, 'maxdisk', guest.diskMax),
+          ],
         },
       ]
     }),

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
-import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { containerInputs, malformedValues, template, vmInputs } from '../../../testing/guests.ts'
 import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { diskCacheUnsafe as rule } from './disk-cache-unsafe.ts'
 
 test('accepts other modes, and the default', () => {
   for (const cache of ['', ',cache=none', ',cache=writeback', ',cache=writethrough'])
-    expect(subjectsOf(rule, vm({ scsi0: `local-lvm:vm-100-disk-0${cache},size=8G` }))).toEqual([])
+    expect(subjectsOf(rule, vmInputs({ scsi0: `local-lvm:vm-100-disk-0${cache},size=8G` }))).toEqual([])
 })
 
 test('reports the mode unsafe', () => {
   const values = { scsi0: 'a:vm-100-disk-0,cache=unsafe', virtio1: 'a:vm-100-disk-1,cache=unsafe' }
-  expect(paramsOf(rule, vm(values))).toMatchObject({ guest: '100', name: 'guest-100', disks: 'scsi0, virtio1' })
+  expect(paramsOf(rule, vmInputs(values))).toMatchObject({ guest: '100', name: 'guest-100', disks: 'scsi0, virtio1' })
 })
 
 test('ignores drives without the guest’s data, templates and containers', () => {
-  expect(subjectsOf(rule, vm({ ide2: 'local:iso/a.iso,media=cdrom,cache=unsafe' }))).toEqual([])
-  expect(subjectsOf(rule, vm({ ide2: 'local-lvm:vm-100-cloudinit,media=cdrom,cache=unsafe' }))).toEqual([])
-  expect(subjectsOf(rule, vm({ scsi0: 'a:vm-100-disk-0,cache=unsafe' }, template))).toEqual([])
-  expect(subjectsOf(rule, ct({ rootfs: 'a:vm-100-disk-0,cache=unsafe' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ide2: 'local:iso/a.iso,media=cdrom,cache=unsafe' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ide2: 'local-lvm:vm-100-cloudinit,media=cdrom,cache=unsafe' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ scsi0: 'a:vm-100-disk-0,cache=unsafe' }, template))).toEqual([])
+  expect(subjectsOf(rule, containerInputs({ rootfs: 'a:vm-100-disk-0,cache=unsafe' }))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const scsi0 of odd) expect(subjectsOf(rule, vm({ scsi0 }))).toEqual([])
+  for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ scsi0 }))).toEqual([])
 })

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
-import { ct, odd, template, vm } from '../../../testing/guests.ts'
-import { paramsOf, read, storage, subjectsOf } from '../../../testing/inputs.ts'
+import { containerInputs, malformedValues, template, vmInputs } from '../../../testing/guests.ts'
+import { paramsOf, testReading, storage, subjectsOf } from '../../../testing/inputs.ts'
 import { diskDiscardMissing as rule } from './disk-discard-missing.ts'
 
 const storages = {
-  storages: read([storage('alder', 'local-lvm'), storage('alder', 'nas', { kind: 'nfs' }), storage('birch', 'other')]),
+  storages: testReading([
+    storage('alder', 'local-lvm'),
+    storage('alder', 'nas', { kind: 'nfs' }),
+    storage('birch', 'other'),
+  ]),
 }
-const of = (scsi0: string, more = {}) => ({ ...vm({ scsi0 }, more), ...storages })
+const of = (scsi0: string, more = {}) => ({ ...vmInputs({ scsi0 }, more), ...storages })
 
 test('accepts enabled discard, and storages without thin provisioning', () => {
   expect(subjectsOf(rule, of('local-lvm:vm-100-disk-0,discard=on'))).toEqual([])
@@ -22,7 +26,7 @@ test('reports disabled discard on every type of thin storage', () => {
   expect(subjectsOf(rule, of('local-lvm:vm-100-disk-0,discard=ignore'))).toHaveLength(1)
   for (const kind of ['zfspool', 'rbd'])
     expect(
-      subjectsOf(rule, { ...of('x:vm-100-disk-0'), storages: read([storage('alder', 'x', { kind })]) }),
+      subjectsOf(rule, { ...of('x:vm-100-disk-0'), storages: testReading([storage('alder', 'x', { kind })]) }),
     ).toHaveLength(1)
 })
 
@@ -33,14 +37,14 @@ test('ignores TPM, EFI and cloud-init drives, unused disks, templates and contai
     ide2: 'local-lvm:vm-100-cloudinit,media=cdrom',
     unused0: 'local-lvm:vm-100-disk-3',
   }
-  expect(subjectsOf(rule, { ...vm(values), ...storages })).toEqual([])
+  expect(subjectsOf(rule, { ...vmInputs(values), ...storages })).toEqual([])
   expect(subjectsOf(rule, of('local-lvm:base-100-disk-0', template))).toEqual([])
-  expect(subjectsOf(rule, { ...ct({ rootfs: 'local-lvm:vm-100-disk-0' }), ...storages })).toEqual([])
+  expect(subjectsOf(rule, { ...containerInputs({ rootfs: 'local-lvm:vm-100-disk-0' }), ...storages })).toEqual([])
 })
 
 test('handles unknown storages, unknown types and garbage', () => {
   expect(subjectsOf(rule, of('other:vm-100-disk-0'))).toEqual([])
-  const unknown = { storages: read([storage('alder', 'local-lvm', { kind: null })]) }
+  const unknown = { storages: testReading([storage('alder', 'local-lvm', { kind: null })]) }
   expect(subjectsOf(rule, { ...of('local-lvm:vm-100-disk-0'), ...unknown })).toEqual([])
-  for (const scsi0 of odd) expect(subjectsOf(rule, of(scsi0))).toEqual([])
+  for (const scsi0 of malformedValues) expect(subjectsOf(rule, of(scsi0))).toEqual([])
 })

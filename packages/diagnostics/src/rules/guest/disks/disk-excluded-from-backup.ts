@@ -1,9 +1,9 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { isOn, type Disk } from '@steward/pve-format'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { isPveTrue, type Disk } from '@steward/pve-format'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
-import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
+import { scanConfigs, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 /**
  * Backups include a VM's disks by default, but a container's mount points only if enabled. They always include a
@@ -11,11 +11,11 @@ import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
  */
 const isLeftOut = ({ bus, storage, options }: Disk) => {
   if (storage === null || bus === 'rootfs') return false
-  return bus === 'mp' ? !isOn(options['backup']) : /^(0|off|no)$/.test(options['backup'] ?? '')
+  return bus === 'mp' ? !isPveTrue(options['backup']) : /^(0|off|no)$/.test(options['backup'] ?? '')
 }
 
 const leftOut = scanConfigs((config) =>
-  some(dataDisksOf(config).flatMap((disk) => (isLeftOut(disk) ? [disk.key] : []))),
+  nullIfEmpty(dataDisksOf(config).flatMap((disk) => (isLeftOut(disk) ? [disk.key] : []))),
 )
 
 export const diskExcludedFromBackup = defineRule({
@@ -25,5 +25,5 @@ export const diskExcludedFromBackup = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'sort-out-disks',
   check: (facts) =>
-    leftOut(facts).map(({ item, held: keys }) => foundIn(item, keys, { params: { disks: listed(keys) } })),
+    leftOut(facts).map(({ item, held: keys }) => guestMatch(item, keys, { params: { disks: joinSorted(keys) } })),
 })

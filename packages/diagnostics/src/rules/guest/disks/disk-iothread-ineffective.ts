@@ -1,16 +1,16 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { isOn } from '@steward/pve-format'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { isPveTrue } from '@steward/pve-format'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
-import { scanVms, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
+import { scanVms, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const sharing = scanVms((config) =>
   config.values['scsihw'] === 'virtio-scsi-single'
     ? null
-    : some(
+    : nullIfEmpty(
         dataDisksOf(config).flatMap((disk) =>
-          disk.bus === 'scsi' && isOn(disk.options['iothread']) ? [disk.key] : [],
+          disk.bus === 'scsi' && isPveTrue(disk.options['iothread']) ? [disk.key] : [],
         ),
       ),
 )
@@ -26,6 +26,6 @@ export const diskIothreadIneffective = defineRule({
   fix: 'adjust-disk-options',
   check: (facts) =>
     sharing(facts).map(({ item, held: keys }) =>
-      foundIn(item, [...keys, 'scsihw'], { params: { disks: listed(keys) } }),
+      guestMatch(item, [...keys, 'scsihw'], { params: { disks: joinSorted(keys) } }),
     ),
 })

@@ -1,12 +1,12 @@
 import { defineRule } from '../../../engine/define-rule.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
-import { foundIn, isLinux } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { scanVms, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch, isLinux } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const emulated = scanVms((config) =>
   isLinux({ config })
-    ? some(dataDisksOf(config).flatMap((disk) => (disk.bus === 'ide' && disk.storage ? [disk.key] : [])))
+    ? nullIfEmpty(dataDisksOf(config).flatMap((disk) => (disk.bus === 'ide' && disk.storage ? [disk.key] : [])))
     : null,
 )
 
@@ -21,5 +21,5 @@ export const diskOnIde = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'adjust-disk-options',
   check: (facts) =>
-    emulated(facts).map(({ item, held: keys }) => foundIn(item, keys, { params: { disks: listed(keys) } })),
+    emulated(facts).map(({ item, held: keys }) => guestMatch(item, keys, { params: { disks: joinSorted(keys) } })),
 })

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
-import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { containerInputs, malformedValues, template, vmInputs } from '../../../testing/guests.ts'
 import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { diskUnused as rule } from './disk-unused.ts'
 
 test('accepts guests without unused disks', () => {
-  expect(subjectsOf(rule, vm({ scsi0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ scsi0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
 })
 
 test('reports detached disks, also of containers', () => {
   const unused = { unused0: 'local-lvm:vm-100-disk-1', unused1: 'nas:100/vm-100-disk-2.qcow2' }
-  expect(paramsOf(rule, vm(unused))).toMatchObject({
+  expect(paramsOf(rule, vmInputs(unused))).toMatchObject({
     guest: '100',
     name: 'guest-100',
     disks: 'unused0, unused1',
     count: 2,
   })
-  expect(subjectsOf(rule, ct({ unused0: 'local-lvm:vm-100-disk-1' }))).toEqual(['guest/100'])
+  expect(subjectsOf(rule, containerInputs({ unused0: 'local-lvm:vm-100-disk-1' }))).toEqual(['guest/100'])
 })
 
 test('ignores TPM, EFI and cloud-init drives, and templates', () => {
@@ -25,10 +25,10 @@ test('ignores TPM, EFI and cloud-init drives, and templates', () => {
     ide2: 'local-lvm:vm-100-cloudinit,media=cdrom',
     unused0: 'local-lvm:vm-100-cloudinit',
   }
-  expect(subjectsOf(rule, vm(values))).toEqual([])
-  expect(subjectsOf(rule, vm({ unused0: 'local-lvm:vm-100-disk-1' }, template))).toEqual([])
+  expect(subjectsOf(rule, vmInputs(values))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ unused0: 'local-lvm:vm-100-disk-1' }, template))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const unused0 of odd) expect(subjectsOf(rule, vm({ unused0 }))).toEqual([])
+  for (const unused0 of malformedValues) expect(subjectsOf(rule, vmInputs({ unused0 }))).toEqual([])
 })

@@ -1,12 +1,12 @@
 import { isCloudInitVolume } from '@steward/pve-format'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { disksOf } from '../../../helpers/guest-config.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { scanConfigs, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const unused = scanConfigs((config) =>
-  some(
+  nullIfEmpty(
     disksOf(config).flatMap((disk) =>
       disk.role === 'unused' && disk.storage !== null && !isCloudInitVolume(disk.volume) ? [disk.key] : [],
     ),
@@ -22,6 +22,6 @@ export const diskUnused = defineRule({
   fix: 'sort-out-disks',
   check: (facts) =>
     unused(facts).map(({ item, held: keys }) =>
-      foundIn(item, keys, { params: { disks: listed(keys), count: keys.length } }),
+      guestMatch(item, keys, { params: { disks: joinSorted(keys), count: keys.length } }),
     ),
 })

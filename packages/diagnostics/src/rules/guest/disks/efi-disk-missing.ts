@@ -1,5 +1,5 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { foundIn } from '../../../helpers/inspected-guests.ts'
+import { guestMatch } from '../../../helpers/inspected-guests.ts'
 import { scanVms } from '../../../helpers/scan-configs.ts'
 
 const without = scanVms(({ values }) => (values['bios'] === 'ovmf' && values['efidisk0'] === undefined ? true : null))
@@ -16,5 +16,5 @@ export const efiDiskMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_bios_and_uefi',
-  check: (facts) => without(facts).map(({ item }) => foundIn(item, ['bios', 'efidisk0'])),
+  check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['bios', 'efidisk0'])),
 })

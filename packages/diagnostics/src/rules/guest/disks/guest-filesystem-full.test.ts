@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { byKey, findingsOf, guest, now, read, subjectsOf } from '../../../testing/inputs.ts'
+import { keyedTestReadings, findingsOf, guest, now, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { guestFilesystemFull } from './guest-filesystem-full.ts'
 
 const gib = 1024 ** 3
 const facts = (percent: number, more = {}, mount = '/') => ({
-  guests: read([guest(101, more)]),
-  agents: byKey({
+  guests: testReading([guest(101, more)]),
+  agents: keyedTestReadings({
     101: {
       answers: true,
       message: null,
@@ -32,7 +32,7 @@ test('ignores readings from before the guest was stopped or started again', () =
 })
 
 test('ignores agents that do not report file systems', () => {
-  const agents = byKey({ 101: { answers: true, message: null, since: now, fileSystems: null } })
-  expect(subjectsOf(guestFilesystemFull, { guests: read([guest(101)]), agents })).toEqual([])
+  const agents = keyedTestReadings({ 101: { answers: true, message: null, since: now, fileSystems: null } })
+  expect(subjectsOf(guestFilesystemFull, { guests: testReading([guest(101)]), agents })).toEqual([])
   expect(subjectsOf(guestFilesystemFull, facts(0))).toEqual([])
 })

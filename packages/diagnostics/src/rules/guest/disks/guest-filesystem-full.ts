@@ -1,15 +1,15 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
-import { remember } from '../../../engine/memoize.ts'
-import type { Agent, RuleInput, Read } from '../../../engine/rule-input.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { memoizeByObject } from '../../../engine/memoize.ts'
+import type { GuestAgentStatus, RuleInput, InputReading } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { gib, percentOf } from '../../../helpers/numbers.ts'
 
 /** The lowest threshold that a user can set. Emptier file systems are filtered out once per reading of the agents. */
 const least = 50
 
-const fillingOf = remember((agents: RuleInput['agents']) =>
-  [...agents.read].flatMap(([id, agent]: [string, Read<Agent>]) =>
+const fillingOf = memoizeByObject((agents: RuleInput['agents']) =>
+  [...agents.read].flatMap(([id, agent]: [string, InputReading<GuestAgentStatus>]) =>
     (agent.value.fileSystems ?? []).flatMap((system) => {
       const percent = percentOf(system.used, system.max)
       return percent !== null && percent >= least ? [{ id, agent, ...system, percent }] : []
@@ -42,7 +42,10 @@ export const guestFilesystemFull = defineRule({
           subject: guestSubject(guest, mount),
           severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
           params: { ...guestParams(guest), mount, percent: Math.floor(percent), free: gib(max - used) },
-          evidence: [seen(agent, `used-bytes of ${mount}`, used), seen(agent, `total-bytes of ${mount}`, max)],
+          evidence: [
+            evidenceFrom(agent, `used-bytes of ${mount}`, used),
+            evidenceFrom(agent, `total-bytes of ${mount}`, max),
+          ],
         },
       ]
     })

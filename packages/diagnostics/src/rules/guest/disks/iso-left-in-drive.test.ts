@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { alone, odd, template, together, vm } from '../../../testing/guests.ts'
-import { paramsOf, read, storage, subjectsOf } from '../../../testing/inputs.ts'
+import { singleNodeInputs, malformedValues, template, twoNodeInputs, vmInputs } from '../../../testing/guests.ts'
+import { paramsOf, testReading, storage, subjectsOf } from '../../../testing/inputs.ts'
 import { isoLeftInDrive as rule } from './iso-left-in-drive.ts'
 
-const storages = { storages: read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }
-const of = (ide2: string, more = {}) => ({ ...vm({ ide2 }, more), ...storages, ...together })
+const storages = { storages: testReading([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }
+const of = (ide2: string, more = {}) => ({ ...vmInputs({ ide2 }, more), ...storages, ...twoNodeInputs })
 const iso = 'local:iso/debian.iso,media=cdrom,size=600M'
 
 test('accepts an empty drive, and an ISO image on shared storage', () => {
@@ -18,11 +18,11 @@ test('reports an ISO image on local storage', () => {
 
 test('ignores cloud-init drives, single nodes and templates', () => {
   expect(subjectsOf(rule, of('local:100/vm-100-cloudinit.qcow2,media=cdrom'))).toEqual([])
-  expect(subjectsOf(rule, { ...of(iso), ...alone })).toEqual([])
+  expect(subjectsOf(rule, { ...of(iso), ...singleNodeInputs })).toEqual([])
   expect(subjectsOf(rule, of(iso, template))).toEqual([])
 })
 
 test('handles unknown storages and garbage', () => {
   expect(subjectsOf(rule, of('gone:iso/debian.iso,media=cdrom'))).toEqual([])
-  for (const value of odd) expect(subjectsOf(rule, of(value))).toEqual([])
+  for (const value of malformedValues) expect(subjectsOf(rule, of(value))).toEqual([])
 })

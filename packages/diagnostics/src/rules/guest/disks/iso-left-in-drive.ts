@@ -1,12 +1,12 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
 import { disksOf } from '../../../helpers/guest-config.ts'
-import { foundIn, hasSeveralNodes, isLocal } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { scanVms, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch, hasSeveralNodes, isLocalStorage } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const discs = scanVms((config) =>
-  some(disksOf(config).filter((disk) => disk.role === 'cdrom' && disk.storage !== null)),
+  nullIfEmpty(disksOf(config).filter((disk) => disk.role === 'cdrom' && disk.storage !== null)),
 )
 
 /**
@@ -22,13 +22,13 @@ export const isoLeftInDrive = defineRule({
   check: (facts) => {
     if (!hasSeveralNodes(facts.nodes)) return []
     return discs(facts).flatMap(({ item, held }) => {
-      const drives = held.filter((disk) => isLocal(facts.storages, item.guest, disk.storage))
+      const drives = held.filter((disk) => isLocalStorage(facts.storages, item.guest, disk.storage))
       if (drives.length === 0) return []
       const keys = drives.map((disk) => disk.key)
       return [
-        foundIn(item, keys, {
-          params: { drives: listed(keys) },
-          evidence: drives.map((disk) => seen(facts.storages, `${disk.storage} shared`, false)),
+        guestMatch(item, keys, {
+          params: { drives: joinSorted(keys) },
+          evidence: drives.map((disk) => evidenceFrom(facts.storages, `${disk.storage} shared`, false)),
         }),
       ]
     })

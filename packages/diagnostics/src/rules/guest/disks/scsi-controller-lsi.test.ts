@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { odd, template, vm } from '../../../testing/guests.ts'
+import { malformedValues, template, vmInputs } from '../../../testing/guests.ts'
 import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { scsiControllerLsi as rule } from './scsi-controller-lsi.ts'
 
@@ -7,27 +7,27 @@ const base = { ostype: 'l26', scsi0: 'local-lvm:vm-100-disk-0,size=8G' }
 
 test('accepts other controllers', () => {
   for (const scsihw of ['virtio-scsi-single', 'virtio-scsi-pci', 'pvscsi', 'megasas'])
-    expect(subjectsOf(rule, vm({ ...base, scsihw }))).toEqual([])
+    expect(subjectsOf(rule, vmInputs({ ...base, scsihw }))).toEqual([])
 })
 
 test('reports LSI, which is also the default', () => {
-  expect(paramsOf(rule, vm({ ...base, scsihw: 'lsi' }))).toMatchObject({
+  expect(paramsOf(rule, vmInputs({ ...base, scsihw: 'lsi' }))).toMatchObject({
     guest: '100',
     name: 'guest-100',
     disks: 'scsi0',
   })
-  expect(subjectsOf(rule, vm({ ...base, scsihw: 'lsi53c810' }))).toHaveLength(1)
-  expect(subjectsOf(rule, vm(base))).toHaveLength(1)
+  expect(subjectsOf(rule, vmInputs({ ...base, scsihw: 'lsi53c810' }))).toHaveLength(1)
+  expect(subjectsOf(rule, vmInputs(base))).toHaveLength(1)
 })
 
 test('ignores controllers without disks, unknown systems and templates', () => {
-  expect(subjectsOf(rule, vm({ ostype: 'l26', virtio0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
-  expect(subjectsOf(rule, vm({ ostype: 'l26', scsi1: 'local:iso/a.iso,media=cdrom' }))).toEqual([])
-  expect(subjectsOf(rule, vm({ ...base, ostype: 'other' }))).toEqual([])
-  expect(subjectsOf(rule, vm(base, template))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ostype: 'l26', virtio0: 'local-lvm:vm-100-disk-0' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ostype: 'l26', scsi1: 'local:iso/a.iso,media=cdrom' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs({ ...base, ostype: 'other' }))).toEqual([])
+  expect(subjectsOf(rule, vmInputs(base, template))).toEqual([])
 })
 
 test('handles odd input', () => {
-  for (const scsihw of odd) expect(subjectsOf(rule, vm({ ...base, scsihw }))).toEqual([])
-  for (const scsi0 of odd) expect(subjectsOf(rule, vm({ ostype: 'l26', scsi0 }))).toEqual([])
+  for (const scsihw of malformedValues) expect(subjectsOf(rule, vmInputs({ ...base, scsihw }))).toEqual([])
+  for (const scsi0 of malformedValues) expect(subjectsOf(rule, vmInputs({ ostype: 'l26', scsi0 }))).toEqual([])
 })

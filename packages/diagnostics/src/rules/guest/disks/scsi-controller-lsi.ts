@@ -1,13 +1,13 @@
 import { defineRule } from '../../../engine/define-rule.ts'
 import { dataDisksOf } from '../../../helpers/guest-config.ts'
-import { foundIn, isLinux, isWindows } from '../../../helpers/inspected-guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { scanVms, some } from '../../../helpers/scan-configs.ts'
+import { guestMatch, isLinux, isWindows } from '../../../helpers/inspected-guests.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { scanVms, nullIfEmpty } from '../../../helpers/scan-configs.ts'
 
 const onLsi = scanVms((config) => {
   if (!isLinux({ config }) && !isWindows({ config })) return null
   if (!/^lsi(53c810)?$/.test(config.values['scsihw'] ?? 'lsi')) return null
-  return some(dataDisksOf(config).flatMap((disk) => (disk.bus === 'scsi' && disk.storage ? [disk.key] : [])))
+  return nullIfEmpty(dataDisksOf(config).flatMap((disk) => (disk.bus === 'scsi' && disk.storage ? [disk.key] : [])))
 })
 
 /** PVE's default SCSI controller emulates an LSI model from the nineties. Unknown operating systems may need it. */
@@ -18,5 +18,7 @@ export const scsiControllerLsi = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'adjust-disk-options',
   check: (facts) =>
-    onLsi(facts).map(({ item, held: keys }) => foundIn(item, ['scsihw', ...keys], { params: { disks: listed(keys) } })),
+    onLsi(facts).map(({ item, held: keys }) =>
+      guestMatch(item, ['scsihw', ...keys], { params: { disks: joinSorted(keys) } }),
+    ),
 })

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, now, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
+import { keyedTestReadings, guest, now, paramsOf, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotOld as rule } from './snapshot-old.ts'
 
 const day = 86_400
-const of = (...snapshots: Snapshot[]) => ({ guests: read([guest(100)]), snapshots: byKey({ 100: snapshots }) })
+const of = (...snapshots: Snapshot[]) => ({
+  guests: testReading([guest(100)]),
+  snapshots: keyedTestReadings({ 100: snapshots }),
+})
 
 test('accepts guests without snapshots, recent snapshots, and the present state', () => {
   expect(subjectsOf(rule, of())).toEqual([])
@@ -25,5 +28,5 @@ test('handles a missing time, 0, a time in the future, and unlisted guests', () 
   expect(subjectsOf(rule, of({ name: 'a' }, { name: 'b', snaptime: 0 }, { name: 'c', snaptime: now + day }))).toEqual(
     [],
   )
-  expect(subjectsOf(rule, { ...of({ name: 'a', snaptime: 1 }), guests: read([]) })).toEqual([])
+  expect(subjectsOf(rule, { ...of({ name: 'a', snaptime: 1 }), guests: testReading([]) })).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
-import { snapshotsOf } from '../../../helpers/snapshots.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
 
 /**
  * A snapshot keeps every block that has been overwritten since, so with age it takes more space and becomes less
@@ -14,7 +14,7 @@ export const snapshotOld = defineRule({
   settings: { age: { unit: 'days', home: 30, production: 30, min: 1, max: 3650 } },
   fix: 'tidy-snapshots',
   check: (facts, { now, settings }) =>
-    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+    guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       // PVE returns a `snaptime` of 0 if the configuration has none.
       const old = snapshots.flatMap(({ name, snaptime }) =>
         snaptime && now - snaptime > settings.age * 86_400
@@ -26,7 +26,7 @@ export const snapshotOld = defineRule({
         {
           subject: { kind: 'guest', id: guest.id },
           params: { guest: guest.id, count: old.length, days: Math.max(...old.map((item) => item.days)) },
-          evidence: old.map((item) => seen(part, `snapshot ${item.name}`, `${item.days} days old`)),
+          evidence: old.map((item) => evidenceFrom(part, `snapshot ${item.name}`, `${item.days} days old`)),
         },
       ]
     }),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, now, paramsOf, read, subjectsOf, task } from '../../../testing/inputs.ts'
+import { keyedTestReadings, guest, now, paramsOf, testReading, subjectsOf, task } from '../../../testing/inputs.ts'
 import { snapshotUnfinished } from './snapshot-unfinished.ts'
 
 const facts = (snapshots: Snapshot[], tasks: ReturnType<typeof task>[] = []) => ({
-  guests: read([guest(100)]),
-  snapshots: byKey<readonly Snapshot[]>({ 100: snapshots }),
-  tasks: read(tasks),
+  guests: testReading([guest(100)]),
+  snapshots: keyedTestReadings<readonly Snapshot[]>({ 100: snapshots }),
+  tasks: testReading(tasks),
 })
 const begun = (snapstate: string | undefined): Snapshot => ({ name: 'before', snaptime: now - 90_000, snapstate })
 

@@ -1,9 +1,9 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
-import type { RuleInput, Read, Snapshot } from '../../../engine/rule-input.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import type { RuleInput, InputReading, Snapshot } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { snapshotsOf } from '../../../helpers/snapshots.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
 
 /** The polling interval for snapshots. One that is incomplete in two readings is not merely being created. */
 const readEverySec = 7200
@@ -21,14 +21,14 @@ export const snapshotUnfinished = defineRule({
   confirmSec: readEverySec + 300,
   fix: 'remove-unfinished-snapshot',
   check: (facts) =>
-    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+    guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       const open = snapshots.filter(({ snapstate }) => snapstate !== undefined && snapstate !== '')
       if (open.length === 0 || wasBusy(guest.id, part, facts.tasks)) return []
       return [
         {
           subject: guestSubject(guest, 'snapshots'),
-          params: { ...guestParams(guest), count: open.length, snapshots: listed(open.map(({ name }) => name)) },
-          evidence: open.map(({ name, snapstate }) => seen(part, `snapstate of ${name}`, snapstate)),
+          params: { ...guestParams(guest), count: open.length, snapshots: joinSorted(open.map(({ name }) => name)) },
+          evidence: open.map(({ name, snapstate }) => evidenceFrom(part, `snapstate of ${name}`, snapstate)),
         },
       ]
     }),
@@ -38,7 +38,7 @@ export const snapshotUnfinished = defineRule({
  * Whether a snapshot task was running for this guest at the time of the reading, in which case an incomplete snapshot
  * is normal.
  */
-const wasBusy = (guest: string, { readAt }: Read<readonly Snapshot[]>, tasks: RuleInput['tasks']) =>
+const wasBusy = (guest: string, { readAt }: InputReading<readonly Snapshot[]>, tasks: RuleInput['tasks']) =>
   tasks.value.some(
     (task) =>
       task.subject === guest &&

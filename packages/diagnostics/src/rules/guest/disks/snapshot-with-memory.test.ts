@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
+import { keyedTestReadings, guest, paramsOf, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotWithMemory as rule } from './snapshot-with-memory.ts'
 
-const of = (...snapshots: Snapshot[]) => ({ guests: read([guest(100)]), snapshots: byKey({ 100: snapshots }) })
+const of = (...snapshots: Snapshot[]) => ({
+  guests: testReading([guest(100)]),
+  snapshots: keyedTestReadings({ 100: snapshots }),
+})
 
 test('accepts snapshots of disks only', () => {
   expect(subjectsOf(rule, of())).toEqual([])

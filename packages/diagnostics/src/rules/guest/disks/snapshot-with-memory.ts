@@ -1,6 +1,6 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
-import { snapshotsOf } from '../../../helpers/snapshots.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
 
 /** A snapshot with RAM saves it in a separate volume, which is larger than the guest's memory. */
 export const snapshotWithMemory = defineRule({
@@ -11,14 +11,14 @@ export const snapshotWithMemory = defineRule({
   needs: ['guests', 'snapshots'],
   fix: 'tidy-snapshots',
   check: (facts) =>
-    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+    guestsWithSnapshots(facts).flatMap(({ guest, part, snapshots }) => {
       const heavy = snapshots.filter((snapshot) => Boolean(snapshot.vmstate))
       if (heavy.length === 0) return []
       return [
         {
           subject: { kind: 'guest', id: guest.id },
           params: { guest: guest.id, count: heavy.length },
-          evidence: heavy.map((snapshot) => seen(part, `snapshot ${snapshot.name} vmstate`, snapshot.vmstate)),
+          evidence: heavy.map((snapshot) => evidenceFrom(part, `snapshot ${snapshot.name} vmstate`, snapshot.vmstate)),
         },
       ]
     }),

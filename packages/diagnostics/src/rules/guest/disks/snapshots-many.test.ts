@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
+import { keyedTestReadings, guest, paramsOf, testReading, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotsMany as rule } from './snapshots-many.ts'
 
 const of = (count: number, more = {}) => ({
-  guests: read([guest(100, more)]),
-  snapshots: byKey({ 100: Array.from({ length: count }, (_, index) => ({ name: `s${index}` })) }),
+  guests: testReading([guest(100, more)]),
+  snapshots: keyedTestReadings({ 100: Array.from({ length: count }, (_, index) => ({ name: `s${index}` })) }),
 })
 
 test('accepts up to five snapshots', () => {
@@ -20,7 +20,11 @@ test('reports more, also for containers', () => {
 
 test('does not count the present state, and handles empty names', () => {
   const with6 = ['a', 'b', 'c', 'd', 'e', 'current'].map((name) => ({ name }))
-  expect(subjectsOf(rule, { guests: read([guest(100)]), snapshots: byKey({ 100: with6 }) })).toEqual([])
+  expect(subjectsOf(rule, { guests: testReading([guest(100)]), snapshots: keyedTestReadings({ 100: with6 }) })).toEqual(
+    [],
+  )
   const empty = Array.from({ length: 6 }, () => ({ name: '' }))
-  expect(subjectsOf(rule, { guests: read([guest(100)]), snapshots: byKey({ 100: empty }) })).toHaveLength(1)
+  expect(
+    subjectsOf(rule, { guests: testReading([guest(100)]), snapshots: keyedTestReadings({ 100: empty }) }),
+  ).toHaveLength(1)
 })

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../engine/define-rule.ts'
-import { seen } from '../../../engine/evidence.ts'
-import { listed } from '../../../helpers/numbers.ts'
-import { snapshotsOf } from '../../../helpers/snapshots.ts'
+import { evidenceFrom } from '../../../engine/evidence.ts'
+import { joinSorted } from '../../../helpers/numbers.ts'
+import { guestsWithSnapshots } from '../../../helpers/snapshots.ts'
 
 /** Each snapshot makes a qcow2 file slower, because every write goes through the chain. */
 export const snapshotsMany = defineRule({
@@ -12,11 +12,11 @@ export const snapshotsMany = defineRule({
   settings: { most: { unit: 'count', home: 5, production: 5, min: 1, max: 500 } },
   fix: 'tidy-snapshots',
   check: (facts, { settings }) =>
-    snapshotsOf(facts)
+    guestsWithSnapshots(facts)
       .filter(({ snapshots }) => snapshots.length > settings.most)
       .map(({ guest, part, snapshots }) => ({
         subject: { kind: 'guest', id: guest.id },
         params: { guest: guest.id, count: snapshots.length },
-        evidence: [seen(part, 'snapshots', listed(snapshots.map((snapshot) => snapshot.name)))],
+        evidence: [evidenceFrom(part, 'snapshots', joinSorted(snapshots.map((snapshot) => snapshot.name)))],
       })),
 })

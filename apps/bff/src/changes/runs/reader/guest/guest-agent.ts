@@ -1,13 +1,13 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { agentAddresses } from '@steward/pve-format'
-import { agentIsOn, type FileSystemNow, type GuestNow, type GuestReader } from '@steward/runbooks'
-import type { Look } from '../look.ts'
+import { reachableAgentAddresses } from '@steward/pve-format'
+import { isAgentEnabled, type FileSystemNow, type GuestNow, type GuestReader } from '@steward/runbooks'
+import type { ReaderContext } from '../look.ts'
 import { readConfig } from './guest-config.ts'
 
 type AgentReads = Pick<GuestReader, 'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'fileSystems'>
 type At = { node: string; vmid: number }
 
-export const agentReads = (look: Look): AgentReads => {
+export const agentReads = (look: ReaderContext): AgentReads => {
   const { api, asked, shared } = look
   return {
     // Hundreds of agents are not asked at once: each may keep a worker of the node busy for seconds.
@@ -21,15 +21,15 @@ export const agentReads = (look: Look): AgentReads => {
 
 const at = ({ node, vmid }: At): At => ({ node, vmid })
 
-function agentByConfig({ clusterView }: Look, { kind, vmid }: GuestNow): 'not-asked' | null {
-  const config = clusterView().poller.gathered().facts.guestConfigs.read.get(String(vmid))
-  return kind === 'qemu' && (!config || agentIsOn(config.value.values['agent'])) ? 'not-asked' : null
+function agentByConfig({ clusterView }: ReaderContext, { kind, vmid }: GuestNow): 'not-asked' | null {
+  const config = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
+  return kind === 'qemu' && (!config || isAgentEnabled(config.value.values['agent'])) ? 'not-asked' : null
 }
 
 async function askAgent(api: PveApi, { kind, node, vmid, status }: GuestNow): Promise<'answers' | 'silent' | null> {
   if (kind !== 'qemu' || status !== 'running') return null
   const { values } = await readConfig(api, { kind, node, vmid })
-  if (!agentIsOn(values['agent'])) return null
+  if (!isAgentEnabled(values['agent'])) return null
   try {
     await api.call('agentPing', { node, vmid })
     return 'answers'
@@ -76,7 +76,7 @@ const readAddresses = (api: PveApi, guest: At): Promise<string[] | null> =>
   whenAgentAnswers(async () => {
     const { data } = await api.call('agentNetworkInterfaces', guest)
     // If the agent fails, the reply contains its error instead of the list.
-    return Array.isArray(data.result) ? agentAddresses(data.result) : []
+    return Array.isArray(data.result) ? reachableAgentAddresses(data.result) : []
   })
 
 const readFileSystems = (api: PveApi, guest: At): Promise<FileSystemNow[] | null> =>

@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import type { ConfigValues } from '@steward/pve-format'
-import { nextLines, type ConfigNow, type GuestNow } from '@steward/runbooks'
+import { linesAtNextStart, type ConfigNow, type GuestNow } from '@steward/runbooks'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
@@ -8,10 +8,10 @@ type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 export const readConfig = async (api: PveApi, guest: Place): Promise<ConfigNow> => (await readWhole(api, guest)).config
 
 /** The configuration of the next start. A container's `lxc.mount.entry` has one entry per line. */
-export async function readNextLines(api: PveApi, guest: Place): Promise<ConfigValues> {
+export async function readNextStartConfig(api: PveApi, guest: Place): Promise<ConfigValues> {
   const { config, raw } = await readWhole(api, guest)
   const entries = raw.flatMap(([key, value = '']) => (key === 'lxc.mount.entry' ? [value] : []))
-  return { ...nextLines(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
+  return { ...linesAtNextStart(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
 }
 
 async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow; raw: readonly string[][] }> {
@@ -20,7 +20,7 @@ async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow
     api.call(guest.kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { ...at, current: true }),
     api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at),
   ])
-  const values = textsOf(current.data)
+  const values = stringifyConfigValues(current.data)
   const pending = Object.fromEntries(
     changes.data.flatMap((row): [string, string | null][] =>
       row.pending !== undefined ? [[row.key, row.pending]] : row.delete === undefined ? [] : [[row.key, null]],
@@ -29,7 +29,7 @@ async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow
   return { config: { digest: values['digest'] ?? '', values, pending }, raw: current.data.lxc ?? [] }
 }
 
-export const textsOf = (config: object): Record<string, string> =>
+export const stringifyConfigValues = (config: object): Record<string, string> =>
   Object.fromEntries(
     Object.entries(config).flatMap(([key, value]) => (typeof value === 'string' ? [[key, value] as const] : [])),
   )

@@ -1,13 +1,13 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { GuestNow, GuestLocation } from '@steward/runbooks'
-import { currentOf } from '../../../../pve/readers/current.ts'
+import { interpretGuestStatus } from '../../../../pve/readers/current.ts'
 import type { Clock } from '../../../../runtime/clock.ts'
-import type { Look } from '../look.ts'
+import type { ReaderContext } from '../look.ts'
 
 type GuestAt = (place: GuestLocation) => Promise<GuestNow>
 
-export const guestAt =
-  ({ api, clock }: Look, onGuest: (guest: GuestNow) => void): GuestAt =>
+export const guestStatusReader =
+  ({ api, clock }: ReaderContext, onGuest: (guest: GuestNow) => void): GuestAt =>
   async ({ kind, node, vmid }) => {
     const guest = await (kind === 'qemu' ? readVm(api(), { node, vmid }, clock) : readContainer(api(), { node, vmid }))
     onGuest(guest)
@@ -15,23 +15,27 @@ export const guestAt =
   }
 
 /** Finds a guest on the node where it was last seen, or else wherever PVE lists it now. */
-export async function findGuest({ api, picture }: Look, readAt: GuestAt, vmid: number): Promise<GuestNow | null> {
+export async function findGuest(
+  { api, picture }: ReaderContext,
+  readAt: GuestAt,
+  vmid: number,
+): Promise<GuestNow | null> {
   const row = picture().guests.get(String(vmid))
   // The guest may have been moved away from a node that cannot be queried.
   const isAsked = row !== undefined && picture().nodes.get(row.node)?.state !== 'offline'
-  const first = isAsked ? await readAt(row).catch(whenAway) : null
+  const first = isAsked ? await readAt(row).catch(nullIfNotOnNode) : null
   if (first) return first
   const { data } = await api().call('clusterResources', { type: 'vm' })
   const now = data.find((one) => one.vmid === vmid)
   if (!now?.node || (now.type !== 'qemu' && now.type !== 'lxc')) return null
-  return readAt({ kind: now.type, node: now.node, vmid }).catch(whenAway)
+  return readAt({ kind: now.type, node: now.node, vmid }).catch(nullIfNotOnNode)
 }
 
 /**
  * Returns null for the error (status 500) with which PVE reports that a guest is not on that node
  * (docs/pve-behaviour.md §1.4).
  */
-export function whenAway(error: unknown): null {
+export function nullIfNotOnNode(error: unknown): null {
   if (error instanceof PveError && /Configuration file .* does not exist/.test(error.reason)) return null
   throw error
 }
@@ -48,7 +52,7 @@ async function readVm(
     ...shared(data, at.vmid),
     kind: 'qemu',
     qmp: data.qmpstatus ?? null,
-    qemuAnswers: currentOf(data, clock.monotonic() - askedMs).qemuAnswers,
+    qemuAnswers: interpretGuestStatus(data, clock.monotonic() - askedMs).qemuAnswers,
   }
 }
 

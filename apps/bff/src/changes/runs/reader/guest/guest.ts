@@ -1,14 +1,14 @@
 import { vcpusOf } from '@steward/diagnostics'
 import type { GuestNow, GuestReader, SnapshotNow } from '@steward/runbooks'
-import { readStuck } from '../../../../pve/diagnosis/stuck.ts'
-import { disksOfConfig, markNamesake, readFiled, readReplicas } from '../away.ts'
+import { readStuckDiagnosis } from '../../../../pve/diagnosis/stuck.ts'
+import { disksOfConfig, markDuplicateName, readConfiguredGuest, readReplicas } from '../away.ts'
 import type { backupReads } from '../backups.ts'
-import { whenUnread, type Look } from '../look.ts'
+import { nullIfUnreadable, type ReaderContext } from '../look.ts'
 import type { ShellReads } from '../shell-reads.ts'
 import { readActiveTasks, readLastTask } from '../tasks.ts'
 import { agentReads } from './guest-agent.ts'
-import { readConfig, textsOf } from './guest-config.ts'
-import { findGuest, guestAt } from './guest-status.ts'
+import { readConfig, stringifyConfigValues } from './guest-config.ts'
+import { findGuest, guestStatusReader } from './guest-status.ts'
 import { readLockFile } from './lock-file.ts'
 import { readMigration } from './migration.ts'
 import type { StartReads } from './start-reads.ts'
@@ -22,7 +22,7 @@ type Sources = {
   vmids: VmidReads
 }
 
-export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
+export function guestReader(look: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
   const { api, asked, clock, cluster, clusterView, shared, user } = look
   return {
     ...snapshotReads(look),
@@ -31,15 +31,15 @@ export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids
     runningBeside: starts.runningBeside,
     find: (vmid) =>
       asked(async () => {
-        const found = shared?.guest ? shared.guest(vmid) : findGuest(look, guestAt(look, onGuest), vmid)
-        return markNamesake(clusterView(), await found)
+        const found = shared?.guest ? shared.guest(vmid) : findGuest(look, guestStatusReader(look, onGuest), vmid)
+        return markDuplicateName(clusterView(), await found)
       }),
     ownerOf: (vmid) => asked(() => vmids.ownerOf(vmid)),
     config: (guest) => asked(() => readConfig(api(), guest)),
     disks: (guest) => asked(async () => disksOfConfig((await readConfig(api(), guest)).values)),
-    filed: (vmid) => asked(() => readFiled(api(), clusterView(), vmid)),
+    filed: (vmid) => asked(() => readConfiguredGuest(api(), clusterView(), vmid)),
     vcpus: async (vmid) => {
-      const read = clusterView().poller.gathered().facts.guestConfigs.read.get(String(vmid))
+      const read = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))
       return read ? vcpusOf(read.value) : null
     },
     pool: (vmid) =>
@@ -64,8 +64,14 @@ export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids
     stuck: (vmid) =>
       asked(async () => {
         await waitUntilPolled(look, String(vmid))
-        const rights = cluster.userAccess.get(user)?.rights ?? {}
-        const stuck = await readStuck({ clusterView: clusterView(), api: api(), rights, vmid: String(vmid), clock })
+        const rights = cluster.userAccess.get(user)?.permissions ?? {}
+        const stuck = await readStuckDiagnosis({
+          clusterView: clusterView(),
+          api: api(),
+          permissions: rights,
+          vmid: String(vmid),
+          clock,
+        })
         return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
       }),
     migration: (guest, target) => asked(() => readMigration(api(), guest, target)),
@@ -82,13 +88,16 @@ export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids
             guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt: at ?? null }] : [],
         ),
       )
-        .catch(whenUnread)
+        .catch(nullIfUnreadable)
         .then((jobs) => jobs ?? []),
     replicas: (vmid) => asked(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
   }
 }
 
-const snapshotReads = ({ api, asked }: Look): Pick<GuestReader, 'snapshots' | 'snapshotConfig' | 'canSnapshot'> => ({
+const snapshotReads = ({
+  api,
+  asked,
+}: ReaderContext): Pick<GuestReader, 'snapshots' | 'snapshotConfig' | 'canSnapshot'> => ({
   snapshots: ({ kind, node, vmid }) =>
     asked(async () => {
       const { data } = await api().call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid })
@@ -105,7 +114,9 @@ const snapshotReads = ({ api, asked }: Look): Pick<GuestReader, 'snapshots' | 's
     }),
   snapshotConfig: ({ kind, node, vmid }, snapshot) =>
     asked(async () =>
-      textsOf((await api().call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })).data),
+      stringifyConfigValues(
+        (await api().call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })).data,
+      ),
     ),
   canSnapshot: ({ kind, node, vmid }) =>
     asked(async () => {
@@ -118,10 +129,8 @@ const snapshotReads = ({ api, asked }: Look): Pick<GuestReader, 'snapshots' | 's
 const pollWaitMs = 20_000
 
 /** A plan finds a new guest in PVE before the poller does, but the diagnosis needs the poller's row. */
-async function waitUntilPolled({ clock, clusterView }: Look, vmid: string): Promise<void> {
-  const isPolled = () => clusterView().poller.picture().guests.has(vmid)
-  if (isPolled()) return
-  clusterView().poller.attend()
+async function waitUntilPolled({ clock, clusterView }: ReaderContext, vmid: string): Promise<void> {
+  const isPolled = () => clusterView().poller.clusterState().guests.has(vmid)
   const deadline = clock.monotonic() + pollWaitMs
   while (!isPolled() && clock.monotonic() < deadline) await clock.sleep(250)
 }

@@ -1,8 +1,8 @@
 import type { CallReply } from '@steward/pve-client'
 import type { GuestNow, LockFileNow } from '@steward/runbooks'
-import { seconds } from '../../../../runtime/clock.ts'
-import { holdersIn } from '../../../channel/lock-holders.ts'
-import { isOneOfHundreds, type Look } from '../look.ts'
+import { unixSeconds } from '../../../../runtime/clock.ts'
+import { parseLockHolders } from '../../../channel/lock-holders.ts'
+import { isLargeBatchChild, type ReaderContext } from '../look.ts'
 import type { ShellReads } from '../shell-reads.ts'
 
 /** A plan checks PVE's tasks by itself, and PVE's other processes hold the file for half a minute at most. */
@@ -10,21 +10,21 @@ const pveProcess = /^(?:task\b|qm$|pct$|pve|vzdump)/
 const recentSec = 1800
 
 export async function readLockFile(
-  look: Look,
+  look: ReaderContext,
   shell: ShellReads,
   { kind, node, vmid }: Pick<GuestNow, 'kind' | 'node' | 'vmid'>,
 ): Promise<LockFileNow | null> {
   const { nodes, tasks } = look.picture()
   // SSH to a node that is off would delay the plan until it times out.
-  if (isOneOfHundreds(look) || nodes.get(node)?.state !== 'online') return null
+  if (isLargeBatchChild(look) || nodes.get(node)?.state !== 'online') return null
   const printed = await shell({ name: 'lock-holders', kind, vmid }, node)
   if (printed?.status === 0) {
-    const holders = holdersIn(printed.output)
+    const holders = parseLockHolders(printed.output)
     // The programs that a task starts inherit its lock.
     const [holder] = holders.some(({ command }) => pveProcess.test(command)) ? [] : holders
     return holder ? { state: 'held', ...holder } : null
   }
-  const since = seconds(look.clock) - recentSec
+  const since = unixSeconds(look.clock) - recentSec
   const mayHaveTimedOut = [...tasks.values()].some(
     ({ subject, startedAt, exit }) =>
       subject === String(vmid) && startedAt > since && (exit === null || timedOut(exit)),

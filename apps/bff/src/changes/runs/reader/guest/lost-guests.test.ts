@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../../../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from '../../testing/world.ts'
-import { ranBefore, ranReads } from '../away.ts'
+import { ranBeforeNodeLoss, createWasRunningLookup } from '../away.ts'
 import type { ReaderView } from '../look.ts'
 
 let world: RunWorld
@@ -52,8 +52,8 @@ test('a guest that was stopped seconds before its node was lost was off, althoug
   })
   const ran = (...tasks: object[]) => {
     const picture = { guests: new Map([['101', { ...row, lostWithNode: true }]]), tasks: new Map(tasks.entries()) }
-    const poller = { picture: () => picture, gathered: () => ({ guestConfigs: new Map() }) }
-    return ranReads(poller as unknown as ReaderView['poller'])('101')
+    const poller = { clusterState: () => picture, gathered: () => ({ guestConfigs: new Map() }) }
+    return createWasRunningLookup(poller as unknown as ReaderView['poller'])('101')
   }
   expect(ran(task('qmstart', 10), task('qmstop', 20))).toBe(false)
   expect(ran(task('qmstop', 10), task('qmstart', 20))).toBe(true)
@@ -66,9 +66,9 @@ test('if the earlier state is not known, the start at boot decides', async () =>
   const row = await rowOf(101)
   if (!row) throw new Error('the guest is gone')
   const unseen = { ...row, rawState: 'unknown' }
-  expect([true, false, undefined].map((atBoot) => ranBefore(unseen, atBoot))).toEqual([true, false, null])
+  expect([true, false, undefined].map((atBoot) => ranBeforeNodeLoss(unseen, atBoot))).toEqual([true, false, null])
   // A known state counts more.
-  expect(ranBefore({ ...row, rawState: 'stopped' }, true)).toBe(false)
-  expect(ranBefore({ ...row, rawState: 'running' }, false)).toBe(true)
-  expect(ranBefore({ ...row, rawState: 'stopped', lostWithNode: true }, false)).toBe(true)
+  expect(ranBeforeNodeLoss({ ...row, rawState: 'stopped' }, true)).toBe(false)
+  expect(ranBeforeNodeLoss({ ...row, rawState: 'running' }, false)).toBe(true)
+  expect(ranBeforeNodeLoss({ ...row, rawState: 'stopped', lostWithNode: true }, false)).toBe(true)
 })

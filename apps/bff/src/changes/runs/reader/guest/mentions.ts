@@ -1,10 +1,10 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import type { NodeMentions } from '@steward/runbooks'
+import type { NodeReferences } from '@steward/runbooks'
 
 const namesIn = (list: string | undefined): string[] => (list ?? '').split(/[,; ]+/).filter(Boolean)
 
 /** The cluster's lists that contain a node; any other node can read them. */
-export async function readMentions(api: PveApi, node: string): Promise<NodeMentions> {
+export async function readNodeReferences(api: PveApi, node: string): Promise<NodeReferences> {
   const [jobs, guests, storages, backups, ha, rules, groups] = await Promise.all([
     api.call('clusterReplication', {}),
     api.call('clusterResources', { type: 'vm' }),

@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import type { GuestNow, LiveTask } from '@steward/runbooks'
 import type { Clock } from '../../../../runtime/clock.ts'
-import { readRoles, type Roles } from '../../../../users/access/grants.ts'
+import { readRoles, type RolePrivileges } from '../../../../users/access/grants.ts'
 
 /** Readings that the child runs of a batch share. */
 export type SharedGuests = {
@@ -11,7 +11,7 @@ export type SharedGuests = {
   isHandful?: boolean
   /** Running tasks of all nodes, from the cluster's list. */
   runningTasks(): Promise<readonly LiveTask[]>
-  roles(): Promise<Roles>
+  roles(): Promise<RolePrivileges>
 }
 
 const lifeMs = 5000

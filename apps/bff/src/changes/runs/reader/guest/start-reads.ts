@@ -1,10 +1,10 @@
 import { PveError } from '@steward/pve-client'
-import { parseProperty, readInterface } from '@steward/pve-format'
-import { PveAway, ReadRefused, type GuestReader, type NodeReader, type StorageReader } from '@steward/runbooks'
-import { asTrouble } from '../../execute/errors.ts'
-import { isOneOfHundreds, type Look } from '../look.ts'
+import { parseProperty, parseNodeInterface } from '@steward/pve-format'
+import { PveUnreachable, ReadRefused, type GuestReader, type NodeReader, type StorageReader } from '@steward/runbooks'
+import { toEngineError } from '../../execute/errors.ts'
+import { isLargeBatchChild, type ReaderContext } from '../look.ts'
 import { readVnets } from '../vnets.ts'
-import { readNextLines } from './guest-config.ts'
+import { readNextStartConfig } from './guest-config.ts'
 
 /** The conditions for a guest's start; each is null if PVE does not report it. */
 export type StartReads = Pick<GuestReader, 'atNextStart' | 'runningBeside'> &
@@ -20,23 +20,23 @@ const isMissing = (reason: string, volid: string): boolean =>
   // PVE 8 gives no other reason, also for directories without a size.
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
-export function startReads(look: Look): StartReads {
+export function startReads(look: ReaderContext): StartReads {
   const { api, asked, clusterView, clock, may } = look
-  const isInLargeBatch = isOneOfHundreds(look)
+  const isInLargeBatch = isLargeBatchChild(look)
   return {
-    atNextStart: async (guest) => (isInLargeBatch ? null : asked(() => readNextLines(api(), guest))),
+    atNextStart: async (guest) => (isInLargeBatch ? null : asked(() => readNextStartConfig(api(), guest))),
     async bridges(node) {
       if (isInLargeBatch) return null
       // PVE leaves out bridges that the user may neither see nor use.
       const seesAll = ['SDN.Audit', 'SDN.Use'].some((right) => may('/sdn/zones/localnetwork', right))
-      const known = clusterView().poller.gathered().facts.nodeNetwork.read.get(node)?.value
+      const known = clusterView().poller.gathered().inputs.nodeNetwork.read.get(node)?.value
       const answer = seesAll
         ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(whenUntold)
         : known && { data: known.interfaces, changes: known.changes }
       // Pending changes are listed as if they were in use.
       if (!answer || answer.changes) return null
       const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(whenUntold)
-      return { all: [...answer.data.map(readInterface), ...(vnets ?? [])], isFresh: seesAll }
+      return { all: [...answer.data.map(parseNodeInterface), ...(vnets ?? [])], isFresh: seesAll }
     },
     async pciDevices(node) {
       const all = { node, 'pci-class-blacklist': '' }
@@ -73,8 +73,8 @@ export function startReads(look: Look): StartReads {
     },
     async runningBeside({ node, vmid }) {
       const { poller, view } = clusterView()
-      return [...poller.picture().guests.values()].flatMap((row) => {
-        const config = poller.gathered().facts.guestConfigs.read.get(row.id)
+      return [...poller.clusterState().guests.values()].flatMap((row) => {
+        const config = poller.gathered().inputs.guestConfigs.read.get(row.id)
         if (row.vmid === vmid || row.node !== node || row.state !== 'running' || !config) return []
         const name = view.access.row.guests(row)?.name ?? row.id
         return [{ name, values: config.value.values }]
@@ -84,7 +84,7 @@ export function startReads(look: Look): StartReads {
 }
 
 function whenUntold(error: unknown): null {
-  const trouble = asTrouble(error)
-  if (trouble instanceof ReadRefused || trouble instanceof PveAway) return null
+  const trouble = toEngineError(error)
+  if (trouble instanceof ReadRefused || trouble instanceof PveUnreachable) return null
   throw trouble
 }

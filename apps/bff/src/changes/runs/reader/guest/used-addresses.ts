@@ -1,4 +1,11 @@
-import { isEnabled, numbered, parseDisks, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import {
+  isSettingEnabled,
+  sortedNumberedKeys,
+  parseDisks,
+  parseProperty,
+  normalizeAddress,
+  type ConfigValues,
+} from '@steward/pve-format'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { PveReader, UsedAddress, UsedAddresses } from '@steward/runbooks'
 import type { GuestConfigs } from '../../../../pve/readers/configs-now.ts'
@@ -7,19 +14,19 @@ import type { ReaderView } from '../look.ts'
 type Deps = { api: () => PveApi; view: ReaderView; entry: PveReader['entry'] }
 
 /** The current configurations, or the last readings if there is no poller. */
-export const configsNow = async ({ poller }: ReaderView): Promise<GuestConfigs> =>
-  (await poller.configsNow?.()) ?? poller.gathered().facts.guestConfigs.read
+export const readCurrentConfigs = async ({ poller }: ReaderView): Promise<GuestConfigs> =>
+  (await poller.configsNow?.()) ?? poller.gathered().inputs.guestConfigs.read
 
 /** Addresses that no guest may get: a second machine with a node's address would cut that node off. */
 export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
   const ofNodes = await addressesOfNodes(deps)
   const told = new Set(ofNodes.used.map(({ address }) => address))
-  const entry = plainAddress(deps.entry?.address)
+  const entry = normalizeAddress(deps.entry?.address)
   return {
     used: [
       ...ofNodes.used,
       ...(entry === null || told.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
-      ...addressesOfGuests(await configsNow(deps.view)),
+      ...addressesOfGuests(await readCurrentConfigs(deps.view)),
     ],
     unread: ofNodes.unread,
   }
@@ -28,7 +35,7 @@ export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
 /** Addresses that PVE assigns: by cloud-init, and directly to containers. Templates never start. */
 const addressesOfGuests = (configs: GuestConfigs): UsedAddress[] =>
   [...configs].flatMap(([id, { value }]) =>
-    isEnabled(value.values, 'template')
+    isSettingEnabled(value.values, 'template')
       ? []
       : addressesIn(value.values).map((address) => ({ address, vmid: Number(id) })),
   )
@@ -37,9 +44,9 @@ function addressesIn(values: ConfigValues): string[] {
   const isContainer = 'rootfs' in values
   const hasOwnNetwork = parseProperty(values['cicustom'] ?? '').options['network'] !== undefined
   if (!isContainer && (hasOwnNetwork || !parseDisks(values).some(({ role }) => role === 'cloudinit'))) return []
-  return numbered(values, isContainer ? /^net\d+$/ : /^ipconfig\d+$/).flatMap((key) => {
+  return sortedNumberedKeys(values, isContainer ? /^net\d+$/ : /^ipconfig\d+$/).flatMap((key) => {
     const { ip, ip6 } = parseProperty(values[key] ?? '').options
-    return [ip, ip6].flatMap((text) => plainAddress(text) ?? [])
+    return [ip, ip6].flatMap((text) => normalizeAddress(text) ?? [])
   })
 }
 
@@ -50,8 +57,8 @@ type OfNode = { name: string; addresses: readonly (string | null | undefined)[];
  * otherwise cost a call each.
  */
 async function addressesOfNodes({ api, view }: Deps): Promise<{ used: UsedAddress[]; unread: string[] }> {
-  const nodes = [...view.poller.picture().nodes.values()]
-  const networks = view.poller.gathered().facts.nodeNetwork.read
+  const nodes = [...view.poller.clusterState().nodes.values()]
+  const networks = view.poller.gathered().inputs.nodeNetwork.read
   const links = await unlessRefused(api().call('clusterConfigNodes', {}))
   const interfaces = await Promise.all(
     nodes.map(async ({ name, state }) => {
@@ -83,7 +90,7 @@ async function addressesOfNodes({ api, view }: Deps): Promise<{ used: UsedAddres
 
 const known = (texts: OfNode['addresses']) =>
   texts.flatMap((text) => {
-    const address = plainAddress(text)
+    const address = normalizeAddress(text)
     return address === null || isLocalOnly(address) ? [] : [address]
   })
 

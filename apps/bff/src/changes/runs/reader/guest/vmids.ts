@@ -15,7 +15,7 @@ const usual = { lower: 100, upper: 1_000_000 }
 
 /** Finds VMIDs for new guests. */
 export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
-  const picture = () => clusterView().poller.picture()
+  const picture = () => clusterView().poller.clusterState()
 
   async function vmidRange() {
     const { data } = await api().call('clusterOptions', {})

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, gib, nas, thin } from './testing.ts'
+import { checkOf, failedChecksOf, gib, nas, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -44,12 +44,12 @@ describe('a backup that failed verification', () => {
     })
     const beside = await world.plan('guest-restore', { ...input, over: false })
     expect([beside.blocked, checkOf(beside, 'safety.damaged')?.level]).toEqual([false, 'warning'])
-    expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-damaged'])
+    expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-damaged'])
   })
 
   test('is passed over for an older good one, whose age is a warning', async () => {
     await withBackups(backup('backup/vm/101/2025-10-25T02:00:00Z', 427 * 86_400, 'ok'))
-    expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-old'])
+    expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-old'])
   })
 })
 
@@ -71,6 +71,6 @@ test('a removal names disks that no backup has, and keeps a file that another gu
     ],
   })
   await world.run('guest-backup', { vmid: 101, storage: 'nas' })
-  expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning backup.left-out'])
-  expect(concerns(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
+  expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning backup.left-out'])
+  expect(failedChecksOf(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
 })

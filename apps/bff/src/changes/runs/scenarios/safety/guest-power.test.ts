@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { concerns, nas, thin } from './testing.ts'
+import { failedChecksOf, nas, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -15,7 +15,7 @@ test('a start is blocked by an ISO image on a disabled storage, and a batch of s
       { vmid: 102, name: 'on', node: 'pve' },
     ],
   })
-  expect(concerns(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual([
+  expect(failedChecksOf(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual([
     'block power.storage-disabled',
   ])
   const runs = [101, 102].map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'shutdown' } }))
@@ -31,7 +31,7 @@ test('fewer cores than active CPUs are a warning, and block the next start', asy
   const { checks } = await world.run('guest-config', { vmid: 101, cores: 1 })
   expect(checks).toContainEqual(expect.objectContaining({ id: 'vcpus', level: 'warning' }))
   const start = await world.plan('guest-power', { vmid: 101, action: 'start' })
-  expect(concerns(start)).toEqual(['block config.vcpus-over-cores'])
+  expect(failedChecksOf(start)).toEqual(['block config.vcpus-over-cores'])
 })
 
 test.each([
@@ -58,13 +58,13 @@ test.each([
     guests: [{ vmid: 101, node: 'pve', run: 'stopped' }],
   })
   await world.simulator.event('guest-set', { vmid: 101, config })
-  expect(concerns(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual(expected)
+  expect(failedChecksOf(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual(expected)
 })
 
 test('a snapshot of a VM whose storage is gone is blocked with that reason', async () => {
   await open({ nodes: [{ name: 'pve' }], storages: [thin], guests: [{ vmid: 101, node: 'pve', run: 'stopped' }] })
   await world.simulator.event('guest-set', { vmid: 101, config: { scsi0: 'gone:vm-101-disk-0,size=8G' } })
-  expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toContain(
+  expect(failedChecksOf(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toContain(
     'block power.no-storage',
   )
 })

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, setUpSsh, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -27,7 +27,7 @@ test.each([
 
   await setUpSsh(world)
   const plan = await world.plan('guest-power', start)
-  expect(concerns(plan)).toEqual(['block power.no-path'])
+  expect(failedChecksOf(plan)).toEqual(['block power.no-path'])
   expect(checkOf(plan, 'power.no-path')?.says.params).toMatchObject({ path })
 })
 
@@ -39,7 +39,7 @@ test('paths that exist and optional ones do not concern a start', async () => {
   })
   await remove('/dev/ttyACM0')
   await setUpSsh(world)
-  expect(concerns(await world.plan('guest-power', start))).toEqual([])
+  expect(failedChecksOf(await world.plan('guest-power', start))).toEqual([])
   expect((await world.run('guest-power', start)).state).toBe('succeeded')
 })
 
@@ -47,7 +47,9 @@ test('a reboot is blocked before it shuts down a guest that could not start agai
   await open({ type: 'lxc', run: 'running', config: { mp0: '/srv/media,mp=/media' } })
   await remove('/srv/media')
   await setUpSsh(world)
-  expect(concerns(await world.plan('guest-power', { vmid: 101, action: 'reboot' }))).toEqual(['block power.no-path'])
+  expect(failedChecksOf(await world.plan('guest-power', { vmid: 101, action: 'reboot' }))).toEqual([
+    'block power.no-path',
+  ])
 })
 
 test.each([

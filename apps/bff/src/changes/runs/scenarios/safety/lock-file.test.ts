@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { eventually } from '../../../../testing/steward.ts'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, setUpSsh, thin } from './testing.ts'
 
 let world: RunWorld
 beforeEach(async () => {
@@ -29,21 +29,21 @@ test('a foreign process that holds the lock file blocks changes to the guest, an
       level: 'block',
       says: { params: { command: 'rsync', pid: 4711 } },
     })
-  expect(concerns(await world.plan('guest-power', { vmid: 102, action: 'stop' }))).toEqual([])
+  expect(failedChecksOf(await world.plan('guest-power', { vmid: 102, action: 'stop' }))).toEqual([])
 })
 
 test('PVE’s own clean-up blocks nothing, because a run waits for it', async () => {
   await world.simulator.event('guest-cleanup-wait', { vmid: 101, seconds: 1e6 })
   await setUpSsh(world)
-  expect(concerns(await world.plan('guest-power', stop))).toEqual([])
+  expect(failedChecksOf(await world.plan('guest-power', stop))).toEqual([])
 })
 
 test('without SSH access, a plan warns after a task has timed out on the lock file', async () => {
   await hold(101)
-  expect(concerns(await world.plan('guest-power', stop))).toEqual([])
+  expect(failedChecksOf(await world.plan('guest-power', stop))).toEqual([])
   expect((await world.run('guest-power', stop)).state).toBe('failed')
   await eventually(async () => {
     world.steward.clock.jump(10)
-    return concerns(await world.plan('guest-power', stop)).includes('warning check.lock-file-timed-out')
+    return failedChecksOf(await world.plan('guest-power', stop)).includes('warning check.lock-file-timed-out')
   }, 'the warning')
 })

@@ -2,7 +2,7 @@ import { createApi, createTransport } from '@steward/pve-client'
 import { afterEach, describe, expect, test } from 'vitest'
 import { eventually } from '../../../../testing/steward.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, gib, nas, problemIn, thin } from './testing.ts'
+import { checkOf, failedChecksOf, gib, nas, waitForProblem, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -23,7 +23,7 @@ describe('stopping a node', () => {
 
   test('is blocked if HA would reset another node, in every runbook that stops one', async () => {
     await twoNodes(false)
-    const { id } = await problemIn(world, 'qdevice-disconnected')
+    const { id } = await waitForProblem(world, 'qdevice-disconnected')
     const plans = [
       await world.plan('node-power', reboot),
       await world.plan('node-power', { node: 'pve2', command: 'shutdown' }),
@@ -43,13 +43,13 @@ describe('stopping a node', () => {
   test('is allowed with the vote of a QDevice', async () => {
     await twoNodes(true)
     await eventually(async () => (await world.root.call('readCluster', { params })).quorum.qdevice, 'the QDevice')
-    expect(concerns(await world.plan('node-power', reboot))).toEqual([])
+    expect(failedChecksOf(await world.plan('node-power', reboot))).toEqual([])
   })
 
   test('only warns about quorum without HA', async () => {
     await twoNodes(false, false)
-    await problemIn(world, 'qdevice-disconnected')
-    expect(concerns(await world.plan('node-power', reboot))).toEqual(['warning node-power.quorum-goes'])
+    await waitForProblem(world, 'qdevice-disconnected')
+    expect(failedChecksOf(await world.plan('node-power', reboot))).toEqual(['warning node-power.quorum-goes'])
   })
 })
 
@@ -104,8 +104,8 @@ describe('Ceph', () => {
 
   test('is asked whether a node may stop, and a node that it does not need may', async () => {
     await withCeph({ osdsDown: 1 })
-    expect(concerns(await world.plan('node-power', reboot('pve2')))).toEqual(['block safety.ceph-unsafe'])
-    expect(concerns(await world.plan('node-power', reboot('pve4')))).toEqual([])
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve2')))).toEqual(['block safety.ceph-unsafe'])
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve4')))).toEqual([])
     expect((await world.plan('node-power', reboot('pve3'))).blocked).toBe(false)
   })
 
@@ -115,7 +115,7 @@ describe('Ceph', () => {
     ['HEALTH_WARN', 'BLUESTORE_SLOW_OP_ALERT', []],
   ])('with %s and %s, a reboot has the checks %o', async (status, check, expected) => {
     await withCeph({ health: { health: status, checks: [check] } })
-    expect(concerns(await world.plan('node-power', reboot('pve2')))).toEqual(expected)
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve2')))).toEqual(expected)
   })
 
   test('has noout during a reboot, which ends after its recovery', async () => {
@@ -128,7 +128,7 @@ describe('Ceph', () => {
       'noout-end done',
     ])
     expect(await hasNoout()).toBe(false)
-    expect(concerns(await world.plan('node-power', reboot('pve3')))).toEqual([])
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve3')))).toEqual([])
   })
 
   test('keeps a noout that was set before', async () => {

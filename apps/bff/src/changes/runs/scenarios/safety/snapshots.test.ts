@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { callAsRoot } from '../../../../testing/steward.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, gib, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, gib, setUpSsh, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -50,7 +50,7 @@ describe('snapshots', () => {
   ])('on %s', async (_, storage, config, expected) => {
     await withDisk(storage, config, { diskUsed: 0.8 })
     const plan = await take()
-    expect(concerns(plan)).toEqual(expected)
+    expect(failedChecksOf(plan)).toEqual(expected)
     expect(plan.impact.downtime).toBe(expected.join() === 'warning safety.qcow2-pauses' ? 'maybe' : 'none')
   })
 
@@ -71,7 +71,7 @@ describe('snapshots', () => {
   test('on ZFS over iSCSI roll back only to the newest', async () => {
     await withDisk({ type: 'zfs', config: { sparse: 1 } }, zvol(8))
     for (const name of ['one', 'two']) await world.run('guest-snapshot', { vmid: 101, name })
-    expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'one' }))).toContain(
+    expect(failedChecksOf(await world.plan('guest-rollback', { vmid: 101, name: 'one' }))).toContain(
       'block snapshot.not-newest',
     )
   })
@@ -97,7 +97,7 @@ describe('snapshots', () => {
       await world.run('guest-snapshot', { vmid, name })
     await edit(101, { scsi1: 'tank:1' })
     await edit(102, { delete: 'scsi1' })
-    expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'old' }))).toEqual([
+    expect(failedChecksOf(await world.plan('guest-rollback', { vmid: 101, name: 'old' }))).toEqual([
       'warning savepoint.settings-return',
       'warning put-back.detached',
       'warning check.no-backup',
@@ -117,7 +117,7 @@ describe('snapshots', () => {
     await world.root.signIn(cluster)
     const { name } = (await world.root.call('listSavePoints', { params })).find(({ label }) => label === 'first') ?? {}
     const back = () => world.plan('save-point-return', { name, vmids: [101] })
-    expect(concerns(await back())).toContain('warning safety.zfs-other-tools')
+    expect(failedChecksOf(await back())).toContain('warning safety.zfs-other-tools')
 
     await setUpSsh(world)
     const plan = await back()
@@ -161,7 +161,9 @@ test('a rollback to a snapshot with memory does not call PVE’s own notes chang
   const config = { scsi0: 'local-lvm:vm-101-disk-0,size=8G', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' }
   await open({ nodes: [{ name: 'pve' }], storages: [thin], guests: [{ vmid: 101, node: 'pve', config }] })
   await world.run('guest-snapshot', { vmid: 101, name: 'live', memory: true })
-  expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'live' }))).toEqual(['warning check.no-backup'])
+  expect(failedChecksOf(await world.plan('guest-rollback', { vmid: 101, name: 'live' }))).toEqual([
+    'warning check.no-backup',
+  ])
 })
 
 test('a VM whose QEMU does not respond gets no snapshot, which would leave its lock behind', async () => {
@@ -169,8 +171,12 @@ test('a VM whose QEMU does not respond gets no snapshot, which would leave its l
   const guests = [{ vmid: 101, node: 'pve', config, behaviour: 'frozen-qemu' }]
   // Only the time that PVE waits for QEMU shows that it is frozen.
   world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin], guests }, { speed: 1 })
-  expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toEqual(['block power.frozen'])
-  expect(concerns(await world.plan('guest-network', { vmid: 101, bridge: 'vmbr0' }))).toEqual(['block power.frozen'])
+  expect(failedChecksOf(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toEqual([
+    'block power.frozen',
+  ])
+  expect(failedChecksOf(await world.plan('guest-network', { vmid: 101, bridge: 'vmbr0' }))).toEqual([
+    'block power.frozen',
+  ])
 })
 
 test('an EFI disk on ZFS is enough to allow only a rollback to the newest snapshot', async () => {
@@ -181,10 +187,10 @@ test('an EFI disk on ZFS is enough to allow only a rollback to the newest snapsh
   ]
   const storages = [thin, { ...thin, id: 'tank', type: 'zfspool' }]
   await open({ nodes: [{ name: 'pve' }], storages, guests: [{ vmid: 101, node: 'pve', config, snapshots }] })
-  expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'one' }))).toContain(
+  expect(failedChecksOf(await world.plan('guest-rollback', { vmid: 101, name: 'one' }))).toContain(
     'block snapshot.not-newest',
   )
-  expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'two' }))).toContain(
+  expect(failedChecksOf(await world.plan('guest-rollback', { vmid: 101, name: 'two' }))).toContain(
     'warning safety.zfs-unlisted',
   )
 })

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../../../testing/steward.ts'
 import { cluster, openWorldOf, params, pressKey, type RunWorld } from '../../testing/world.ts'
-import { checkOf, concerns, nas, problemIn, thin } from './testing.ts'
+import { checkOf, failedChecksOf, nas, waitForProblem, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -23,7 +23,7 @@ describe('a thin pool whose metadata is full', () => {
       guests: [{ vmid: 101, name: 'web', node: 'pve', config: { scsi0: 'local-lvm:vm-101-disk-0,size=32G' } }],
     })
     // The problem must not arrive between a plan and its start.
-    await problemIn(world, 'thin-pool-metadata-filling')
+    await waitForProblem(world, 'thin-pool-metadata-filling')
   }
 
   test('blocks every change that takes space there, but not those that free it', async () => {
@@ -37,9 +37,14 @@ describe('a thin pool whose metadata is full', () => {
     ]
     for (const [runbook, input] of taking) {
       const plan = await world.plan(runbook, input)
-      expect([plan.blocked, concerns(plan).join()], runbook).toEqual([true, expect.stringContaining('metadata-full')])
+      expect([plan.blocked, failedChecksOf(plan).join()], runbook).toEqual([
+        true,
+        expect.stringContaining('metadata-full'),
+      ])
     }
-    expect(concerns(await world.plan('guest-disk-move', { vmid: 101, disk: 'scsi0', storage: 'nas' }))).toEqual([])
+    expect(failedChecksOf(await world.plan('guest-disk-move', { vmid: 101, disk: 'scsi0', storage: 'nas' }))).toEqual(
+      [],
+    )
   })
 
   test('blocks a user who may not read the pool, also while the problem is snoozed or ignored', async () => {
@@ -48,11 +53,11 @@ describe('a thin pool whose metadata is full', () => {
     await callAsRoot(world.simulator, { method: 'PUT', path: '/access/acl', args })
     const user = world.steward.browser()
     await user.signIn(cluster, args.users)
-    const { id, rule } = await problemIn(world, 'thin-pool-metadata-filling')
+    const { id, rule } = await waitForProblem(world, 'thin-pool-metadata-filling')
     const blocks = async () => {
       const plan = await world.plan(snapshot.runbook, snapshot.input, user)
       expect(plan.mayOverride).toBeUndefined()
-      return concerns(plan)
+      return failedChecksOf(plan)
     }
     await world.root.call('snoozeFinding', { params, body: { id, until: 4_000_000_000, reason: 'later' } })
     expect(await blocks()).toEqual(['block safety.problem-hidden'])
@@ -117,7 +122,7 @@ test('an older machine gets no disk on LVM with volume chains, from which it wou
   await open({ nodes: [{ name: 'pve' }], storages: [thin, chain], guests: [{ vmid: 101, node: 'pve', config }] })
   const add = await world.plan('guest-disk-add', { vmid: 101, storage: 'chain', gib: 4 })
   const move = await world.plan('guest-disk-move', { vmid: 101, storage: 'chain', disk: 'scsi0' })
-  expect([add, move].map(concerns)).toEqual([['block safety.machine-too-old'], ['block safety.machine-too-old']])
+  expect([add, move].map(failedChecksOf)).toEqual([['block safety.machine-too-old'], ['block safety.machine-too-old']])
 })
 
 test('a clone needs space for its cloud-init drive, which may be on another storage', async () => {
@@ -128,7 +133,7 @@ test('a clone needs space for its cloud-init drive, which may be on another stor
   }
   const guests = [{ vmid: 101, node: 'pve', run: 'stopped', config }]
   await open({ nodes: [{ name: 'pve' }], storages: [thin, { ...nas, used: nas.total }], guests })
-  expect(concerns(await world.plan('template-test', { vmid: 101 }))).toContain('block clone.storage-full')
+  expect(failedChecksOf(await world.plan('template-test', { vmid: 101 }))).toContain('block clone.storage-full')
 })
 
 test('the backup of a template is not restored with a start', async () => {
@@ -139,6 +144,6 @@ test('the backup of a template is not restored with a start', async () => {
   await open({ nodes: [{ name: 'pve' }], storages: [thin, { ...nas, volumes }], guests })
   const restore = (start: boolean) =>
     world.plan('backup-restore', { from: 'pve', target: 'pve', archive: `nas:${name}`, start })
-  expect(concerns(await restore(true))).toContain('block restore.template-start')
+  expect(failedChecksOf(await restore(true))).toContain('block restore.template-start')
   expect((await restore(false)).blocked).toBe(false)
 })

@@ -7,14 +7,14 @@ export const thin = { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir
 export const nas = { id: 'nas', type: 'nfs', content: 'images,rootdir,backup,iso', total: 900 * gib, used: 100 * gib }
 
 /** The checks of a plan that are not passed, as level and message key. */
-export const concerns = ({ checks }: RunPlan): string[] =>
+export const failedChecksOf = ({ checks }: RunPlan): string[] =>
   checks.flatMap(({ level, says }) => (level === 'ok' ? [] : [`${level} ${says.key}`]))
 
 export const checkOf = ({ checks }: RunPlan, key: string): RunCheck | undefined =>
   checks.find(({ says }) => says.key === key)
 
 /** Waits until a rule reports a problem. */
-export const problemIn = (world: RunWorld, rule: string): Promise<FindingRow> =>
+export const waitForProblem = (world: RunWorld, rule: string): Promise<FindingRow> =>
   eventually(async () => {
     world.steward.clock.jump(10)
     const { rows } = await world.root.call('listFindings', { params })

@@ -1,4 +1,4 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 const twoVotes = [
   { name: 'ash', votes: 2, links: { '0': '192.168.1.11' } },
@@ -29,10 +29,14 @@ const corosyncConf = (version: number, members: readonly Linked[]) =>
     '}\n',
   ].join('\n')
 
-const putBack = (input: Case['input']): Case => ({ runbook: 'settings-put-back', scenario: 'healthy', input })
+const putBack = (input: HarnessCase['input']): HarnessCase => ({
+  runbook: 'settings-put-back',
+  scenario: 'healthy',
+  input,
+})
 
 /** The cluster: its settings, membership, quorum and lost nodes. */
-export const clusterCases: readonly Case[] = [
+export const clusterCases: readonly HarnessCase[] = [
   ...(
     [
       { kind: 'storage', id: 'nas', lines: { content: 'backup,images,iso', nodes: 'ash,beech' } },

@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** Snapshots, backups and clones. */
-export const copyCases: readonly Case[] = [
+export const copyCases: readonly HarnessCase[] = [
   { runbook: 'guest-snapshot', scenario: 'healthy', input: { vmid: 101, name: 'before-upgrade', memory: true } },
   // A snapshot that belongs to a save point.
   {

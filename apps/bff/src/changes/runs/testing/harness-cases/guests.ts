@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** Guests: power, locks, configuration. */
-export const guestCases: readonly Case[] = [
+export const guestCases: readonly HarnessCase[] = [
   {
     runbook: 'toy-copy',
     scenario: 'healthy',

@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** Disks, drives, network cards and devices of guests. */
-export const hardwareCases: readonly Case[] = [
+export const hardwareCases: readonly HarnessCase[] = [
   {
     runbook: 'guest-disk-add',
     scenario: 'healthy',

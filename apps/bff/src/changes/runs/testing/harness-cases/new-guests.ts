@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** New guests and templates, and the files from which they are made. */
-export const newGuestCases: readonly Case[] = [
+export const newGuestCases: readonly HarnessCase[] = [
   {
     runbook: 'template-create',
     scenario: 'healthy',

@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** Nodes: network, updates, power and services. */
-export const nodeCases: readonly Case[] = [
+export const nodeCases: readonly HarnessCase[] = [
   {
     runbook: 'network-bridge',
     scenario: 'healthy',

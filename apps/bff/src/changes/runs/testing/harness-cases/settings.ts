@@ -1,7 +1,7 @@
-import type { Case } from '../harness-rig.ts'
+import type { HarnessCase } from '../harness-rig.ts'
 
 /** Settings of guests that are edited in their rows. */
-export const settingCases: readonly Case[] = [
+export const settingCases: readonly HarnessCase[] = [
   { runbook: 'guest-config', scenario: 'hung-shutdown', input: { vmid: 105, memory: 3072, reboot: true } },
   { runbook: 'guest-features', scenario: 'home-lab', input: { vmid: 107, fuse: true } },
   {

@@ -1,12 +1,12 @@
 import type { RunPlan } from '@steward/contracts'
-import type { Draw } from '../promises/draw.ts'
-import { offered, wishFor, worldOf } from '../promises/offers.ts'
+import type { SeededRandom } from '../promises/draw.ts'
+import { offeredRunbookIds, randomRequestFor, worldOf } from '../promises/offers.ts'
 import { params } from '../world.ts'
-import { obstaclesOf, type Lab, type Wish } from './lab.ts'
+import { obstaclesOf, type OutageLab, type LabRequest } from './lab.ts'
 import { planJoin, removeNode } from './recover.ts'
 
 /** A change to guests; those that involve two nodes are drawn more often. */
-export async function drawGuestChange(lab: Lab, draw: Draw): Promise<RunPlan> {
+export async function drawGuestChange(lab: OutageLab, draw: SeededRandom): Promise<RunPlan> {
   const [truth, guests, nodes, storages] = await Promise.all([
     lab.truth(),
     lab.root.call('listGuests', { params }),
@@ -15,10 +15,10 @@ export async function drawGuestChange(lab: Lab, draw: Draw): Promise<RunPlan> {
   ])
   const world = worldOf({ guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }, truth)
   return firstPossible(lab, () => {
-    const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
+    const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offeredRunbookIds), draw.one(offeredRunbookIds)])
     return runbook === 'node-empty'
       ? { runbook, input: { node: draw.one(truth.nodes).name } }
-      : wishFor(runbook, draw, world)
+      : randomRequestFor(runbook, draw, world)
   })
 }
 
@@ -26,7 +26,7 @@ export async function drawGuestChange(lab: Lab, draw: Draw): Promise<RunPlan> {
 const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
-type NodeChange = (node: string, lab: Lab, draw: Draw) => Wish | Promise<Wish>
+type NodeChange = (node: string, lab: OutageLab, draw: SeededRandom) => LabRequest | Promise<LabRequest>
 
 const nodeChanges: readonly NodeChange[] = [
   (node) => ({ runbook: 'node-power', input: { node, command: 'reboot' } }),
@@ -48,14 +48,14 @@ const nodeChanges: readonly NodeChange[] = [
  * Draws a change to a node. A reboot, an update, a change of the network or of corosync.conf, or a join, after what it
  * needs has been prepared.
  */
-export async function drawNodeChange(lab: Lab, draw: Draw): Promise<RunPlan> {
+export async function drawNodeChange(lab: OutageLab, draw: SeededRandom): Promise<RunPlan> {
   const { nodes } = await lab.truth()
   // If the only other member dies, no cluster is left to repair.
   if (nodes.length > 2 && draw.chance(0.25)) return prepareJoin(lab, draw.one(nodes).name)
   return firstPossible(lab, () => draw.one(nodeChanges)(draw.one(nodes).name, lab, draw))
 }
 
-async function prepareJoin(lab: Lab, node: string): Promise<RunPlan> {
+async function prepareJoin(lab: OutageLab, node: string): Promise<RunPlan> {
   await lab.simulator.event('node-reinstall', { node })
   await removeNode(lab, node)
   const { runbook, input } = await planJoin(lab, node)
@@ -70,7 +70,10 @@ async function prepareJoin(lab: Lab, node: string): Promise<RunPlan> {
   return { ...plan, input: Object(input) }
 }
 
-async function firstPossible(lab: Lab, next: () => Wish | null | Promise<Wish | null>): Promise<RunPlan> {
+async function firstPossible(
+  lab: OutageLab,
+  next: () => LabRequest | null | Promise<LabRequest | null>,
+): Promise<RunPlan> {
   for (let tries = 0; tries < 200; tries += 1) {
     const wish = await next()
     const plan = wish && (await lab.plan(wish.runbook, wish.input).catch(() => null))

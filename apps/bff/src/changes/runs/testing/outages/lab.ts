@@ -1,11 +1,11 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { step } from '../../../../testing/time.ts'
-import type { Truth } from '../promises/kept.ts'
+import { advanceOneTick } from '../../../../testing/time.ts'
+import type { SimulatorState } from '../promises/kept.ts'
 import { cluster, params, pressKey, type RunWorld } from '../world.ts'
 
-export type Wish = { runbook: string; input: unknown }
-export type ClusterTruth = Truth & {
+export type LabRequest = { runbook: string; input: unknown }
+export type ClusterTruth = SimulatorState & {
   tasks: { type: string; id: string; status?: string }[]
   nodes: {
     name: string
@@ -20,7 +20,7 @@ export type ClusterTruth = Truth & {
 }
 
 /** Steward and a simulated cluster, with an address and SSH access for every node, in time that the test advances. */
-export type Lab = RunWorld & {
+export type OutageLab = RunWorld & {
   truth(): Promise<ClusterTruth>
   /** Lets seconds pass until `look` returns a value; null if it has not by then. */
   within<T>(seconds: number, look: () => Promise<T | null | undefined | false>): Promise<T | null>
@@ -29,10 +29,10 @@ export type Lab = RunWorld & {
   /** Starts the plan, with whatever it asks to be typed. */
   begin(plan: RunPlan): Promise<number>
   /** Waits until the plan is possible, and carries it out. */
-  carryOut(wish: Wish): Promise<RunReply>
+  carryOut(wish: LabRequest): Promise<RunReply>
   stateOf(node: string): Promise<string | undefined>
   /** The join of a node at its current certificate. */
-  joinOf(node: string): Promise<Wish>
+  joinOf(node: string): Promise<LabRequest>
 }
 
 const password = 'steward-demo'
@@ -42,12 +42,12 @@ export const hasStopped = ({ endedAt, state }: RunReply): boolean => endedAt !==
 export const obstaclesOf = ({ checks }: RunPlan): string =>
   JSON.stringify(checks.flatMap(({ level, says }) => (level === 'block' ? [says] : [])))
 
-export async function openLab(world: RunWorld): Promise<Lab> {
+export async function openLab(world: RunWorld): Promise<OutageLab> {
   const { root, simulator, steward } = world
   const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
   await root.call('updateConnection', { params, body: { endpoints } })
   await Promise.all(simulator.nodes.map(({ name }) => setUpSsh(world, name)))
-  const lab: Lab = {
+  const lab: OutageLab = {
     ...world,
     truth: () => simulator.ask<ClusterTruth>('/world'),
     async within(seconds, look) {
@@ -56,7 +56,7 @@ export async function openLab(world: RunWorld): Promise<Lab> {
         if (found) return found
         steward.clock.jump(1)
         // A step is one simulated second at the speed of the worlds.
-        await step()
+        await advanceOneTick()
       }
       return null
     },

@@ -1,9 +1,9 @@
 import type { NodeLoss, RunReply } from '@steward/contracts'
 import { offersFor } from '@steward/runbooks'
 import { cluster, params } from '../world.ts'
-import { hasStopped, obstaclesOf, type Lab, type Wish } from './lab.ts'
+import { hasStopped, obstaclesOf, type OutageLab, type LabRequest } from './lab.ts'
 
-async function succeed(lab: Lab, wish: Wish): Promise<RunReply> {
+async function succeed(lab: OutageLab, wish: LabRequest): Promise<RunReply> {
   const run = await lab.carryOut(wish)
   const words = run.steps.flatMap((step) => step.words ?? []).join(' ')
   if (run.state !== 'succeeded')
@@ -11,11 +11,11 @@ async function succeed(lab: Lab, wish: Wish): Promise<RunReply> {
   return run
 }
 
-const readLoss = (lab: Lab, node: string): Promise<NodeLoss | null> =>
+const readLoss = (lab: OutageLab, node: string): Promise<NodeLoss | null> =>
   lab.root.call('readNodeLoss', { params: { cluster, node } }).catch(() => null)
 
 /** Follows the page of a node that is gone for good: quorum, its guests, its membership, and what it leaves behind. */
-export async function removeNode(lab: Lab, node: string): Promise<void> {
+export async function removeNode(lab: OutageLab, node: string): Promise<void> {
   await lab.until(`${node} to be offline`, async () => (await lab.stateOf(node)) === 'offline')
   const first = await lab.until(`the page of ${node}`, async () => {
     const loss = await readLoss(lab, node)
@@ -54,19 +54,19 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
 }
 
 /** The plan warns if its disks are not known. One of them may then turn out to be gone with the node. */
-async function moveTemplate(lab: Lab, move: Wish): Promise<void> {
+async function moveTemplate(lab: OutageLab, move: LabRequest): Promise<void> {
   const { state, problem, checks } = await lab.carryOut(move)
   const isForetold =
     problem?.key === 'elsewhere.disk-missing' && checks.some(({ says }) => says.key === 'elsewhere.disks-unknown')
   if (state !== 'succeeded' && !isForetold) throw new Error(`the template's move is ${state}: ${problem?.key}`)
 }
 
-export async function rejoin(lab: Lab, node: string): Promise<void> {
+export async function rejoin(lab: OutageLab, node: string): Promise<void> {
   await succeed(lab, await planJoin(lab, node))
 }
 
 /** A reinstalled node has its new certificate once it has booted. */
-export function planJoin(lab: Lab, node: string): Promise<Wish> {
+export function planJoin(lab: OutageLab, node: string): Promise<LabRequest> {
   return lab.until(`${node} to answer`, async () => {
     const wish = await lab.joinOf(node)
     const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
@@ -80,7 +80,11 @@ export function planJoin(lab: Lab, node: string): Promise<Wish> {
 const longestWaitSec = 1500
 
 /** Decides about a run that waits for a decision: retries it if its node is back, and otherwise aborts it. */
-export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
+export async function decideUntilSettled(
+  lab: OutageLab,
+  id: number,
+  { mayRetry }: { mayRetry: boolean },
+): Promise<void> {
   const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
@@ -116,7 +120,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
 const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', 'guest-migrate'])
 
 /** The offers of the run and of the open problems for a guest that is locked, or that is off although it should run. */
-export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {
+export async function repairOffersFor(lab: OutageLab, id: number | null, vmid: number): Promise<LabRequest[]> {
   const { rows } = await lab.root.call('listFindings', { params })
   const open = rows.filter(({ state }) => state === 'open')
   const all = [

@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../../../testing/steward.ts'
 import { cluster, openWorld, params } from '../world.ts'
-import { hasStopped, openLab, type Lab } from './lab.ts'
-import { offeredFor, rejoin } from './recover.ts'
+import { hasStopped, openLab, type OutageLab } from './lab.ts'
+import { repairOffersFor, rejoin } from './recover.ts'
 
-let lab: Lab
+let lab: OutageLab
 afterEach(() => lab.end())
 
 const open = async () => (lab = await openLab(await openWorld('healthy')))
@@ -303,7 +303,7 @@ test('a snapshot that a restart of its node cuts off leaves a lock, for which a 
   await event('node-power-off', { node })
   await event('node-power-on', { node })
   const repair = await lab.until('the offer', async () =>
-    (await offeredFor(lab, null, vmid)).find(({ runbook }) => runbook === 'guest-clear-lock'),
+    (await repairOffersFor(lab, null, vmid)).find(({ runbook }) => runbook === 'guest-clear-lock'),
   )
   expect((await lab.carryOut(repair)).state).toBe('succeeded')
   expect((await truthOf(vmid))?.lock).toBeUndefined()

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
 import { openWorldOf } from '../world.ts'
-import { obstaclesOf, openLab, type Lab } from './lab.ts'
+import { obstaclesOf, openLab, type OutageLab } from './lab.ts'
 
-let lab: Lab
+let lab: OutageLab
 afterEach(() => lab.end())
 
 test('a dead node’s template is not removed from under its linked clone, and can be moved instead', async () => {

@@ -1,10 +1,10 @@
-import type { PlannedAct, RunReply } from '@steward/contracts'
-import { drawFrom, type Draw } from '../promises/draw.ts'
+import type { PlannedAction, RunReply } from '@steward/contracts'
+import { seededRandom, type SeededRandom } from '../promises/draw.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
 import { openWorldOf } from '../world.ts'
 import { drawGuestChange, drawNodeChange } from './changes.ts'
-import { hasStopped, obstaclesOf, openLab, setUpSsh, type ClusterTruth, type Lab } from './lab.ts'
-import { offeredFor, rejoin, removeNode, settle } from './recover.ts'
+import { hasStopped, obstaclesOf, openLab, setUpSsh, type ClusterTruth, type OutageLab } from './lab.ts'
+import { repairOffersFor, rejoin, removeNode, decideUntilSettled } from './recover.ts'
 
 const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
 type Outage = (typeof outages)[number]
@@ -17,7 +17,7 @@ export type Trial = { story: string[]; broken: string | null }
 
 /** Interrupts one change in a random cluster, and then repairs the cluster with nothing but what Steward offers. */
 export async function tryOutage(seed: number): Promise<Trial> {
-  const draw = drawFrom(seed)
+  const draw = seededRandom(seed)
   const { pve, world } = randomCluster(draw)
   const drawChange = Math.floor(seed / outages.length) % 3 === 0 ? drawNodeChange : drawGuestChange
   const nodes = world.nodes.map((node) => ({ ...node, updates }))
@@ -33,14 +33,14 @@ export async function tryOutage(seed: number): Promise<Trial> {
   }
 }
 
-function randomCluster(draw: Draw): RandomWorld {
+function randomCluster(draw: SeededRandom): RandomWorld {
   const drawn = randomWorld(draw)
   return drawn.world.nodes.length > 1 ? drawn : randomCluster(draw)
 }
 
-type Play = { draw: Draw; drawChange: typeof drawGuestChange; outage: Outage; story: string[] }
+type Play = { draw: SeededRandom; drawChange: typeof drawGuestChange; outage: Outage; story: string[] }
 
-async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promise<void> {
+async function play(lab: OutageLab, { draw, drawChange, outage, story }: Play): Promise<void> {
   if (draw.chance(0.5)) await lab.simulator.event('dns-remove-nodes', {})
   const plan = await drawChange(lab, draw)
   const before = await lab.truth()
@@ -67,7 +67,7 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const isBack = outage === 'restarts' || outage === 'is cut off'
   if (outage === 'is cut off') await lab.simulator.event('network-heal', { groups: [] })
   if (isBack) await allConnected(lab)
-  if (id !== null) await settle(lab, id, { mayRetry: isBack })
+  if (id !== null) await decideUntilSettled(lab, id, { mayRetry: isBack })
   const { member: isMember, power, members = [] } = (await lab.truth()).nodes.find(({ name }) => name === node) ?? {}
   // A node that was reinstalled before its join began has joined all the same.
   const hasJoined =
@@ -96,7 +96,7 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
 }
 
 /** A random guest may run with a deleted ISO image or another guest's device. No outage is to blame if it stays off. */
-async function findUnstartable(lab: Lab, { guests }: ClusterTruth): Promise<Set<number>> {
+async function findUnstartable(lab: OutageLab, { guests }: ClusterTruth): Promise<Set<number>> {
   const found = new Set<number>()
   for (const { vmid } of guests.filter(({ state }) => state === 'running')) {
     const { checks } = await lab.plan('guest-power', { vmid, action: 'reboot' })
@@ -109,7 +109,7 @@ const isJoining = ({ nodes }: ClusterTruth, node: string): boolean =>
   nodes.some(({ name, member }) => name === node && !member)
 
 /** A node that has just joined has no SSH access yet, and may have to take over the guests of the lost one. */
-async function setUpJoined(lab: Lab, before: ClusterTruth, lost: string): Promise<void> {
+async function setUpJoined(lab: OutageLab, before: ClusterTruth, lost: string): Promise<void> {
   const name = before.nodes.find(({ member }) => !member)?.name
   if (name === undefined || name === lost) return
   if (!(await lab.truth()).nodes.some((one) => one.name === name && one.member)) return
@@ -121,7 +121,12 @@ async function setUpJoined(lab: Lab, before: ClusterTruth, lost: string): Promis
   )
 }
 
-async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {
+async function interrupt(
+  { simulator }: OutageLab,
+  node: string,
+  outage: Outage,
+  { nodes }: ClusterTruth,
+): Promise<void> {
   const others = nodes.flatMap(({ name }) => (name === node ? [] : [name]))
   if (outage === 'is cut off') return void (await simulator.event('network-cut', { groups: [[node], others] }))
   await simulator.event(outage === 'is reinstalled' ? 'node-reinstall' : 'node-power-off', { node })
@@ -129,7 +134,7 @@ async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nod
 }
 
 /** Within a minute the run has ended or asks, unless it is running elsewhere; and it says where its guests are. */
-async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
+async function checkRun(lab: OutageLab, id: number, node: string): Promise<string> {
   const run = await lab.within(60, async () => {
     const now = await lab.read(id)
     return (hasStopped(now) || now.pausedFor === 'person' || now.pausedFor === 'confirmation') && now
@@ -164,7 +169,7 @@ const waitsFor = (run: RunReply, node: string): boolean =>
   (run.pausedFor === 'pve' || run.steps.some(({ state, act }) => state === 'doing' && needsNode(act, node)))
 
 /** A storage or a snapshot may have the node's name, so only the places that name a node count. */
-function needsNode(act: PlannedAct, node: string): boolean {
+function needsNode(act: PlannedAction, node: string): boolean {
   if (act.kind === 'shell') return act.node === node
   if (act.kind !== 'pve') return false
   // A node that reboots is expected to be away for minutes, so the run asks only after its own limit.
@@ -172,7 +177,7 @@ function needsNode(act: PlannedAct, node: string): boolean {
   return JSON.stringify(act.path).includes(`/nodes/${node}/`) || act.parameters['target'] === node
 }
 
-async function checkWhereabouts(lab: Lab, id: number, interrupted: readonly number[]): Promise<void> {
+async function checkWhereabouts(lab: OutageLab, id: number, interrupted: readonly number[]): Promise<void> {
   const isTrue = await lab.within(30, async () => {
     const [{ guests = [] }, truth] = await Promise.all([lab.read(id), lab.truth()])
     const isThere = ({ vmid, node }: { vmid: number; node: string }) =>
@@ -182,7 +187,7 @@ async function checkWhereabouts(lab: Lab, id: number, interrupted: readonly numb
   if (!isTrue) throw new Error('the run does not say where its guests are')
 }
 
-async function allConnected(lab: Lab): Promise<void> {
+async function allConnected(lab: OutageLab): Promise<void> {
   await lab.until('all members to be connected', async () => {
     const members = (await lab.truth()).nodes.filter(({ member }) => member)
     const states = await Promise.all(members.map(({ name }) => lab.stateOf(name)))
@@ -194,7 +199,7 @@ async function allConnected(lab: Lab): Promise<void> {
 }
 
 /** In the end no guest is locked or left with a removed node, and those that were being moved run again. */
-async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<number>): Promise<void> {
+async function repairGuests(lab: OutageLab, id: number | null, shouldRun: ReadonlySet<number>): Promise<void> {
   const tried = new Set<string>()
   let left = ''
   const isWell = await lab.within(400, async () => {
@@ -212,7 +217,7 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
       )
       .join('; ')
     for (const { vmid, node } of ill)
-      for (const offer of await offeredFor(lab, id, vmid)) {
+      for (const offer of await repairOffersFor(lab, id, vmid)) {
         if (tried.has(JSON.stringify([node, offer]))) continue
         const plan = await lab.plan(offer.runbook, offer.input).catch(() => null)
         if (plan?.blocked) left += ` (${offer.runbook} is blocked: ${obstaclesOf(plan)})`

@@ -1,17 +1,17 @@
 import { createApi, createTransport, signIn, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
-import type { Source } from '../../../../pve/readers/cluster-poller.ts'
-import { readOnce } from '../../../../pve/readers/read-once.ts'
+import type { ReadingsSource } from '../../../../pve/readers/cluster-poller.ts'
+import { readClusterOnce } from '../../../../pve/readers/read-once.ts'
 import type { Clock } from '../../../../runtime/clock.ts'
-import { hurriedClock, wayFor, worldText, type Rig } from '../harness-rig.ts'
+import { simulatorDrivenClock, connectionFor, worldText, type HarnessRig } from '../harness-rig.ts'
 import type { RandomWorld } from './worlds.ts'
 
 /** A user in a random world, with the rows on their pages. */
-export type TestContext = { rig: Rig; user: string; rows: Rows; source: Source }
+export type TestContext = { rig: HarnessRig; user: string; rows: Rows; source: ReadingsSource }
 export type Rows = { guests: GuestRow[]; nodes: NodeRow[]; storages: StorageRow[] }
 
-export type Visit = {
+export type WorldSession = {
   /** Reads the cluster again, as Steward does before a user presses the next button. */
   look(): Promise<TestContext>
   leave(): Promise<void>
@@ -19,15 +19,15 @@ export type Visit = {
 
 type Signed = { transport: PveTransport; api: PveApi }
 
-export async function visit(simulator: Simulator, { pve, user, world }: RandomWorld): Promise<Visit> {
+export async function openRandomWorld(simulator: Simulator, { pve, user, world }: RandomWorld): Promise<WorldSession> {
   await simulator.ask('/world', { world, pve, speed: 200, name: 'random' })
-  return enter(simulator, user)
+  return signInToWorld(simulator, user)
 }
 
 /** Signs in to the world that the simulator plays. */
-export async function enter(simulator: Simulator, user: string): Promise<Visit> {
+export async function signInToWorld(simulator: Simulator, user: string): Promise<WorldSession> {
   const { nodes, readingToken } = await simulator.ask<Simulator>('/state')
-  const clock: Clock = hurriedClock(simulator)
+  const clock: Clock = simulatorDrivenClock(simulator)
   const open = () => createTransport({ endpoints: nodes, now: () => clock.now() })
   const reading = open()
   const reader: Signed = { transport: reading, api: createApi(reading, { kind: 'token', token: readingToken }) }
@@ -35,13 +35,13 @@ export async function enter(simulator: Simulator, user: string): Promise<Visit> 
   return {
     async look() {
       const [source, rights, worldBefore] = await Promise.all([
-        readOnce({ ...reader, clock, guests: 20 }),
+        readClusterOnce({ ...reader, clock, guests: 20 }),
         signedIn.api.call('accessPermissions', {}),
         worldText(simulator),
       ])
-      const own = wayFor({ user, api: signedIn.api, nodes, clock, source, rights: rights.data })
+      const own = connectionFor({ user, api: signedIn.api, nodes, clock, source, rights: rights.data })
       const { access } = own.clusterView().view
-      const { guests, nodes: hosts, storages } = source.picture()
+      const { guests, nodes: hosts, storages } = source.clusterState()
       const seen = <Row, Shown>(rows: Iterable<Row>, show: (row: Row) => Shown | null) =>
         [...rows].flatMap((row) => show(row) ?? [])
       return {

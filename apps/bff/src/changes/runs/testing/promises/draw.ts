@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 
 /** Random choices of one trial, the same for the same seed. */
-export type Draw = {
+export type SeededRandom = {
   one<Value>(values: readonly Value[]): Value
   chance(share: number): boolean
 }
 
-export function drawFrom(seed: number): Draw {
+export function seededRandom(seed: number): SeededRandom {
   const next = fc.sample(fc.infiniteStream(fc.nat({ max: 999_999 })), { seed, numRuns: 1 })[0]?.[Symbol.iterator]()
   const number = (): number => next?.next().value ?? 0
   return {

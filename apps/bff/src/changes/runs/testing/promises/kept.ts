@@ -1,7 +1,7 @@
 import type { BuiltPlan, PveAct, RunRecord } from '@steward/runbooks'
 
 /** The real state, independent of everything that the product reads. */
-export type Truth = {
+export type SimulatorState = {
   guests: {
     vmid: number
     node: string
@@ -20,7 +20,12 @@ export type Truth = {
 }
 
 /** Each promise of an accepted plan that was broken, as text. */
-export function brokenPromises(plan: BuiltPlan, record: RunRecord, before: Truth, after: Truth): string[] {
+export function brokenPromises(
+  plan: BuiltPlan,
+  record: RunRecord,
+  before: SimulatorState,
+  after: SimulatorState,
+): string[] {
   // The plan announces this: the original and the restored copy beside it.
   const isSecond = plan.checks.some(({ says }) => says.key === 'restore.twice-beside')
   const keepsIdentity = plan.checks.some(({ says }) => says.key === 'restore.old-identity')
@@ -46,7 +51,7 @@ const textOf = (value: unknown): string => (typeof value === 'string' || typeof 
 const notConfig =
   /^(?:node|vmid|newid|digest|delete|revert|force|skiplock|background_delay|storage|pool|start|archive|ostemplate|restore|unique|bwlimit|password|ssh-public-keys|cipassword|ha-managed|import-working-storage|live-restore|ignore-unpack-errors)$/
 
-function notStored(act: PveAct, later: readonly PveAct[], { guests }: Truth): string[] {
+function notStored(act: PveAct, later: readonly PveAct[], { guests }: SimulatorState): string[] {
   const path = textOf(act.path)
   const [, vmid = act.parameters['vmid']] = /^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/(\d+)\/config)?$/.exec(path) ?? []
   if (!/^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/\d+\/config)?$/.test(path) || act.method === 'DELETE') return []
@@ -87,7 +92,7 @@ function isSame(wanted: string, stored: string): boolean {
 }
 
 /** Guests that were interrupted although the plan announced no downtime. */
-function disturbed({ impact }: BuiltPlan, before: Truth, after: Truth): string[] {
+function disturbed({ impact }: BuiltPlan, before: SimulatorState, after: SimulatorState): string[] {
   if (impact.downtime !== 'none') return []
   return before.guests.flatMap(({ vmid, state, pid, node }) => {
     const now = after.guests.find((one) => one.vmid === vmid)
@@ -98,7 +103,7 @@ function disturbed({ impact }: BuiltPlan, before: Truth, after: Truth): string[]
   })
 }
 
-const drivesOf = ({ guests }: Truth) =>
+const drivesOf = ({ guests }: SimulatorState) =>
   guests.flatMap(({ vmid, config }) =>
     Object.entries(config).flatMap(([key, value]) =>
       /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate|unused|mp)\d+|rootfs)$/.test(key) &&
@@ -117,7 +122,7 @@ const drivesOf = ({ guests }: Truth) =>
   )
 
 /** Backups and files that were lost although the plan announced no data loss. */
-function lost({ impact }: BuiltPlan, before: Truth, after: Truth): string[] {
+function lost({ impact }: BuiltPlan, before: SimulatorState, after: SimulatorState): string[] {
   if (impact.data !== 'none') return []
   const left = new Set(after.storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)))
   return before.storages
@@ -126,7 +131,7 @@ function lost({ impact }: BuiltPlan, before: Truth, after: Truth): string[] {
 }
 
 /** States that no change may leave: two guests with the same disk, network card or address; a lock; an incomplete guest. */
-function conflictsLeft(before: Truth, after: Truth): string[] {
+function conflictsLeft(before: SimulatorState, after: SimulatorState): string[] {
   const old = new Set(twice(before))
   const locked = after.guests.flatMap(({ vmid, lock }) =>
     lock === undefined || lock === 'suspended' || before.guests.some((one) => one.vmid === vmid && one.lock === lock)
@@ -136,7 +141,7 @@ function conflictsLeft(before: Truth, after: Truth): string[] {
   return [...twice(after).filter((one) => !old.has(one)), ...locked]
 }
 
-function twice(truth: Truth): string[] {
+function twice(truth: SimulatorState): string[] {
   const found = [
     ...drivesOf(truth).map(({ vmid, volid }) => ({ vmid, what: `disk ${volid}` })),
     ...truth.guests.flatMap(({ vmid, config }) =>

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
-import { enter } from './context.ts'
-import { drawFrom } from './draw.ts'
-import type { Truth } from './kept.ts'
-import { nodeWishes, offered, wishFor, worldOf, type Wish, type World } from './offers.ts'
+import { signInToWorld } from './context.ts'
+import { seededRandom } from './draw.ts'
+import type { SimulatorState } from './kept.ts'
+import { nodeRequests, offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest, type World } from './offers.ts'
 import { planOnly } from './planning.ts'
 
 let simulator: Simulator
@@ -12,22 +12,22 @@ beforeAll(async () => {
 })
 afterAll(() => simulator.stop())
 
-const guestOf = ({ input }: Wish, { guests }: World): number | undefined =>
+const guestOf = ({ input }: RandomRequest, { guests }: World): number | undefined =>
   guests.find(({ vmid }) => Object.values(Object(input)).includes(vmid))?.vmid
 
 /** Every change for each node, and for one guest of each set of settings. */
-function wishesIn(world: World): Wish[] {
-  const draw = drawFrom(1)
+function wishesIn(world: World): RandomRequest[] {
+  const draw = seededRandom(1)
   const unlike = new Map(world.guests.map((guest) => [Object.keys(world.configs.get(guest.id) ?? {}).join(), guest]))
-  const ofGuests = offered.flatMap((runbook) => {
+  const ofGuests = offeredRunbookIds.flatMap((runbook) => {
     const wishes = [...unlike.values()].flatMap((guest) =>
       // A form can refuse what was drawn for it, so it is filled in up to three times.
-      [1, 2, 3].flatMap(() => wishFor(runbook, draw, { ...world, guests: [guest] }) ?? []).slice(0, 1),
+      [1, 2, 3].flatMap(() => randomRequestFor(runbook, draw, { ...world, guests: [guest] }) ?? []).slice(0, 1),
     )
     // Changes that do not concern an existing guest, such as a download, are planned once.
     return [...new Map(wishes.map((wish) => [guestOf(wish, world), wish])).values()]
   })
-  return [...ofGuests, ...world.nodes.flatMap(({ name }) => nodeWishes(name, draw, world))]
+  return [...ofGuests, ...world.nodes.flatMap(({ name }) => nodeRequests(name, draw, world))]
 }
 
 test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgraded'])(
@@ -35,9 +35,9 @@ test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgr
   { timeout: 120_000 },
   async (name) => {
     await simulator.ask('/scenario', { name, speed: 200, quiet: true })
-    const visitor = await enter(simulator, 'root@pam')
+    const visitor = await signInToWorld(simulator, 'root@pam')
     const place = await visitor.look()
-    const wishes = wishesIn(worldOf(place.rows, await simulator.ask<Truth>('/world')))
+    const wishes = wishesIn(worldOf(place.rows, await simulator.ask<SimulatorState>('/world')))
     const failed: string[] = []
     for (const wish of wishes) {
       const plan = await planOnly(place, wish).catch(String)
@@ -65,7 +65,7 @@ test('a plan knows on which nodes a VNet is, and whether it takes a VLAN tag', a
     guests: [stoppedVm(100, 'a', 'dmz'), stoppedVm(101, 'b', 'dmz'), stoppedVm(102, 'a', 'dmz,tag=5')],
   }
   await simulator.ask('/world', { world, pve: '9.2' })
-  const visitor = await enter(simulator, 'root@pam')
+  const visitor = await signInToWorld(simulator, 'root@pam')
   const place = await visitor.look()
   const said = async (vmid: number) => {
     const plan = await planOnly(place, { runbook: 'guest-power', input: { vmid, action: 'start' } })

@@ -1,4 +1,4 @@
-import type { Draw } from './draw.ts'
+import type { SeededRandom } from './draw.ts'
 
 const onObjects = ['constructor', 'toString', 'valueOf', 'hasOwnProperty', 'length']
 const inAddresses = ['pve', 'api', 'nodes', 'storage', 'qemu', 'lxc', 'status', 'config', 'new']
@@ -27,7 +27,7 @@ const kinds: readonly { plain: readonly string[]; odd: readonly string[] }[] = [
 export type Names = ReadonlyMap<string, string>
 
 /** The order within each kind stays, because Steward may rightly choose the first of several by name. */
-export function oddNames(draw: Draw): Names {
+export function oddNames(draw: SeededRandom): Names {
   return new Map(
     kinds.flatMap(({ plain, odd }) => {
       const chosen = new Set<string>()

@@ -1,22 +1,22 @@
 import { findRunbook, formOf, type Json } from '@steward/runbooks'
 import {
   fieldsOf,
-  fillIn,
-  firstTyped,
+  parseForm,
+  initialFieldValues,
   isShown,
-  suggestIn,
-  type About,
+  updateSuggestions,
+  type FormContext,
   type FormField,
   type RunForm,
-  type Typed,
+  type FieldValue,
 } from '@steward/runbooks/forms'
 import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
 import type { Rows } from './context.ts'
-import type { Draw } from './draw.ts'
-import type { Truth } from './kept.ts'
+import type { SeededRandom } from './draw.ts'
+import type { SimulatorState } from './kept.ts'
 
 /** A possible change: a runbook with an input that its form accepts or a page's button sends. */
-export type Wish = { runbook: string; input: Json }
+export type RandomRequest = { runbook: string; input: Json }
 
 export type World = Rows & {
   /** Configurations by VMID. */
@@ -27,7 +27,7 @@ export type World = Rows & {
   pools: readonly string[]
 }
 
-export const worldOf = (rows: Rows, { guests, storages }: Truth): World => ({
+export const worldOf = (rows: Rows, { guests, storages }: SimulatorState): World => ({
   ...rows,
   configs: new Map(
     guests.map(({ vmid, config }) => [
@@ -50,7 +50,7 @@ export const worldOf = (rows: Rows, { guests, storages }: Truth): World => ({
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGZ0b2lzdGhpc2FrZXlmb3J0ZXN0c29ubHkwMTIz lena@laptop'
 
 /** Runbooks that pages offer without a form. */
-const buttons: Readonly<Record<string, (draw: Draw, world: World) => Json>> = {
+const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Json>> = {
   'guest-power': (draw, world) => ({
     vmid: anyGuest(draw, world),
     action: draw.one(['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume']),
@@ -86,9 +86,9 @@ const buttons: Readonly<Record<string, (draw: Draw, world: World) => Json>> = {
   'guest-agent': (draw, world) => ({ vmid: anyGuest(draw, world) }),
 }
 
-const anyGuest = (draw: Draw, { guests }: World): number => Number(draw.one(guests).id)
+const anyGuest = (draw: SeededRandom, { guests }: World): number => Number(draw.one(guests).id)
 
-function unusedDisk(draw: Draw, { configs }: World): Json {
+function unusedDisk(draw: SeededRandom, { configs }: World): Json {
   const all = [...configs].flatMap(([vmid, config]) =>
     Object.keys(config).flatMap((disk) => (disk.startsWith('unused') ? [{ vmid: Number(vmid), disk }] : [])),
   )
@@ -125,19 +125,20 @@ const forms = [
   'guest-pool',
 ] as const
 
-export const offered: readonly string[] = [...Object.keys(buttons), ...forms]
+export const offeredRunbookIds: readonly string[] = [...Object.keys(buttons), ...forms]
 
 /** Changes to a node or to many guests. They take long, so they are only planned. */
-export const nodeWishes = (node: string, draw: Draw, world: World): Wish[] => [
+export const nodeRequests = (node: string, draw: SeededRandom, world: World): RandomRequest[] => [
   { runbook: 'node-power', input: { node, command: 'reboot' } },
   { runbook: 'node-maintenance', input: { node, on: true } },
   ...['node-empty', 'node-update', 'cluster-update', 'save-point', 'network-bridge', 'network-vlan'].flatMap(
-    (runbook) => wishFor(runbook, draw, { ...world, nodes: world.nodes.filter(({ name }) => name === node) }) ?? [],
+    (runbook) =>
+      randomRequestFor(runbook, draw, { ...world, nodes: world.nodes.filter(({ name }) => name === node) }) ?? [],
   ),
 ]
 
 /** A random change for this runbook; null if the world offers nothing suitable, or if the form finds an error. */
-export function wishFor(runbook: string, draw: Draw, world: World): Wish | null {
+export function randomRequestFor(runbook: string, draw: SeededRandom, world: World): RandomRequest | null {
   try {
     const button = buttons[runbook]
     if (button) return { runbook, input: button(draw, world) }
@@ -151,11 +152,11 @@ export function wishFor(runbook: string, draw: Draw, world: World): Wish | null 
   }
 }
 
-function filled(form: RunForm, draw: Draw, world: World): Wish | null {
+function filled(form: RunForm, draw: SeededRandom, world: World): RandomRequest | null {
   const fields = fieldsOf(form)
   const guestField = fields.find(({ kind }) => kind === 'guest')
-  const typed: Record<string, Typed> = {}
-  const about = (): About => {
+  const typed: Record<string, FieldValue> = {}
+  const about = (): FormContext => {
     const vmid = String(guestField ? (typed[guestField.name] ?? '') : '')
     return {
       guests: world.guests,
@@ -168,10 +169,10 @@ function filled(form: RunForm, draw: Draw, world: World): Wish | null {
     }
   }
   if (guestField) typed[guestField.name] = String(choose(guestField, draw, { world, about: about() }) ?? '')
-  Object.assign(typed, { ...firstTyped(form, about(), Date.now()), ...typed })
+  Object.assign(typed, { ...initialFieldValues(form, about(), Date.now()), ...typed })
   for (const field of fields) {
     if (field === guestField || !isShown(field, about())) continue
-    const suggested = suggestIn(form, about(), { written: new Set(), before: new Map() }).get(field.name)?.value
+    const suggested = updateSuggestions(form, about(), { written: new Set(), before: new Map() }).get(field.name)?.value
     if (suggested !== undefined) typed[field.name] = suggested
     const isEmpty = typed[field.name] === undefined || typed[field.name] === ''
     // Most users leave most fields unchanged.
@@ -180,16 +181,16 @@ function filled(form: RunForm, draw: Draw, world: World): Wish | null {
       if (value !== undefined) typed[field.name] = value
     }
   }
-  const { input, problems } = fillIn(form, about())
+  const { input, problems } = parseForm(form, about())
   if (Object.keys(problems).length > 0) return null
   // The form has checked the input as JSON, in which it is sent to the server.
   const sent: Json = JSON.parse(JSON.stringify(input))
   return { runbook: form.runbook, input: sent }
 }
 
-type Choosing = { world: World; about: About }
+type Choosing = { world: World; about: FormContext }
 
-function choose(field: FormField, draw: Draw, { world, about }: Choosing): Typed | undefined {
+function choose(field: FormField, draw: SeededRandom, { world, about }: Choosing): FieldValue | undefined {
   const { guests, nodes, storages } = world
   switch (field.kind) {
     case 'choice':
@@ -253,13 +254,13 @@ const vnetsIn = ({ configs }: World): string[] =>
     .flatMap(parseNetworks)
     .flatMap(({ bridge }) => (bridge === null || bridge.startsWith('vmbr') ? [] : [bridge]))
 
-function chooseFile(field: FormField & { kind: 'file' }, draw: Draw, { world, about }: Choosing) {
+function chooseFile(field: FormField & { kind: 'file' }, draw: SeededRandom, { world, about }: Choosing) {
   const to = field.to(about)
   const there = world.files.filter((file) => to !== null && file.startsWith(`${to.storage}:${to.content}/`))
   return draw.one(there)
 }
 
-const chooseText = ({ name }: FormField, draw: Draw): string | undefined =>
+const chooseText = ({ name }: FormField, draw: SeededRandom): string | undefined =>
   ({
     name: draw.one(['before', 'vor-dem-update']),
     description: 'before the update, 100 %',

@@ -1,10 +1,10 @@
 import { findRunbook, makePlan, ReadRefused, type BuiltPlan } from '@steward/runbooks'
 import { openCase } from '../harness-rig.ts'
 import type { TestContext } from './context.ts'
-import type { Wish } from './offers.ts'
+import type { RandomRequest } from './offers.ts'
 
 /** Plans a change without carrying it out; null if the user may not read what the plan needs. */
-export async function planOnly({ rig }: TestContext, wish: Wish): Promise<BuiltPlan | null> {
+export async function planOnly({ rig }: TestContext, wish: RandomRequest): Promise<BuiltPlan | null> {
   const book = findRunbook(wish.runbook)
   if (!book) throw new Error(`no runbook ${wish.runbook}`)
   // The harness opens only runbooks with steps of their own, but any of them gives the same reader.

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
-import { drawFrom } from './draw.ts'
+import { seededRandom } from './draw.ts'
 import { tryRenaming } from './renaming.ts'
 import { tryWorld, type BrokenPromise } from './trial.ts'
 
@@ -49,7 +49,7 @@ test('an accepted plan works, and PVE would refuse a refused one', { timeout }, 
   const found: (BrokenPromise & { seed: number })[] = []
   const sums = { wishes: 0, green: 0 }
   const worlds = await inWorlds(1, async (simulator, seed) => {
-    const { wishes, green, broken } = await tryWorld(simulator, drawFrom(seed), changes)
+    const { wishes, green, broken } = await tryWorld(simulator, seededRandom(seed), changes)
     sums.wishes += wishes
     sums.green += green
     found.push(...broken.map((promise) => ({ seed, ...promise })))
@@ -61,7 +61,7 @@ test('an accepted plan works, and PVE would refuse a refused one', { timeout }, 
 test('renaming anything changes nothing else', { timeout }, async () => {
   const found: string[] = []
   const worlds = await inWorlds(1 / 3, async (simulator, seed) => {
-    const differences = await tryRenaming(simulator, drawFrom(seed))
+    const differences = await tryRenaming(simulator, seededRandom(seed))
     found.push(...differences.slice(0, 6).map((line) => `world ${seed}, ${line}`))
   })
   report(`${worlds} worlds renamed`)

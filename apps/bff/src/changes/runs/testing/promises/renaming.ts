@@ -1,28 +1,28 @@
 import type { BuiltPlan } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { judgeOnce } from '../../../../pve/diagnosis/judge-once.ts'
-import { readThrough } from '../../../../pve/pass-through/pass-through.ts'
-import { seconds } from '../../../../runtime/clock.ts'
-import { visit, type TestContext } from './context.ts'
-import type { Draw } from './draw.ts'
-import type { Truth } from './kept.ts'
+import { diagnoseOnce } from '../../../../pve/diagnosis/judge-once.ts'
+import { forwardReadToPve } from '../../../../pve/pass-through/pass-through.ts'
+import { unixSeconds } from '../../../../runtime/clock.ts'
+import { openRandomWorld, type TestContext } from './context.ts'
+import type { SeededRandom } from './draw.ts'
+import type { SimulatorState } from './kept.ts'
 import { oddNames, renamed, type Names } from './names.ts'
-import { nodeWishes, offered, wishFor, worldOf, type Wish } from './offers.ts'
+import { nodeRequests, offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest } from './offers.ts'
 import { planOnly } from './planning.ts'
 import { plainWorld } from './worlds.ts'
 
-type Questions = { wishes: Wish[]; paths: string[] }
+type Questions = { wishes: RandomRequest[]; paths: string[] }
 
 /** Shows a world with plain names and then with odd ones. Returns what differs in problems, details and plans. */
-export async function tryRenaming(simulator: Simulator, draw: Draw): Promise<string[]> {
+export async function tryRenaming(simulator: Simulator, draw: SeededRandom): Promise<string[]> {
   const world = plainWorld(draw)
   const names = oddNames(draw)
-  const first = await visit(simulator, world)
+  const first = await openRandomWorld(simulator, world)
   const place = await first.look()
-  const questions = questionsFor(place, await simulator.ask<Truth>('/world'), draw)
+  const questions = questionsFor(place, await simulator.ask<SimulatorState>('/world'), draw)
   const plain = await answersTo(questions, place)
   await first.leave()
-  const second = await visit(simulator, renamed(world, names))
+  const second = await openRandomWorld(simulator, renamed(world, names))
   const odd = await answersTo(renamed(questions, names), await second.look())
   await second.leave()
   // A plan that fails under both names would otherwise count as the same.
@@ -37,12 +37,15 @@ function differences(plain: readonly string[], odd: readonly string[], names: Na
   ]
 }
 
-function questionsFor(place: TestContext, truth: Truth, draw: Draw): Questions {
+function questionsFor(place: TestContext, truth: SimulatorState, draw: SeededRandom): Questions {
   const world = worldOf(place.rows, truth)
   const { guests, nodes, storages } = place.rows
-  const ofGuests = Array.from({ length: 8 }, () => wishFor(draw.one(offered), draw, world) ?? []).flat()
+  const ofGuests = Array.from(
+    { length: 8 },
+    () => randomRequestFor(draw.one(offeredRunbookIds), draw, world) ?? [],
+  ).flat()
   return {
-    wishes: [...ofGuests, ...nodeWishes(draw.one(nodes).name, draw, world)],
+    wishes: [...ofGuests, ...nodeRequests(draw.one(nodes).name, draw, world)],
     paths: [
       ...nodes.map(({ name }) => `nodes/${name}/network`),
       ...storages.map(({ node, storage }) => `nodes/${node}/storage/${storage}/status`),
@@ -56,14 +59,14 @@ const byLoad = new Set(['node-cpu-high', 'node-iowait-high'])
 
 async function answersTo({ wishes, paths }: Questions, place: TestContext): Promise<string[]> {
   const { rig, rows, source } = place
-  const problems = judgeOnce(source, 'production', seconds(rig.clock)).outcomes.flatMap((outcome) => {
+  const problems = diagnoseOnce(source, 'production', unixSeconds(rig.clock)).outcomes.flatMap((outcome) => {
     if (byLoad.has(outcome.rule)) return []
     if (outcome.state !== 'found') return [`${outcome.rule} is ${outcome.state}`]
     return outcome.findings.map(({ id, severity }) => `problem ${id} ${severity}`)
   })
   const details = paths.map(async (path) => {
     const request = { path, query: {}, clock: rig.clock, onAddress: () => {} }
-    return `${path}: ${await readThrough(rig.api, request).then(() => 'read', failure)}`
+    return `${path}: ${await forwardReadToPve(rig.api, request).then(() => 'read', failure)}`
   })
   const lines = [
     ...rows.guests.map(({ id, name, node, pool, tags }) => `guest ${id} ${name} ${node} ${pool} ${tags.join(' ')}`),

@@ -1,41 +1,49 @@
-import type { Said } from '@steward/contracts'
-import { findRunbook, knownTo, makePlan, ReadRefused, type Json, type BuiltPlan, type PveAct } from '@steward/runbooks'
+import type { TranslatableMessage } from '@steward/contracts'
+import {
+  findRunbook,
+  outputLookupFor,
+  makePlan,
+  ReadRefused,
+  type Json,
+  type BuiltPlan,
+  type PveAct,
+} from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { hasPrivilege } from '../../actor.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
-import { play } from '../harness.ts'
-import { lasting, openCase } from '../harness-rig.ts'
-import { visit, type TestContext } from './context.ts'
-import type { Draw } from './draw.ts'
-import { brokenPromises, type Truth } from './kept.ts'
-import { offered, wishFor, worldOf, type Wish } from './offers.ts'
+import { playTrial } from '../harness.ts'
+import { withoutVolatileValues, openCase } from '../harness-rig.ts'
+import { openRandomWorld, type TestContext } from './context.ts'
+import type { SeededRandom } from './draw.ts'
+import { brokenPromises, type SimulatorState } from './kept.ts'
+import { offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest } from './offers.ts'
 import { randomWorld, type RandomWorld } from './worlds.ts'
 
 /** A plan with another result than promised, with all data to repeat it. */
 export type BrokenPromise = {
   kind: 'green' | 'red' | 'moved' | 'half' | 'crash'
   what: string[]
-  wish: Wish
+  wish: RandomRequest
   user: string
   pve: string
 }
-export type Tried = { wishes: number; green: number; broken: BrokenPromise[] }
+export type WorldResult = { wishes: number; green: number; broken: BrokenPromise[] }
 
 /** Carries out some changes in one random world, and compares each plan with PVE's behaviour. */
 export async function tryWorld(
   simulator: Simulator,
-  draw: Draw,
+  draw: SeededRandom,
   changes: number,
-): Promise<Tried & { world: RandomWorld }> {
+): Promise<WorldResult & { world: RandomWorld }> {
   const world = randomWorld(draw)
-  const visitor = await visit(simulator, world)
-  const tried: Tried = { wishes: 0, green: 0, broken: [] }
+  const visitor = await openRandomWorld(simulator, world)
+  const tried: WorldResult = { wishes: 0, green: 0, broken: [] }
   try {
     for (let at = 0; at < changes; at += 1) {
       const place = await visitor.look()
-      const before = await simulator.ask<Truth>('/world')
-      const wish = wishFor(draw.one(offered), draw, worldOf(place.rows, before))
+      const before = await simulator.ask<SimulatorState>('/world')
+      const wish = randomRequestFor(draw.one(offeredRunbookIds), draw, worldOf(place.rows, before))
       if (!wish) continue
       tried.wishes += 1
       const addBroken = (kind: BrokenPromise['kind'], what: string[]) => {
@@ -60,12 +68,15 @@ export async function tryWorld(
 type Outcome = { kind: BrokenPromise['kind']; broken: string[] }
 
 /** Refuses one write: the run must end as it began, or say what a user has to do. */
-async function breakOff({ rig }: TestContext, one: Wish, at: number): Promise<string[]> {
-  const { record, world } = await play(rig, { ...one, scenario: '' }, { fault: { at, how: 'refused' } })
+async function breakOff({ rig }: TestContext, one: RandomRequest, at: number): Promise<string[]> {
+  const { record, world } = await playTrial(rig, { ...one, scenario: '' }, { fault: { at, how: 'refused' } })
   if (record.state === 'succeeded') return []
   if (record.problem === null && record.pausedFor === null) return [`${record.state} without a word`]
   if (record.state !== 'failed' && record.state !== 'undone') return []
-  const [before, after] = [JSON.stringify(lasting(rig.worldBefore)), JSON.stringify(lasting(world))]
+  const [before, after] = [
+    JSON.stringify(withoutVolatileValues(rig.worldBefore)),
+    JSON.stringify(withoutVolatileValues(world)),
+  ]
   return before === after
     ? []
     : [`write ${at} was refused: ${record.state}, and something is left: ${differenceOf(before, after)}`]
@@ -79,8 +90,8 @@ function differenceOf(before: string, after: string): string {
 
 async function tryWish(
   place: TestContext,
-  wish: Wish,
-  { before, draw }: { before: Truth; draw: Draw },
+  wish: RandomRequest,
+  { before, draw }: { before: SimulatorState; draw: SeededRandom },
 ): Promise<Outcome> {
   const { rig } = place
   const single = await singleOf(place, wish)
@@ -106,8 +117,8 @@ async function tryWish(
       if (later.identity !== plan.identity) return { kind: 'moved', broken: ['a minute later it is another plan'] }
     }
     if (draw.chance(0.2)) return { kind: 'half', broken: await breakOff(place, one, draw.one([0, 1, 2, 3])) }
-    const { record } = await play(rig, { ...one, scenario: '' }, {})
-    const after = await rig.simulator.ask<Truth>('/world')
+    const { record } = await playTrial(rig, { ...one, scenario: '' }, {})
+    const after = await rig.simulator.ask<SimulatorState>('/world')
     if (record.state === 'succeeded') return { kind: 'green', broken: brokenPromises(plan, record, before, after) }
     const failed = record.steps.find(({ state }) => state !== 'done' && state !== 'waiting')
     // The plan said that a user must act, and a test may fail.
@@ -168,13 +179,13 @@ const ours = new Set([
   'clone.gateway-outside',
 ])
 
-const worded = ({ key, params = {} }: Said): string => `${key} ${JSON.stringify(params)}`
+const worded = ({ key, params = {} }: TranslatableMessage): string => `${key} ${JSON.stringify(params)}`
 
 /** A batch is tested by its first child run. The user has seen the checks of the whole batch. */
 async function singleOf(
   place: TestContext,
-  wish: Wish,
-): Promise<{ one: Wish; parentChecks: BuiltPlan['checks'] } | null> {
+  wish: RandomRequest,
+): Promise<{ one: RandomRequest; parentChecks: BuiltPlan['checks'] } | null> {
   const book = findRunbook(wish.runbook)
   if (!book?.batch) return { one: wish, parentChecks: [] }
   const { pve } = await openCase(place.rig, {
@@ -195,7 +206,7 @@ async function singleOf(
 /** The calls that would be sent without the obstacles; null if that is not known without the missing data. */
 function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknown, readings: Json): PveAct[] | null {
   try {
-    const steps = book.steps(input, readings, knownTo({ steps: [] }))
+    const steps = book.steps(input, readings, outputLookupFor({ steps: [] }))
     return steps.flatMap(({ act }) => (act?.kind === 'pve' ? [act] : []))
   } catch {
     return null
@@ -205,7 +216,7 @@ function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknow
 /** The task of a restart ends while the VM is off; the start follows later. */
 async function isBack({ clock, simulator }: TestContext['rig'], vmid: number): Promise<boolean> {
   await clock.sleep(5000)
-  const { guests } = await simulator.ask<Truth>('/world')
+  const { guests } = await simulator.ask<SimulatorState>('/world')
   return guests.some((guest) => guest.vmid === vmid && guest.state !== 'stopped')
 }
 

@@ -1,4 +1,4 @@
-import type { Draw } from './draw.ts'
+import type { SeededRandom } from './draw.ts'
 import { oddNames, renamed } from './names.ts'
 
 /**
@@ -20,7 +20,7 @@ type RandomStorage = { id: string; type: string; content: string; shared?: boole
 
 const gib = 1024 ** 3
 
-const local = (draw: Draw): RandomStorage => ({
+const local = (draw: SeededRandom): RandomStorage => ({
   id: 'local',
   type: 'dir',
   path: '/var/lib/vz',
@@ -35,7 +35,7 @@ const files = [
   { name: 'vztmpl/debian-13-standard_13.1-2_amd64.tar.zst', content: 'vztmpl', format: 'tzst', size: 0.1 * gib },
 ]
 
-const others: readonly ((draw: Draw) => RandomStorage)[] = [
+const others: readonly ((draw: SeededRandom) => RandomStorage)[] = [
   () => ({
     id: 'thinone',
     type: 'lvmthin',
@@ -96,7 +96,10 @@ const steady = { memoryUse: 0.5, diskUsed: 0.5, uptime: 3600 }
 
 const address = (vmid: number) => `192.168.1.${vmid % 250}`
 
-function machine(draw: Draw, place: { vmid: number; node: string; storages: readonly RandomStorage[] }): RandomGuest {
+function machine(
+  draw: SeededRandom,
+  place: { vmid: number; node: string; storages: readonly RandomStorage[] },
+): RandomGuest {
   const { vmid, node, storages } = place
   const onImages = storages.filter((one) => accepts(one, 'images'))
   const format = () => draw.one(['qcow2', 'qcow2', 'raw'])
@@ -163,7 +166,10 @@ function machine(draw: Draw, place: { vmid: number; node: string; storages: read
   }
 }
 
-function container(draw: Draw, place: { vmid: number; node: string; storages: readonly RandomStorage[] }): RandomGuest {
+function container(
+  draw: SeededRandom,
+  place: { vmid: number; node: string; storages: readonly RandomStorage[] },
+): RandomGuest {
   const { vmid, node, storages } = place
   const onRoots = storages.filter((one) => accepts(one, 'rootdir'))
   const disk = (at: number) => {
@@ -209,7 +215,7 @@ function container(draw: Draw, place: { vmid: number; node: string; storages: re
 const hex = (vmid: number) => (vmid % 256).toString(16).padStart(2, '0').toUpperCase()
 
 /** One bridge with a port, one without, and on some nodes one that is VLAN-aware. */
-const network = (draw: Draw, at: number, isBonded = draw.chance(0.3)) => [
+const network = (draw: SeededRandom, at: number, isBonded = draw.chance(0.3)) => [
   { iface: 'nic0', type: 'eth', active: 1, exists: 1, priority: 3 },
   ...(isBonded
     ? [
@@ -263,7 +269,7 @@ const network = (draw: Draw, at: number, isBonded = draw.chance(0.3)) => [
 ]
 
 /** A snapshot exists only where PVE could have taken one. */
-function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly RandomStorage[]): RandomGuest {
+function withSnapshots(draw: SeededRandom, guest: RandomGuest, storages: readonly RandomStorage[]): RandomGuest {
   if (guest.config.template === 1 || !draw.chance(0.3)) return guest
   const lines = Object.entries(guest.config).filter(
     ([key, value]) =>
@@ -283,7 +289,7 @@ function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly Random
 }
 
 /** With a backup of each VM. It may be disabled, as by users whose server sleeps by day. */
-const backupServer = (draw: Draw, guests: readonly RandomGuest[]): RandomStorage => ({
+const backupServer = (draw: SeededRandom, guests: readonly RandomGuest[]): RandomStorage => ({
   id: 'serverone',
   type: 'pbs',
   content: 'backup',
@@ -308,7 +314,7 @@ const backupServer = (draw: Draw, guests: readonly RandomGuest[]): RandomStorage
 })
 
 /** PVE replicates only guests whose volumes are all on ZFS. */
-function replications(draw: Draw, guests: readonly RandomGuest[], nodes: readonly string[]): object[] {
+function replications(draw: SeededRandom, guests: readonly RandomGuest[], nodes: readonly string[]): object[] {
   const isOnZfs = ({ config }: RandomGuest) =>
     Object.values(config).every((line) => !/^(?!zfsone:)\w+:.*(?:-disk-|cloudinit)|^\/(?!dev\/dri)/.test(String(line)))
   return guests.filter(isOnZfs).flatMap(({ vmid, node }) => {
@@ -318,7 +324,7 @@ function replications(draw: Draw, guests: readonly RandomGuest[], nodes: readonl
 }
 
 /** Ceph on all nodes, at times with an OSD that is down. */
-const ceph = (draw: Draw, nodes: readonly string[]) => ({
+const ceph = (draw: SeededRandom, nodes: readonly string[]) => ({
   health: 'HEALTH_OK',
   hosts: nodes.map((node, at) => ({ node, osds: 2, monitor: true, osdsDown: at === 0 && draw.chance(0.25) ? 1 : 0 })),
 })
@@ -333,12 +339,12 @@ const grants: readonly { path: string; roleid: string }[] = [
   { path: '/pool/poolone', roleid: 'PVEAdmin' },
 ]
 
-export const randomWorld = (draw: Draw): RandomWorld => renamed(plainWorld(draw), oddNames(draw))
+export const randomWorld = (draw: SeededRandom): RandomWorld => renamed(plainWorld(draw), oddNames(draw))
 
 const user = 'userone@office'
 
 /** A world with the plain names of names.ts. */
-export function plainWorld(draw: Draw): RandomWorld {
+export function plainWorld(draw: SeededRandom): RandomWorld {
   const pve = draw.one(['9.2', '9.2', '9.1', '8.4'])
   const names = ['ash', 'beech', 'chestnut'].slice(0, draw.one([1, 2, 3, 3]))
   const isCluster = names.length > 1
