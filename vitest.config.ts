@@ -23,7 +23,7 @@ const isolated = '**/*.isolated.test.ts'
 
 /** The longest begin first, or the whole waits for one of them at its end. */
 const longest =
-  /\/(harness|golden|conformance|kill|exports|exports-lasting|install|repairs|outages|promises|batch)\.test\.ts$/
+  /\/(harness|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)\.test\.ts$/
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)

@@ -1,5 +1,5 @@
 import { openDatabase } from '../apps/bff/src/data/store/database.ts'
-import { loadSecretCipher } from '../apps/bff/src/data/store/seal.ts'
+import { loadSecretCipher } from '../apps/bff/src/data/store/secret-cipher.ts'
 import { connectionStore } from '../apps/bff/src/data/store/tables/connections.ts'
 import type { Simulator } from '@steward/testing/start-simulator'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { build } from 'vite'
 import { packWebFiles } from '../apps/bff/src/http/plugins/web-files.ts'
-import { rebuildIfChanged } from './packaging/made-of.ts'
+import { rebuildIfChanged } from './packaging/source-digest.ts'
 
 /** Builds the web app if any of its sources has changed since the last build. */
 const web = join(import.meta.dirname, '../apps/web')

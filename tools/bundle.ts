@@ -1,10 +1,10 @@
 import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
-import { escapeNonAscii } from './packaging/ascii-code.ts'
+import { escapeNonAscii } from './packaging/escape-non-ascii.ts'
 import './build-web.ts'
-import { rebuildIfChanged } from './packaging/made-of.ts'
 import { readRelease } from './packaging/release.ts'
+import { rebuildIfChanged } from './packaging/source-digest.ts'
 
 /**
  * Builds dist/steward, a single directory with everything needed at run time. All packages are built from it, and
@@ -27,7 +27,7 @@ const sources = [
   'package.json',
   'steward.mjs',
   'tsconfig.base.json',
-  'tools/packaging/ascii-code.ts',
+  'tools/packaging/escape-non-ascii.ts',
   'tools/bundle.ts',
   'tools/unused-compiler.cjs',
 ]

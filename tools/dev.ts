@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { createChildProcessGroup } from '../apps/cli/src/demo/children.ts'
+import { createChildProcessGroup } from '../apps/cli/src/demo/child-processes.ts'
 
 /**
  * Runs the development setup: the demo's server on port 8088 with automatic reload, and Vite's dev server in front of

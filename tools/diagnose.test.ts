@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { toPrintableText } from '../apps/bff/src/pve/diagnosis/safe-text.ts'
-import { formatJsonReport, formatTextReport } from '../apps/cli/src/diagnose/print.ts'
+import { toPrintableText } from '../apps/bff/src/pve/diagnosis/printable-text.ts'
+import { formatJsonReport, formatTextReport } from '../apps/cli/src/diagnose/report.ts'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 type Run = { code: number | null; out: string; err: string }

@@ -60,7 +60,7 @@ test('every source file that the documents name exists', () => {
 })
 
 test('every document and section that a comment cites exists', () => {
-  const manual = read('docs/pve-behaviour.md')
+  const manual = read('docs/dev/pve-behaviour.md')
   const sections = [...manual.matchAll(/^(?:## |\*\*)(\d+(?:\.\d+)?)\b/gm)].map(([, number = '']) => number)
   expect(sections.filter((number, at) => sections.indexOf(number) !== at)).toEqual([])
 
@@ -69,7 +69,7 @@ test('every document and section that a comment cites exists', () => {
     const missing = [...text.matchAll(/(?<![\w/-])docs\/[\w/-]+\.md/g)].filter(
       ([path]) => !existsSync(join(root, path)),
     )
-    const wrong = [...text.matchAll(/(?<=[\s(])docs\/pve-behaviour\.md(?: §([\d.]*\d))?/g)].filter(
+    const wrong = [...text.matchAll(/(?<=[\s(])docs\/dev\/pve-behaviour\.md(?: §([\d.]*\d))?/g)].filter(
       ([, number = '']) => !sections.includes(number),
     )
     return [...missing, ...wrong].map(([words]) => `${file}: ${words}`)

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { about as english } from '../apps/web/src/messages/en/pages/about.ts'
 import { about as chinese } from '../apps/web/src/messages/zh-CN/pages/about.ts'
-import { releaseNotes } from '../apps/web/src/pages/about/news.ts'
+import { releaseNotes } from '../apps/web/src/pages/about/release-notes.ts'
 import { writeChecksums } from './packaging/checksums.ts'
 import { readRelease, type Release } from './packaging/release.ts'
 

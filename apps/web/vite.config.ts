@@ -9,7 +9,7 @@ import { serviceWorker } from './service-worker-plugin.ts'
 const pages = ['index.html', 'board.html']
 const atFirst = new Set<string>()
 const overview = modulesNeededBy(
-  ['shell/Shell.tsx', 'pages/overview/OverviewPage.tsx', 'pages/findings/ProblemVerb.tsx'].map((file) =>
+  ['shell/Shell.tsx', 'pages/overview/OverviewPage.tsx', 'pages/findings/ProblemFixButton.tsx'].map((file) =>
     join(import.meta.dirname, 'src', file),
   ),
 )

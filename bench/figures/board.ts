@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { type APIRequestContext, type Page } from '@playwright/test'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'

@@ -1,7 +1,7 @@
 import type { ConsoleReply, GuestRow } from '@steward/contracts'
 import { createApi, createTransport, signIn } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 

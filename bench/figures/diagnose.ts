@@ -1,11 +1,11 @@
 import { groupByCause, rules, runRules, type RuleInputs } from '@steward/diagnostics'
 import { createApi, createTransport } from '@steward/pve-client'
-import { emptyObservations, updateObservations } from '../../apps/bff/src/pve/diagnosis/observe.ts'
+import { emptyObservations, updateObservations } from '../../apps/bff/src/pve/diagnosis/observations.ts'
 import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
 import type { ReadingsSource } from '../../apps/bff/src/pve/readers/cluster-poller.ts'
 import { readClusterOnce } from '../../apps/bff/src/pve/readers/read-once.ts'
 import { unixSeconds, systemClock } from '../../apps/bff/src/runtime/clock.ts'
-import { timeAlternately, resultWithMaximum, type Benchmark } from '../figure.ts'
+import { timeAlternately, resultWithMaximum, type Benchmark } from '../result.ts'
 import { fetchResourcesJson, withSimulator } from '../world.ts'
 
 // Warm-up rounds. A single run is short compared with a garbage collection pause.

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { get } from 'node:http'
 import { join } from 'node:path'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 
 const streams = 200
 const rounds = 15

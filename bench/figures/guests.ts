@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
 import { startSimulator } from '@steward/testing/start-simulator'
-import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../figure.ts'
-import { startBaselineServer } from '../start-bare.ts'
+import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../result.ts'
+import { startBaselineServer } from '../start-baseline-server.ts'
 import { startSteward } from '../steward-process.ts'
 
 const run = promisify(execFile)

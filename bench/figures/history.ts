@@ -7,7 +7,7 @@ import { historyStore } from '../../apps/bff/src/data/store/tables/history.ts'
 import { seriesBlockSec } from '../../apps/bff/src/pve/history/blocks.ts'
 import { readHistory } from '../../apps/bff/src/pve/history/read-history.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 
 const cluster = 'large'
 const guests = 5000

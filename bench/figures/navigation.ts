@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 import { trackPendingRequests } from '../../e2e/follow-requests.ts'
 import { fillRouteParams, homeLabRouteParams, routes } from '../../e2e/routes.ts'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
-import { waitForInitialScan } from '../until-looked-at.ts'
+import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'
 

@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import type { FindingRow } from '@steward/contracts'
-import { resultWithMaximum, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, type Benchmark } from '../result.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeProgramDirectory } from '../../tools/program-folder.ts'
-import { resultWithMaximum, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, type Benchmark } from '../result.ts'
 
 /** Counts the files in the Debian package, excluding Node's. The npm package has the same files without SQLite. */
 export const packageFileCountBenchmark: Benchmark = {

@@ -1,6 +1,6 @@
 import { get } from 'node:http'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { residentMib } from '../process-load.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 

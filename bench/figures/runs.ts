@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { PveApi } from '@steward/pve-client'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { signInAsRoot, withSimulator } from '../world.ts'
 

@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { describeContainer } from '../../packages/pve-simulator/src/scenarios/builders/common.ts'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
 import { peakMib } from '../process-load.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { scrapeMetrics } from '../scrape.ts'
-import { startBaselineServer } from '../start-bare.ts'
+import { startBaselineServer } from '../start-baseline-server.ts'
 import { startSteward } from '../steward-process.ts'
-import { waitForInitialScan } from '../until-looked-at.ts'
+import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { withSimulator } from '../world.ts'
 
 /** Compares scraping the metrics of 5,000 guests with a bare route that sends the same bytes. */

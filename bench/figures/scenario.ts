@@ -1,4 +1,4 @@
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 import { launchBrowser, openSignedInContext } from './web.ts'

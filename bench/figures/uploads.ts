@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import type { Upload } from '@steward/contracts'
 import { createTransport, signIn } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMinimum, resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 

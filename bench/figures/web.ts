@@ -2,9 +2,9 @@ import { chromium, type Browser } from '@playwright/test'
 import { findBrowser } from '../../e2e/find-browser.ts'
 import { trackPendingRequests } from '../../e2e/follow-requests.ts'
 import { entryKib, pageKib, pageSizeLimitsKib } from '../../e2e/page-sizes.ts'
-import { resultWithMaximum, median, type Benchmark } from '../figure.ts'
+import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
-import { waitForInitialScan } from '../until-looked-at.ts'
+import { waitForInitialScan } from '../wait-for-initial-scan.ts'
 import { withSimulator } from '../world.ts'
 
 /** Measures the bytes transferred until the first paint, until the overview is complete, and for a board. */

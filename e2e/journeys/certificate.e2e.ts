@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { findProgram } from '@steward/testing/find-program'
 import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
-import { waitForOfflineCache } from '../put-away.ts'
+import { waitForOfflineCache } from '../offline-cache.ts'
 import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
 
 const isWanted = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('certutil')

@@ -1,5 +1,5 @@
 import { fitsViewportWidth, onEveryRoute, accessibilityViolations, smallTouchTargets } from '../every-route.ts'
-import { waitForOfflineCache } from '../put-away.ts'
+import { waitForOfflineCache } from '../offline-cache.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })

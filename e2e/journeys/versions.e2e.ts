@@ -1,4 +1,4 @@
-import { changeDirectlyInPve } from '../by-hand.ts'
+import { changeDirectlyInPve } from '../change-in-pve.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 

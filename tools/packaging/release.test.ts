@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { releaseNotes } from '../../apps/web/src/pages/about/news.ts'
+import { releaseNotes } from '../../apps/web/src/pages/about/release-notes.ts'
 import { writeReleaseFiles } from '../release-files.ts'
 import { sha256 } from './checksums.ts'
 import { normalizeModes } from './file-modes.ts'

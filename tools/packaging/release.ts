@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { hashSources, listSourceFiles } from './made-of.ts'
+import { hashSources, listSourceFiles } from './source-digest.ts'
 
 const root = join(import.meta.dirname, '../..')
 

@@ -5,7 +5,7 @@ import { createReplayObserver, type RecordedMoment } from './testing/world.ts'
 
 /**
  * Replays a real cluster's responses about quorum, nodes and the QDevice, and checks the findings
- * (docs/pve-behaviour.md §6).
+ * (docs/dev/pve-behaviour.md §6).
  */
 
 const of = (prefix: string, node: string, more: Partial<RecordedMoment> = {}): RecordedMoment => ({

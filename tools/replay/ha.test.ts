@@ -3,7 +3,7 @@ import { findingSummary, confirmedFindings } from './testing/findings.ts'
 import { diagnoseStuckFromRecordings, type StuckQuery } from './testing/stuck.ts'
 import { createReplayObserver, type ClusterObservation, type RecordedMoment } from './testing/world.ts'
 
-/** Replays the states of HA-managed guests (docs/pve-behaviour.md §4.6). */
+/** Replays the states of HA-managed guests (docs/dev/pve-behaviour.md §4.6). */
 
 const at = (step: string): RecordedMoment => ({
   resources: `${step}-resources`,

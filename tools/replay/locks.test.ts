@@ -9,7 +9,7 @@ import {
   type RecordedMoment,
 } from './testing/world.ts'
 
-/** Replays locks, waiting shutdowns and their owners, for VMs and containers (docs/pve-behaviour.md §5). */
+/** Replays locks, waiting shutdowns and their owners, for VMs and containers (docs/dev/pve-behaviour.md §5). */
 
 /**
  * No list of resources was recorded with the locked guest, so its row is made from its `status/current`. The node, its

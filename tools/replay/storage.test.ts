@@ -3,7 +3,7 @@ import { findingSummary, confirmedFindings } from './testing/findings.ts'
 import { diagnoseStuckFromRecordings } from './testing/stuck.ts'
 import { createReplayObserver, type RecordedMoment } from './testing/world.ts'
 
-/** Replays storages that hang or are full (docs/pve-behaviour.md §8). */
+/** Replays storages that hang or are full (docs/dev/pve-behaviour.md §8). */
 
 const hanging = (step: string): RecordedMoment => ({
   resources: `dead-storage-${step}-resources`,

@@ -1,4 +1,4 @@
-import type { ApiRequestStep } from '../../apps/bff/src/testing/compatibility/play.ts'
+import type { ApiRequestStep } from '../../apps/bff/src/testing/compatibility/replay-requests.ts'
 
 const at = '/api/clusters/{cluster}'
 const get = (path: string, more: Partial<ApiRequestStep> = {}): ApiRequestStep => ({ call: `GET ${path}`, ...more })

@@ -2,13 +2,13 @@ import type { FastifyInstance } from 'fastify'
 import { installPlugins } from './http/plugins/install.ts'
 import { installStaticWeb } from './http/plugins/static-web.ts'
 import { installRoutes } from './http/routes/install.ts'
-import { createEndpointDiscovery } from './pve/connections/learn-when-due.ts'
-import { startPeriodicJobs, type PeriodicJob } from './runtime/chores.ts'
+import { createEndpointDiscovery } from './pve/connections/endpoint-discovery.ts'
 import { idleIntervalMs } from './runtime/clock.ts'
-import { createClockJumpDetector, nodeClockOffsets } from './runtime/clock-watch.ts'
+import { createClockJumpDetector, nodeClockOffsets } from './runtime/clock-jump-detector.ts'
+import { startPeriodicJobs, type PeriodicJob } from './runtime/periodic-jobs.ts'
 import { createServer } from './server.ts'
 import { createServices, type AppDeps, type Services } from './services.ts'
-import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-door.ts'
+import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
 
 export type Steward = {
   app: FastifyInstance

@@ -1,7 +1,7 @@
 import process from 'node:process'
 import type { Steward } from './app.ts'
 import { ConfigError } from './config.ts'
-import { describeKeyProblem } from './data/store/seal.ts'
+import { describeKeyProblem } from './data/store/secret-cipher.ts'
 import { serve, type MissingKeyNotice, type RunningServer } from './serve.ts'
 
 /** Runs the server until it is stopped. Known errors print a one-line message and exit with code 1. */

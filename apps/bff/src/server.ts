@@ -3,8 +3,8 @@ import Fastify, { LogController, type FastifyBaseLogger, type FastifyInstance } 
 import { serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod'
 import type { Config } from './config.ts'
 import type { ServerCertificate } from './http/certificate/service.ts'
+import { stripBasePath } from './http/plugins/base-path.ts'
 import { sendError, toClientError } from './http/plugins/errors.ts'
-import { stripBasePath } from './http/plugins/own-path.ts'
 
 type Deps = { config: Config; log: FastifyBaseLogger; certificate: ServerCertificate | null }
 
@@ -20,7 +20,7 @@ export function createServer({ config, log, certificate }: Deps): FastifyInstanc
     bodyLimit: 256 * 1024,
     // Longer than PVE needs to report that a node did not respond (30 s).
     connectionTimeout: 45_000,
-    // Node's own limit allows no exceptions, but uploads may take hours: see plugins/slow-bodies.ts.
+    // Node's own limit allows no exceptions, but uploads may take hours: see plugins/body-timeout.ts.
     requestTimeout: 0,
     keepAliveTimeout: 72_000,
     routerOptions: { maxParamLength: 400 },

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openDatabase } from '@steward/bff/database'
-import { loadSecretCipher } from '@steward/bff/seal'
+import { loadSecretCipher } from '@steward/bff/secret-cipher'
 import { versionStore } from '@steward/bff/version-store'
 
 const folder = mkdtempSync(join(tmpdir(), 'steward-command-'))

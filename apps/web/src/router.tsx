@@ -174,7 +174,7 @@ const clusterPages = [
   clusterPage('permissions', () => import('./pages/permissions/PermissionsPage.tsx'), 'PermissionsPage'),
   clusterPage('runs', () => import('./pages/runs/RunsPage.tsx'), 'RunsPage', search.runsSearch),
   clusterPage('runs/new', () => import('./pages/runs/PlanPage.tsx'), 'PlanPage', search.planSearch),
-  clusterPage('runs/ask', () => import('./pages/runs/AskPage.tsx'), 'RunFormPage', search.runFormSearch),
+  clusterPage('runs/ask', () => import('./pages/runs/RunFormPage.tsx'), 'RunFormPage', search.runFormSearch),
   clusterPage('runs/$run', () => import('./pages/runs/RunPage.tsx'), 'RunPage'),
 ] as const
 
@@ -202,7 +202,7 @@ const pages = [
     'ConnectionPage',
     search.clusterSettingsSearch,
   ),
-  page('settings/clusters/$cluster/shell', () => import('./pages/settings/shell/ChannelPage.tsx'), 'SshAccessPage'),
+  page('settings/clusters/$cluster/shell', () => import('./pages/settings/shell/SshAccessPage.tsx'), 'SshAccessPage'),
   page('settings/boards', () => import('./pages/settings/boards/BoardsPage.tsx'), 'BoardsPage', search.boardsSearch),
   page('settings/boards/$board', () => import('./pages/settings/boards/BoardPage.tsx'), 'BoardPage'),
   page(

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, QuorumStatus, StorageRow, TaskRow } from '@steward/contracts'
-import type { UsageSample } from './motion.ts'
 import type { NodePresence } from './presence.ts'
+import type { UsageSample } from './usage-samples.ts'
 
 /** The current rows of all lists by id, plus what must be remembered until the next poll. */
 export type ClusterState = {

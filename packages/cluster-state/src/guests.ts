@@ -8,10 +8,10 @@ import type {
   UnknownReason,
 } from '@steward/contracts'
 import { mergeAddresses, suggestWebPage, type WebPageHints } from './guest-links.ts'
-import { updateUsageSample, type UsageSample } from './motion.ts'
+import { updateUsageSample, type UsageSample } from './usage-samples.ts'
 import type { PveResource } from '@steward/pve-format'
+import { stabilizeBytes, stabilizeLoad, stabilizeRate } from './hysteresis.ts'
 import type { NodePresence } from './presence.ts'
-import { stabilizeBytes, stabilizeLoad, stabilizeRate } from './settle.ts'
 
 /** The values that Steward keeps from a guest's configuration. */
 export type GuestConfigSummary = {

@@ -1,4 +1,4 @@
-export { buildClusterState, emptyClusterState, type ClusterReadings } from './assemble.ts'
+export { buildClusterState, emptyClusterState, type ClusterReadings } from './build-state.ts'
 export type { ClusterState } from './cluster-state.ts'
 export type { GuestConfigSummary, GuestExtras } from './guests.ts'
 export { parseManagerVersion } from './nodes.ts'

@@ -1,8 +1,8 @@
 import type { NodeRow, NodeState, UnknownReason } from '@steward/contracts'
-import { updateUsageSample, type UsageSample } from './motion.ts'
+import { updateUsageSample, type UsageSample } from './usage-samples.ts'
 import type { PveConfigNode, PveHaRow, PveNodeStatus, PveResource, PveStatusRow } from '@steward/pve-format'
+import { roundWithHysteresis, stabilizeBytes, stabilizeLoad } from './hysteresis.ts'
 import type { NodePresence } from './presence.ts'
-import { roundWithHysteresis, stabilizeBytes, stabilizeLoad } from './settle.ts'
 
 /**
  * If the usage data of an online node does not change for this long, its statistics daemon hangs (PVE updates the data
@@ -53,7 +53,7 @@ export function buildNodeRows(resources: readonly PveResource[], context: NodeCo
 
 const noCounters = { netIn: 0, netOut: 0, diskRead: 0, diskWrite: 0 }
 
-/** Finds removed nodes that still own guests, because their directory was left behind (docs/pve-behaviour.md §7.4). */
+/** Finds removed nodes that still own guests, because their directory was left behind (docs/dev/pve-behaviour.md §7.4). */
 function ghostsOf(
   resources: readonly PveResource[],
   known: ReadonlyMap<string, NodeRow>,

@@ -45,7 +45,7 @@ const nothingKnown: QuorumStatus = {
 /**
  * Derives quorum from all views. `/cluster/status` is a cache that is updated when the membership changes: it stays "0"
  * after `pvecm expected`, and stays "1" if only a QDevice vote is lost. `/cluster/ha/status/current` is always current,
- * so it decides if both are available (docs/pve-behaviour.md §6.4).
+ * so it decides if both are available (docs/dev/pve-behaviour.md §6.4).
  */
 export function deriveQuorumStatus(input: QuorumInput): QuorumStatus {
   const answered = input.answers.filter((answer) => answer.status !== null)

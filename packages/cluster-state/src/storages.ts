@@ -1,6 +1,6 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import { stabilizeSignificantBytes } from './settle.ts'
+import { stabilizeSignificantBytes } from './hysteresis.ts'
 
 type StorageContext = {
   nodes: ReadonlyMap<string, NodeRow>

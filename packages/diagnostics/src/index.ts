@@ -27,7 +27,7 @@ export type {
   StuckInputs,
   StuckVerdict,
 } from './stuck/inputs.ts'
-export { haHandlingOf } from './stuck/ha-stance.ts'
+export { haHandlingOf } from './stuck/ha-handling.ts'
 export { diagnoseStuckGuest } from './stuck/why-stuck.ts'
 export {
   groupByCause,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { imageCatalog, findImage } from './catalog.ts'
 import { cpuLevel } from './cpu.ts'
 import { mirrorUrlOf, imageMirrors } from './mirrors.ts'
-import { parseBuildIndex, findNewestBuild, storedImageName } from './newest.ts'
+import { parseBuildIndex, findNewestBuild, storedImageName } from './newest-build.ts'
 import { parseTemplateNotes, replaceTemplateNotes, formatTemplateNotes, type TemplateNotes } from './notes.ts'
 
 const hash = 'a1'.repeat(32)

@@ -18,14 +18,14 @@ export {
   buildLookupStrategies,
   type FetchText,
   type ImageBuild,
-} from './newest.ts'
+} from './newest-build.ts'
 export {
   findNewestRelease,
   findPrebuiltSystem,
   isDirectDownload,
   prebuiltSystems,
   type PrebuiltSystem,
-} from './systems.ts'
+} from './prebuilt-systems.ts'
 export {
   guestSourceLabel,
   parseTemplateNotes,

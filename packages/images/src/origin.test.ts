@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { imageCatalog } from './catalog.ts'
-import { isBuildOutdated, type ImageBuild } from './newest.ts'
+import { isBuildOutdated, type ImageBuild } from './newest-build.ts'
 import { formatTemplateNotes } from './notes.ts'
 import { detectTemplateOrigin } from './origin.ts'
 

@@ -4,8 +4,8 @@ import type * as z from 'zod'
 import { pveCalls } from './calls.ts'
 import { PveError } from './errors.ts'
 import { parseReplyEnvelope } from './reply.ts'
+import { describeMismatch } from './reply-schemas.ts'
 import type { TransportRequest } from './transport-request.ts'
-import { describeMismatch } from './wire.ts'
 
 const templates = Object.entries(pveCalls).map(([name, { method, path, reply }]) => ({
   name,

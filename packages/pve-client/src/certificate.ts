@@ -3,7 +3,7 @@ import { connect, createSecureContext, type SecureContext, type TLSSocket } from
 import { type AddressFilter, ConnectFailure, guardedLookup, toConnectFailure } from './connector.ts'
 import { checkEndpoint } from './endpoint.ts'
 import { PveError } from './errors.ts'
-import { sanitizeText } from './text.ts'
+import { sanitizeText } from './sanitize.ts'
 
 export type ProbedCertificate = {
   subject: string

@@ -24,7 +24,7 @@ export type PveErrorKind =
   | 'resting'
   /** The call timed out. A write may have been carried out. */
   | 'timeout'
-  /** The connection was closed without an answer. A write may have been carried out; see docs/pve-behaviour.md §1.6. */
+  /** The connection was closed without an answer. A write may have been carried out; see docs/dev/pve-behaviour.md §1.6. */
   | 'reset'
   /** The certificate is not the pinned one; `seenFingerprint` has the presented one. Nothing was sent. */
   | 'certificate-changed'
@@ -104,7 +104,7 @@ const describeCause = (cause: unknown): string => (cause instanceof Error ? caus
 /**
  * Extracts the node name from PVE's error about an unknown node address. After a restart, pmxcfs only has the addresses
  * of nodes that it has seen, so without DNS a call that involves an offline node fails with 500 instead of 595
- * (docs/pve-behaviour.md §6.13).
+ * (docs/dev/pve-behaviour.md §6.13).
  */
 export const unresolvedNodeName = ({ reason }: Pick<PveError, 'reason'>): string | null =>
   /^hostname lookup '([^']+)' failed/.exec(reason)?.[1] ?? null

@@ -1,4 +1,4 @@
-import type { HttpRequestFailure, WireReply } from './exchange.ts'
+import type { HttpRequestFailure, WireReply } from './http-request.ts'
 import type { TransportRequest } from './transport-request.ts'
 
 /**
@@ -27,7 +27,7 @@ export function buildProbeRequest(
   }
 }
 
-/** Classifies a reply by what it says about the target node (docs/pve-behaviour.md §1.4). */
+/** Classifies a reply by what it says about the target node (docs/dev/pve-behaviour.md §1.4). */
 export function classifyNodeResponse({ status, reason }: WireReply): 'answered' | 'silent' | 'away' {
   if (status < 595 || status > 599) return 'answered'
   return status === 596 && /timed out/i.test(reason) ? 'silent' : 'away'
@@ -41,7 +41,7 @@ export function mayFailOver(request: TransportRequest, failure: HttpRequestFailu
 
 /**
  * Whether the endpoint responded but cannot do its job, because its daemon or cluster file system is down or hung
- * (docs/pve-behaviour.md §1.7, §1.8). Another node can serve the call unless it is about a specific node.
+ * (docs/dev/pve-behaviour.md §1.7, §1.8). Another node can serve the call unless it is about a specific node.
  */
 export function isEndpointUnhealthy(request: TransportRequest, reply: WireReply): boolean {
   if (request.node !== null) return false

@@ -1,7 +1,7 @@
 export type ParamValue = string | number | boolean | readonly string[] | undefined
 
 /**
- * Encodes parameters for PVE's form decoder (docs/pve-behaviour.md §2): it splits pairs at `&` and `;`, and each pair
+ * Encodes parameters for PVE's form decoder (docs/dev/pve-behaviour.md §2): it splits pairs at `&` and `;`, and each pair
  * at every `=`, so both must be escaped in values; a space is `%20`, never `+`. Booleans become 0/1, an array repeats
  * its key, undefined is left out.
  *

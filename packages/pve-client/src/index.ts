@@ -3,7 +3,7 @@ export type { PveAuth, TicketAuth } from './auth.ts'
 export { pveCalls, type CallArgs, type CallName, type CallReply } from './calls.ts'
 export { isPrivateAddress, normalizeFingerprint, parseHostAndPort, type PveEndpoint } from './endpoint.ts'
 export { PveError, unresolvedNodeName, type PveErrorKind } from './errors.ts'
-export { defaultTimeouts, type Timeouts } from './exchange.ts'
+export { defaultTimeouts, type Timeouts } from './http-request.ts'
 export {
   createTransport,
   type EndpointHealth,
@@ -26,7 +26,7 @@ export {
 } from './sign-in.ts'
 export { parseTaskResult, waitForTask, type TaskResult, type WaitOptions } from './tasks.ts'
 export { uploadFile, type Upload } from './upload.ts'
-export { pveValidationMethods } from './inner-checks.ts'
+export { pveValidationMethods } from './pve-validation-methods.ts'
 export { versionDifferences, type VersionDifference } from './versions.ts'
-export { sanitizeText } from './text.ts'
+export { sanitizeText } from './sanitize.ts'
 export { ConnectFailure, guardedLookup } from './connector.ts'

@@ -1,6 +1,6 @@
 /**
  * Prevents calls from piling up on an unresponsive node. Each call blocks one of three API workers until it is
- * answered, even if the caller has given up (docs/pve-behaviour.md §1.11). So a timeout frees nothing, and a retry
+ * answered, even if the caller has given up (docs/dev/pve-behaviour.md §1.11). So a timeout frees nothing, and a retry
  * blocks the next worker.
  */
 export type NodeGate = {

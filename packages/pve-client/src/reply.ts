@@ -1,9 +1,9 @@
 import * as z from 'zod'
 import { PveError, type PveErrorKind } from './errors.ts'
+import { describeMismatch } from './reply-schemas.ts'
 import { parseRows } from './rows.ts'
-import { sanitizeText, maskSecrets } from './text.ts'
+import { sanitizeText, maskSecrets } from './sanitize.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
-import { describeMismatch } from './wire.ts'
 
 const ReplyEnvelope = z.object({
   data: z.unknown().optional(),
@@ -84,7 +84,7 @@ function toPveError(reply: TransportReply, { request, secrets }: Context): PveEr
   })
 }
 
-/** Maps a status and its message to an error kind (docs/pve-behaviour.md §1.4). */
+/** Maps a status and its message to an error kind (docs/dev/pve-behaviour.md §1.4). */
 function kindOf(status: number, reason: string): PveErrorKind {
   if (status >= 595 && status <= 599) return 'node-unreachable'
   switch (status) {

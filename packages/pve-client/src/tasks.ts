@@ -12,7 +12,7 @@ export type TaskResult = {
   warnings: number
 }
 
-/** Classifies the exit status of a finished task (PVE::API2::Tasks; docs/pve-behaviour.md §4). */
+/** Classifies the exit status of a finished task (PVE::API2::Tasks; docs/dev/pve-behaviour.md §4). */
 export function parseTaskResult(exitStatus: string): TaskResult {
   const warnings = Number(/^WARNINGS: (\d+)$/.exec(exitStatus)?.[1] ?? 0)
   if (exitStatus === 'OK') return { outcome: 'ok', exitStatus, warnings: 0 }

@@ -1,4 +1,4 @@
-import type { WireReply, WireRequest } from './exchange.ts'
+import type { WireReply, WireRequest } from './http-request.ts'
 
 /** A request as the API layer passes it to the transport. */
 export type TransportRequest = WireRequest & {

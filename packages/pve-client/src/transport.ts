@@ -3,6 +3,7 @@ import { type CircuitBreaker, type BreakerState, createCircuitBreaker } from './
 import { type AddressFilter, createHttpAgent } from './connector.ts'
 import { urlAuthority, checkEndpoint, type PveEndpoint } from './endpoint.ts'
 import { PveError, type PveErrorKind } from './errors.ts'
+import { classifyNodeResponse, isEndpointUnhealthy, mayFailOver, buildProbeRequest } from './failover.ts'
 import {
   defaultTimeouts,
   sendHttpRequest,
@@ -10,8 +11,7 @@ import {
   maxReplyBytes,
   type Timeouts,
   type WireRequest,
-} from './exchange.ts'
-import { classifyNodeResponse, isEndpointUnhealthy, mayFailOver, buildProbeRequest } from './failover.ts'
+} from './http-request.ts'
 import { createNodeGate, NodeUnresponsiveError, type GatePermit } from './node-gate.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
@@ -109,7 +109,7 @@ const keyOf = (endpoint: PveEndpoint): string =>
  * Connects to one cluster through any of its nodes. Requests go to the endpoint that answered last, and to the others
  * in the order of the list if it fails; a request about one node goes to that node itself if it has answered before.
  * Any request may be repeated elsewhere if nothing was sent; otherwise only reads, and never a call that hangs on a
- * node, because the second one would hang there too (docs/pve-behaviour.md §8.1).
+ * node, because the second one would hang there too (docs/dev/pve-behaviour.md §8.1).
  *
  * @throws TypeError for an invalid endpoint.
  */

@@ -1,6 +1,6 @@
 /**
  * What `apt-get update` managed to fetch. It succeeds even if no repository responds, and keeps the old lists
- * (docs/pve-behaviour.md §4.18).
+ * (docs/dev/pve-behaviour.md §4.18).
  */
 export type AptFetchResult = {
   /** Address and reason of the first list that could not be fetched. */

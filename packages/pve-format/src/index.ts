@@ -39,7 +39,7 @@ export { isDataDisk, isDiskKey, isHostPath, parseDisk, parseDisks, type Disk, ty
 export { reachableAgentAddresses, staticIpv4Of, staticIpsOf } from './guest/guest-address.ts'
 export { defaultAppUrl } from './guest/known-apps.ts'
 export { guessWebPageFromNotes, normalizeWebPageUrl, findWebPageInNotes, setWebPageInNotes } from './guest/web-page.ts'
-export { getOwnProperty } from './own-value.ts'
+export { getOwnProperty } from './own-property.ts'
 export { diskMaySpinDown } from './node-disks.ts'
 export { guestIdentitySettings, isSameGuest, configuredGuestName } from './guest/identity.ts'
 export {
@@ -66,7 +66,7 @@ export {
   settingsById,
   storableSettingsOf,
   type StoredSettings,
-} from './kept-settings.ts'
+} from './stored-settings.ts'
 export { compareKernels, type KernelState } from './kernel.ts'
 export { isNetworkKey, parseNetwork, parseNetworks, type GuestNetworkCard } from './guest/networks.ts'
 export { isPveFalse, isPveTrue, parseProperty, printProperty, withOption, type PropertyString } from './property.ts'
@@ -75,9 +75,9 @@ export { isVersionAtLeast } from './releases.ts'
 export type * from './replies.ts'
 export { isSnapshotName, suggestSnapshotName } from './guest/snapshot-name.ts'
 export { bytesToGib, parseSize, formatPveSize, formatDisplaySize } from './size.ts'
-export { bytesPerUnit, parseSizeInput, formatSizeInput, type SizeUnit } from './typed-size.ts'
+export { bytesPerUnit, parseSizeInput, formatSizeInput, type SizeUnit } from './size-input.ts'
 export { isFileBasedStorage } from './storage-kinds.ts'
-export { usableCapacityOf, usageRatio, availableSpaceOf } from './storage-room.ts'
+export { usableCapacityOf, usageRatio, availableSpaceOf } from './storage-space.ts'
 export { isValidUploadName, normalizeUploadName, type UploadContent } from './upload-name.ts'
 export { isPublicKeyLine } from './public-key.ts'
 export { parseUpid, printUpid, type Upid } from './upid.ts'

@@ -1,6 +1,6 @@
 /**
  * The parts of PVE's replies that Steward uses. The compiler checks that the client's schemas return these types. An
- * absent key means "not known" (docs/pve-behaviour.md §2.2).
+ * absent key means "not known" (docs/dev/pve-behaviour.md §2.2).
  */
 
 /** A row of `/cluster/resources` (pve-manager: PVE/API2/Cluster.pm). */
@@ -75,7 +75,7 @@ export type PveHaRow = {
   'armed-state'?: string | undefined
 }
 
-/** `/cluster/ha/status/manager_status`. An `active` LRM has its watchdog armed (docs/pve-behaviour.md §14.3). */
+/** `/cluster/ha/status/manager_status`. An `active` LRM has its watchdog armed (docs/dev/pve-behaviour.md §14.3). */
 export type HaManagerStatus = {
   lrm_status?: Readonly<Record<string, { state?: string | undefined }>> | undefined
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { maskedValue } from './kept-settings.ts'
 import { canRevert, checkGuestRevert } from './revert.ts'
+import { maskedValue } from './stored-settings.ts'
 
 const vm = {
   memory: '2048',

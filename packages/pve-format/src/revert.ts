@@ -1,8 +1,8 @@
 import { parseBootOrder } from './guest/boot-order.ts'
 import type { ConfigValues } from './guest/config.ts'
 import { isDiskKey, isHostPath, parseDisk, parseDisks } from './guest/disks.ts'
-import { maskedValue, isRawLxcKey, redactSetting, type StoredSettings } from './kept-settings.ts'
 import { withOption } from './property.ts'
+import { maskedValue, isRawLxcKey, redactSetting, type StoredSettings } from './stored-settings.ts'
 
 /** Settings by their keys; null: not set. */
 type Lines = Readonly<Record<string, string | null>>

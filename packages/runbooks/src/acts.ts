@@ -42,7 +42,7 @@ export type PveAct = {
   node: string | null
   /** The same command for a shell of the node; null if there is none. */
   shell: readonly ActText[] | null
-  /** Whether only a ticket of root@pam may send the call (docs/pve-behaviour.md §3.5). */
+  /** Whether only a ticket of root@pam may send the call (docs/dev/pve-behaviour.md §3.5). */
   asRoot: boolean
   /**
    * The task that PVE starts: one of these types, with this id. `logs` is a text from the task's log that tells it
@@ -81,7 +81,7 @@ export const pveAct = (method: PveAct['method'], to: ActText, options: PveActOpt
   ...(options.at && { at: options.at }),
 })
 
-/** PVE takes booleans as 0 and 1 (docs/pve-behaviour.md §2.2). */
+/** PVE takes booleans as 0 and 1 (docs/dev/pve-behaviour.md §2.2). */
 const wireText = (value: ActValue): ActText =>
   typeof value === 'boolean' ? (value ? '1' : '0') : typeof value === 'number' ? String(value) : value
 

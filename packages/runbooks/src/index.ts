@@ -24,7 +24,7 @@ export {
   type PackageChange,
   type Temperature,
   type UpgradeState,
-} from './channel/answers.ts'
+} from './channel/output-parsers.ts'
 export {
   commandInput,
   commandText,
@@ -59,12 +59,17 @@ export {
 } from './engine/ports.ts'
 export { isRunbookOffered, permissionsForPlan } from './permissions.ts'
 export type * from './pve-reader.ts'
-export { batchRunbookId } from './many.ts'
-export { unrestoredGuestsOf, type UnrestoredGuest } from './not-restored.ts'
-export { ExternalError, externalErrorMessage, type UrlProbe as FoundOutside, type ExternalClient } from './outside.ts'
+export { batchRunbookId } from './ad-hoc-batch.ts'
+export { unrestoredGuestsOf, type UnrestoredGuest } from './unrestored-guests.ts'
+export {
+  ExternalError,
+  externalErrorMessage,
+  type UrlProbe as FoundOutside,
+  type ExternalClient,
+} from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
 export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
-export { savePointOf, type SavePoint } from './save-point/mark.ts'
+export { savePointOf, type SavePoint } from './save-point/naming.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'

@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { UnconnectedPve, CallTarget } from './acts.ts'
-import type { ExternalClient } from './outside.ts'
+import type { ExternalClient } from './external-client.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { NodeReader } from './reader/node.ts'

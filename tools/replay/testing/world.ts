@@ -18,16 +18,16 @@ import {
   type ClusterState,
   type ClusterReadings,
 } from '@steward/cluster-state'
-import { emptyObservations, updateObservations } from '../../../apps/bff/src/pve/diagnosis/observe.ts'
+import { emptyObservations, updateObservations } from '../../../apps/bff/src/pve/diagnosis/observations.ts'
 import { newInputCache, ruleInputsOf } from '../../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
-import { emptyRoundResults } from '../../../apps/bff/src/pve/readers/gathered.ts'
 import {
   readingNames,
   readingDefinitions,
   type ReadingName,
 } from '../../../apps/bff/src/pve/readers/reading-definitions.ts'
 import { clusterWideKey, type ReadingSet, type ReadingStore } from '../../../apps/bff/src/pve/readers/reading-store.ts'
-import { collectNodeViews } from '../../../apps/bff/src/pve/readers/sources/own-views.ts'
+import { emptyRoundResults } from '../../../apps/bff/src/pve/readers/round-results.ts'
+import { collectNodeViews } from '../../../apps/bff/src/pve/readers/sources/node-views.ts'
 import type { Recording } from '@steward/pve-recordings'
 import {
   recordedReads,

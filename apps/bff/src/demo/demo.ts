@@ -6,9 +6,9 @@ import type { StoredConnection } from '../data/store/tables/connections.ts'
 import { AppError } from '../http/app-error.ts'
 import type { ClusterRegistry } from '../pve/clusters/registry.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
-import { refreshUserAccess } from '../users/access/access-keeper.ts'
+import { refreshUserAccess } from '../users/access/permission-refresher.ts'
 import type { Sessions } from '../users/sessions/sessions.ts'
-import { seedDemoSettingsHistory } from './demo-past.ts'
+import { seedDemoSettingsHistory } from './settings-history.ts'
 
 const World = z.object({
   scenario: z.string(),

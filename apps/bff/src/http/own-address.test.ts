@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LastUsedBaseUrl } from '../data/store/tables/own-address.ts'
+import type { LastUsedBaseUrl } from '../data/store/tables/base-url.ts'
 import { testClock } from '../testing/steward.ts'
 import { createOwnAddresses } from './own-address.ts'
 

@@ -1,5 +1,5 @@
 import { isLoopback } from '../config.ts'
-import type { BaseUrlStore } from '../data/store/tables/own-address.ts'
+import type { BaseUrlStore } from '../data/store/tables/base-url.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
 
 /** Tracks the URL at which other devices reach Steward, which is the base of links in notifications and on pages. */

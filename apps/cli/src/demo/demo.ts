@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { programPaths } from '../programs.ts'
 import { writeDemoBoard } from './board.ts'
-import { createChildProcessGroup, exitWithParentArgs } from './children.ts'
+import { createChildProcessGroup, exitWithParentArgs } from './child-processes.ts'
 import { writeDemoHistory } from './history.ts'
 import { confirmDemoWebPages } from './web-pages.ts'
 

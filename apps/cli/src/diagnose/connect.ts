@@ -10,7 +10,7 @@ import {
 import { divideTransport } from '@steward/bff/divide-requests'
 import { createHangGuard } from '@steward/bff/hang-guard'
 import { DiagnoseError, type DiagnoseOptions } from './options.ts'
-import { toPrintableText } from '@steward/bff/safe-text'
+import { toPrintableText } from '@steward/bff/printable-text'
 
 export type PveConnection = { api: PveApi; transport: PveTransport }
 

@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { PveError } from '@steward/pve-client'
 import { unixSeconds, systemClock } from '@steward/bff/clock'
-import { diagnoseOnce, type OneOffDiagnosis } from '@steward/bff/judge-once'
+import { diagnoseOnce, type OneOffDiagnosis } from '@steward/bff/diagnose-once'
 import type { ReadingsSource } from '@steward/bff/cluster-poller'
 import { readClusterOnce } from '@steward/bff/read-once'
 import { exportAnonymizedWorld } from '@steward/bff/write-world'
 import { connectToCluster, explainPveError } from './connect.ts'
 import { DiagnoseError, parseDiagnoseOptions, type DiagnoseFlags, type DiagnoseOptions } from './options.ts'
-import { toPrintableText } from '@steward/bff/safe-text'
-import { formatJsonReport, formatTextReport } from './print.ts'
+import { toPrintableText } from '@steward/bff/printable-text'
+import { formatJsonReport, formatTextReport } from './report.ts'
 
 const couldNotCheck = 3
 

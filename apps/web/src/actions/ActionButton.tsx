@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react'
 import { loadRunStrings, useLocale } from '../messages/index.ts'
 import { Button, ButtonLink } from '../ui/index.ts'
 import type { Action } from './action.ts'
-import type { usePerformAction } from './use-perform.ts'
+import type { usePerformAction } from './use-perform-action.ts'
 
 type Props = Pick<ComponentProps<typeof Button>, 'size' | 'variant' | 'tile' | 'offBy' | 'aria-label'> &
   ReturnType<typeof usePerformAction> & { action: Action }

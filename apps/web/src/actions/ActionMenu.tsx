@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react'
 import { loadRunStrings, useLocale } from '../messages/index.ts'
 import { Menu, type MenuItem, type MenuGroup } from '../ui/index.ts'
 import type { Action, ActionTarget } from './action.ts'
-import type { ActionPerformer } from './use-perform.ts'
+import type { ActionPerformer } from './use-perform-action.ts'
 
 type Props = Omit<ComponentProps<typeof Menu>, 'groups' | 'onNear'> & {
   actions: () => readonly Action[]

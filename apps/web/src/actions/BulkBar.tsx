@@ -4,7 +4,7 @@ import { Button, IconButton } from '../ui/index.ts'
 import { ActionMenu } from './ActionMenu.tsx'
 import { bulkActions } from './guest-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerformAction } from './use-perform.ts'
+import { usePerformAction } from './use-perform-action.ts'
 
 type Props = { chosen: readonly string[]; hidden: number; onClear: () => void }
 

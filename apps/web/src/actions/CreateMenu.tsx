@@ -2,7 +2,7 @@ import { useT } from '../messages/index.ts'
 import { ActionMenu } from './ActionMenu.tsx'
 import { guestCreationActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerformAction } from './use-perform.ts'
+import { usePerformAction } from './use-perform-action.ts'
 
 /** The menu of all ways to create a guest. `short`: show only the plus sign, for phones. */
 export function CreateMenu({

@@ -9,7 +9,7 @@ import { ActionMenu } from './ActionMenu.tsx'
 import { guestActions } from './guest-actions.ts'
 import { nodeActions, storageActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerformAction } from './use-perform.ts'
+import { usePerformAction } from './use-perform-action.ts'
 
 function HeadActions({ name, list }: { name: string; list: (context: ActionContext) => Action[] }) {
   const t = useT()

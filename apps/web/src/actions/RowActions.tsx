@@ -8,7 +8,7 @@ import { ActionMenu } from './ActionMenu.tsx'
 import { guestActions, plainGuestName } from './guest-actions.ts'
 import { nodeActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
-import { usePerformAction } from './use-perform.ts'
+import { usePerformAction } from './use-perform-action.ts'
 
 type Props = { name: string; list: (context: ActionContext) => Action[]; menuOnly?: boolean }
 

@@ -2,7 +2,7 @@ import type { GuestRow } from '@steward/contracts'
 import { isOnUnreachableNode, unknownReasonLabel } from '../cluster/index.ts'
 import { cleanText } from '../ui/index.ts'
 import { type Action, type ActionContext, openInPveAction, runbookForbiddenReason } from './action.ts'
-import { type GuestActionDefinition, guestActionDefinitions } from './guest-verbs.ts'
+import { type GuestActionDefinition, guestActionDefinitions } from './guest-action-definitions.ts'
 
 /** The actions of one guest. Pointless ones are left out; forbidden ones stay, with the reason. */
 export function guestActions(guest: GuestRow, context: ActionContext): Action[] {

@@ -8,7 +8,7 @@ import {
   routes,
 } from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
-import { basePath } from './own-path.ts'
+import { basePath } from './base-path.ts'
 
 /** Every failure of a call: an error reported by the server, no reply, or a reply that cannot be read. */
 export class ApiError extends Error {

@@ -35,7 +35,7 @@ export function apiQuery<N extends ReadName>(name: N, ...[args]: Args<N>) {
 }
 
 /** The last known data, for a bad connection. Loaded on demand, so that the first page does not wait for it. */
-export const loadOfflineCache = () => import('./last-known.ts')
+export const loadOfflineCache = () => import('./offline-cache.ts')
 
 /** Refetches these routes wherever their data is shown. */
 export async function invalidate(...names: readonly ReadName[]): Promise<void> {

@@ -1,11 +1,11 @@
 import type { BoardView, TileState, TileView } from '@steward/contracts'
 import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react'
-import { bestTileColumnCount } from './arrange.ts'
 import { boardHeadline } from './headline.ts'
 import { Notices } from './Notices.tsx'
+import { type BoardStrings, formatRelativeDay, formatBoardTime, boardStringsFor } from './strings.ts'
+import { bestTileColumnCount } from './tile-columns.ts'
 import { type TileActionSender, TileDialog } from './TileDialog.tsx'
 import { TilePicture } from './TilePicture.tsx'
-import { type BoardStrings, formatRelativeDay, formatBoardTime, boardStringsFor } from './words.ts'
 
 type Props = {
   board: BoardView

@@ -1,5 +1,5 @@
 import type { BoardNotice, BoardView } from '@steward/contracts'
-import { formatBoardTime, type BoardStrings } from './words.ts'
+import { formatBoardTime, type BoardStrings } from './strings.ts'
 
 type Props = Pick<BoardView, 'notices' | 'isMaintained' | 'locale'> & { strings: BoardStrings }
 

@@ -1,6 +1,6 @@
 import { absoluteUrlOf, isLoopbackOrigin } from '../api/index.ts'
 import { QrCode } from './QrCode.tsx'
-import { type BoardStrings } from './words.ts'
+import { type BoardStrings } from './strings.ts'
 
 /** Shows the pairing code as text and as a QR code. The code alone grants no access. */
 export function Pairing({ code, strings, wasPaired }: { code: string; strings: BoardStrings; wasPaired: boolean }) {

@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import type { BoardStrings } from './words.ts'
+import type { BoardStrings } from './strings.ts'
 
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9']
 const key = 'grid min-h-16 place-content-center rounded-lg border border-line-control text-2xl active:bg-selected'

@@ -1,7 +1,7 @@
 import type { BoardView, PressReply, TileAction, TileView } from '@steward/contracts'
 import { useEffect, useRef, useState } from 'react'
 import { PinPad } from './PinPad.tsx'
-import { formatBoardTime, type BoardStrings } from './words.ts'
+import { formatBoardTime, type BoardStrings } from './strings.ts'
 
 /** Sends a tile action. If `pin` is null, the remembered PIN is used; resolves to null if there is none. */
 export type TileActionSender = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>

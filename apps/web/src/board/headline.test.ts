@@ -1,7 +1,7 @@
 import type { TileState, TileView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { boardHeadline } from './headline.ts'
-import { boardStringsFor } from './words.ts'
+import { boardStringsFor } from './strings.ts'
 
 const tile = (name: string, state: TileState, more: Partial<TileView> = {}): TileView => ({
   id: name,

@@ -1,5 +1,5 @@
 import type { TileView } from '@steward/contracts'
-import type { BoardStrings } from './words.ts'
+import type { BoardStrings } from './strings.ts'
 
 /** A one-sentence summary of all tiles. It names the worst state, and claims no more about the rest than they show. */
 export function boardHeadline(tiles: readonly TileView[], strings: BoardStrings): string {

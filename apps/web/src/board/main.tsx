@@ -3,11 +3,11 @@ import type { BoardReply } from '@steward/contracts'
 import { StrictMode, useCallback, useEffect, useRef, useState } from 'react'
 import { createRoot } from 'react-dom/client'
 import { api, setEmbedKey, onBackForwardCache, basePath, currentAppPath, toApiError } from '../api/index.ts'
+import * as memory from './board-cache.ts'
 import { BoardFace } from './BoardFace.tsx'
-import * as memory from './kept.ts'
 import { Pairing } from './Pairing.tsx'
-import { useTileActionSender } from './use-press.ts'
-import { boardStringsFor } from './words.ts'
+import { boardStringsFor } from './strings.ts'
+import { useTileActionSender } from './use-tile-action.ts'
 
 const everyMs = 5_000
 /** How often the content is shifted, because a static image burns in on some screens. */

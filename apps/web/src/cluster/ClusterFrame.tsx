@@ -3,9 +3,9 @@ import { type ApiError, useNow, useSession } from '../api/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
 import { useLocale, useT } from '../messages/index.ts'
 import { PveErrorNotice, Forbidden, Icon, Loading } from '../ui/index.ts'
-import { formatApiError } from './error-words.ts'
-import { SlowCallsPausedNotice } from './Resting.tsx'
+import { formatApiError } from './error-message.ts'
 import { SignInLink } from './SignInLink.tsx'
+import { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
 
 /** Shows an API error in the user's language, with PVE's own message and the call. */
 export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {

@@ -1,7 +1,7 @@
 import { type ApiError, useHasReconnected } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { StatusIcon, UntrustedText } from '../ui/index.ts'
-import { formatApiError } from './error-words.ts'
+import { formatApiError } from './error-message.ts'
 import { SignInLink } from './SignInLink.tsx'
 
 /** Shows inline why a form was rejected, with PVE's own message if there is one. */

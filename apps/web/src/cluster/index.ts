@@ -5,7 +5,7 @@ export {
   useClusterId,
   useCurrentClusterId,
 } from './cluster-context.ts'
-export { formatApiError } from './error-words.ts'
+export { formatApiError } from './error-message.ts'
 export { ErrorNotice, ClusterFrame, StaleNote } from './ClusterFrame.tsx'
 export {
   badgeKindBySeverity,
@@ -20,7 +20,7 @@ export {
   findingDisplayState,
   stuckGuide,
   stuckGuideTitle,
-} from './finding-words.ts'
+} from './finding-strings.ts'
 export { FormError } from './FormError.tsx'
 export { guestCountBucketOf, countGuests, runningCountOf, type GuestCounts } from './guest-counts.ts'
 export {
@@ -31,9 +31,9 @@ export {
   unknownReasonLabel,
 } from './guest-state.ts'
 export { GuestLinks } from './GuestLinks.tsx'
-export { MissingPermission } from './MissingRight.tsx'
+export { MissingPermission } from './MissingPermission.tsx'
 export { nodeStateDisplay } from './node-state.ts'
-export { type FindingsBySubject, usageFraction, worstFindingTone, useFindingsBySubject } from './own-findings.ts'
+export { type FindingsBySubject, usageFraction, worstFindingTone, useFindingsBySubject } from './findings-by-subject.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
 export { guestName, mayHideGuests, sectionOf, type ClusterData, seesOwnTasksOnly } from './cluster-data.ts'
 export {
@@ -46,13 +46,13 @@ export {
   withGuestNames,
   worstCauseFirst,
 } from './problems.ts'
-export { NodeQueryBoundary } from './PveAnswer.tsx'
-export { guestAuditPermission, PveQueryBoundary, clusterAuditPermission } from './PveSection.tsx'
-export { prefetchClusterLists } from './read-ahead.ts'
-export { SlowCallsPausedNotice } from './Resting.tsx'
+export { NodeQueryBoundary } from './NodeQueryBoundary.tsx'
+export { guestAuditPermission, PveQueryBoundary, clusterAuditPermission } from './PveQueryBoundary.tsx'
+export { prefetchClusterLists } from './prefetch.ts'
+export { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
 export { isShutdownTaskOverdue, pendingShutdownTaskOf, useGuestState, useOverdueShutdown } from './shutdown.ts'
 export { SignInLink } from './SignInLink.tsx'
-export { GuestStateText, NodeStateText, TaskStateText, Uptime } from './StateOf.tsx'
+export { GuestStateText, NodeStateText, TaskStateText, Uptime } from './StateTexts.tsx'
 export { groupStoragesByName, type DistinctStorage, mergeSharedStorages } from './storages.ts'
 export { guestNames, type GuestNames, nameInTask } from './task-guests.ts'
 export { taskStateDisplay } from './task-state.ts'
@@ -67,4 +67,4 @@ export {
   useTasks,
 } from './use-rows.ts'
 export { useSummary } from './use-summary.ts'
-export { VotesDiagram } from './VotesFigure.tsx'
+export { VotesDiagram } from './VotesDiagram.tsx'

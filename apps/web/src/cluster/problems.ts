@@ -6,7 +6,7 @@ import {
   findingDisplayState,
   type FindingDisplayState,
   compareFindingsBySeverity,
-} from './finding-words.ts'
+} from './finding-strings.ts'
 
 /** One row of a list of problems: a finding, or the same finding on several guests or nodes. */
 export type Problem = {

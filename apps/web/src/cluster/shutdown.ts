@@ -1,8 +1,8 @@
 import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
 import { useTimeDerivedValue } from '../api/index.ts'
 import { type T, useT } from '../messages/index.ts'
+import { useFindingsBySubject } from './findings-by-subject.ts'
 import { guestStateDisplay, type StateDisplay } from './guest-state.ts'
-import { useFindingsBySubject } from './own-findings.ts'
 import { useTasks } from './use-rows.ts'
 
 const waits = /^(qm|vz)(shutdown|reboot)$/

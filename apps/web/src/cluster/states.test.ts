@@ -1,7 +1,7 @@
 import type { Locale } from '@steward/messages'
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
-import { loadStartupStrings } from '../messages/load-texts.ts'
+import { loadStartupStrings } from '../messages/load-strings.ts'
 import { guestStateDisplay, formatGuestMemory } from './guest-state.ts'
 import { nodeStateDisplay } from './node-state.ts'
 import { taskStateDisplay } from './task-state.ts'

@@ -7,14 +7,14 @@ import { translateRunMessage, useRunNavItem, type RunRequest } from '../runs/ind
 import { Button, ButtonLink, cx, FormBar, Icon, sanitizeInlineName, Loading, PageHead } from '../ui/index.ts'
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
-import { NewGuestsPreview } from './LiveResult.tsx'
 import { guestCreatingRunbooks } from './new-guests.ts'
-import { isAdvancedField, summarizeCollapsedFields } from './say-values.ts'
+import { NewGuestsPreview } from './NewGuestsPreview.tsx'
 import { StepList } from './StepList.tsx'
+import { isAdvancedField, summarizeCollapsedFields } from './summarize-values.ts'
 import type { DraftState } from './use-draft.ts'
 import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
-import { planStep, useStepNavigation } from './use-way.ts'
+import { planStep, useStepNavigation } from './use-step-navigation.ts'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */

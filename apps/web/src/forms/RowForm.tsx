@@ -20,7 +20,7 @@ import {
   type FormClusterData,
   useFormClusterData,
   type FormValues,
-} from './known.ts'
+} from './form-context.ts'
 import { computeFieldSuggestions } from './use-run-form.ts'
 
 export type RowFormState = {

@@ -10,9 +10,9 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { sanitizeInlineName, Loading, Notice, PageHead, Section, SelectField } from '../ui/index.ts'
 import { useNetwork } from './fields/NetworkFields.tsx'
+import { guestFieldName } from './form-context.ts'
 import { FormPage } from './FormPage.tsx'
-import { guestFieldName } from './known.ts'
-import { useUrlFieldValues } from './use-way.ts'
+import { useUrlFieldValues } from './use-step-navigation.ts'
 
 type Props = {
   runbook: RunbookId

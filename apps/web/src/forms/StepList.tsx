@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
 import { cx, Icon } from '../ui/index.ts'
-import { isAdvancedField, summarizeFieldValue } from './say-values.ts'
+import { isAdvancedField, summarizeFieldValue } from './summarize-values.ts'
 import type { ListedStep } from './use-form-steps.ts'
 
 type Props = { steps: readonly ListedStep[]; about: FormContext; onGo: (index: number) => void }

@@ -10,7 +10,7 @@ import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { FormField } from './fields/FormField.tsx'
-import type { FormValues } from './known.ts'
+import type { FormValues } from './form-context.ts'
 
 afterEach(() => {
   cleanup()

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { node, storage } from '../../../../packages/runbooks/src/form/fields.ts'
 import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
-import type { FormClusterData } from './known.ts'
+import type { FormClusterData } from './form-context.ts'
 import { computeFieldSuggestions } from './use-run-form.ts'
 
 const form = formOf({

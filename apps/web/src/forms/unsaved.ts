@@ -1,4 +1,4 @@
-import type { FormValues } from './known.ts'
+import type { FormValues } from './form-context.ts'
 
 /** Input that is not in the draft yet. The tab keeps it, so that a reload right after typing loses nothing. */
 type Unsaved = { draft: string | null; typed: FormValues }

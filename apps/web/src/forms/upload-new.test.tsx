@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
-import { FileUploader } from './upload/UploadNew.tsx'
+import { FileUploader } from './upload/FileUploader.tsx'
 
 afterEach(() => {
   cleanup()

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { api, invalidate, toApiError } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { newIdempotencyKey } from '../runs/index.ts'
-import type { FormValues } from './known.ts'
+import type { FormValues } from './form-context.ts'
 import { storeUnsavedInput } from './unsaved.ts'
 
 /** A pause in typing after which the draft is saved. */

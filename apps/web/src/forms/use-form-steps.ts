@@ -4,10 +4,10 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { api, apiQuery, queryClient, toApiError, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { translateRunMessage, type RunRequest } from '../runs/index.ts'
-import { buildFormContext, guestFieldName } from './known.ts'
-import { useDeferredPress } from './use-patience.ts'
+import { buildFormContext, guestFieldName } from './form-context.ts'
+import { useDeferredPress } from './use-deferred-press.ts'
 import type { RunFormState } from './use-run-form.ts'
-import { planStep, type StepNavigation } from './use-way.ts'
+import { planStep, type StepNavigation } from './use-step-navigation.ts'
 
 type Options = { form: RunForm; vmid: string | undefined; way: StepNavigation; state: RunFormState }
 

@@ -21,11 +21,11 @@ import {
   type FormClusterData,
   useFormClusterData,
   type FormValues,
-} from './known.ts'
+} from './form-context.ts'
 import { readUnsavedInput } from './unsaved.ts'
 import { imageNamedByForm, type NamedImage, useImageContents } from './upload/image-contents.ts'
 import { useDraft } from './use-draft.ts'
-import { useUrlFieldValues } from './use-way.ts'
+import { useUrlFieldValues } from './use-step-navigation.ts'
 
 export type FormStart = {
   form: RunForm

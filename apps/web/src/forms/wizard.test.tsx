@@ -11,7 +11,7 @@ import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
 import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
-import { loadPageStrings } from '../messages/load-texts.ts'
+import { loadPageStrings } from '../messages/load-strings.ts'
 import { usePlan, type RunRequest } from '../runs/index.ts'
 import { RunForm } from './RunForm.tsx'
 

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
-import { loadPageStrings, loadStartupStrings } from '../messages/load-texts.ts'
+import { loadPageStrings, loadStartupStrings } from '../messages/load-strings.ts'
 import { cloudInitGroup } from './cloud-init.ts'
 
 let t: T

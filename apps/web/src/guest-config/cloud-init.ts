@@ -34,7 +34,7 @@ function rowsOf({ t, guest, config }: RowSource): SettingRow[] {
       ? [{ id, verb: t('guestSettings:edit'), runbook: 'guest-cloudinit-settings', fields, mayWait: true }]
       : [],
   })
-  // PVE uses the part before the first dot (docs/pve-behaviour.md §10.3).
+  // PVE uses the part before the first dot (docs/dev/pve-behaviour.md §10.3).
   const [host = name] = name.split('.')
   const full = name.includes('.') || !searchdomain ? name : `${name}.${searchdomain}`
   const count = (config['sshkeys'] ?? '').split(/%0A|\n/i).filter((key) => key.trim() !== '').length

@@ -6,10 +6,10 @@ import { formatDateTime } from '../format/index.ts'
 import { loadHistoryStrings, useLocale, useT } from '../messages/index.ts'
 import { useUrlSearch } from '../routes/index.ts'
 import { sanitizeInlineName, WithLazyStrings, Loading, WithRuleStrings, Section, Segmented } from '../ui/index.ts'
-import { HistoryEventList } from './Events.tsx'
+import { describeUptime } from './describe-uptime.ts'
 import { HistoryCharts } from './HistoryCharts.tsx'
-import { UptimeStrip } from './Strip.tsx'
-import { describeUptime } from './uptime-words.ts'
+import { HistoryEventList } from './HistoryEventList.tsx'
+import { UptimeStrip } from './UptimeStrip.tsx'
 
 type Props = { kind: HistoryKind; id: string }
 

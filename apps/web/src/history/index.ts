@@ -1,3 +1,3 @@
 export { HistorySection } from './HistorySection.tsx'
 export { ProblemLine } from './ProblemLine.tsx'
-export { describeHistoryEvent } from './say-change.ts'
+export { describeHistoryEvent } from './describe-event.ts'

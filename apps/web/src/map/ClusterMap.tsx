@@ -4,12 +4,12 @@ import { type ClusterData, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cx } from '../ui/index.ts'
-import { NodeFrameDrawing } from './FrameDrawing.tsx'
+import { describeMapCell, describeNodeFrame } from './descriptions.ts'
 import { layOutMap } from './layout.ts'
+import { NodeFrameDrawing } from './NodeFrameDrawing.tsx'
 import { drawCells } from './paths.ts'
-import { describeMapCell, describeNodeFrame } from './say.ts'
 import { cellOrigin, type MapLayout, type MapPosition, mapPositionAt } from './shape.ts'
-import { StorageGauge } from './Tank.tsx'
+import { StorageGauge } from './StorageGauge.tsx'
 
 type Props = { clusterData: ClusterData; busy: ReadonlySet<string>; width: number }
 

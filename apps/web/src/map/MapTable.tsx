@@ -12,7 +12,7 @@ import { formatCount, percentQuantity } from '../format/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { type Column, cx, DataTable, QuantityText, UntrustedText } from '../ui/index.ts'
-import { memoryShare, describeGuestCounts, hiddenGuestsNote } from './say.ts'
+import { memoryShare, describeGuestCounts, hiddenGuestsNote } from './descriptions.ts'
 import type { NodeRow } from '@steward/contracts'
 
 /** `hidden`: guests may be there that this user may not see. */

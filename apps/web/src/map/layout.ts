@@ -2,7 +2,7 @@ import type { GuestRow, NodeRow } from '@steward/contracts'
 import { type DistinctStorage, mergeSharedStorages, mayHideGuests } from '../cluster/index.ts'
 import { sortRows } from '../ui/index.ts'
 import { toMapCells } from './cells.ts'
-import { layOutMembershipLine } from './ground.ts'
+import { layOutMembershipLine } from './membership-line.ts'
 import type { NodeFrame, CellGrid, MapInput, MapLayout } from './shape.ts'
 
 /** The dimensions of a map layout, chosen for the available width. */

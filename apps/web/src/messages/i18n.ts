@@ -7,7 +7,7 @@ import type { history } from './en/history.ts'
 import type { pages } from './en/pages.ts'
 import type { quorum } from './en/quorum.ts'
 import type { run } from './en/run.ts'
-import type { en } from './en/texts.ts'
+import type { en } from './en/startup.ts'
 import type { versions } from './en/versions.ts'
 
 type Late = {

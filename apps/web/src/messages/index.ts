@@ -12,7 +12,7 @@ export {
   loadStartupStrings,
   loadVersionStrings,
   withPageStrings,
-} from './load-texts.ts'
+} from './load-strings.ts'
 export { initialLocale, LocaleProvider, useLocale, useT } from './LocaleProvider.tsx'
 export { evidenceInChinese } from './zh-CN/evidence.ts'
 export { localeOf } from './locale-of.ts'

@@ -8,7 +8,7 @@ import { history } from './en/history.ts'
 import { pages } from './en/pages.ts'
 import { quorum } from './en/quorum.ts'
 import { run } from './en/run.ts'
-import { en } from './en/texts.ts'
+import { en } from './en/startup.ts'
 import { versions } from './en/versions.ts'
 
 const texts: StringTree = { ...en, ...pages, channel, history, quorum, run, versions, ...rules, ...runs }

@@ -1,1 +1,1 @@
-export { loadPalette, Palette } from './late.ts'
+export { loadPalette, Palette } from './lazy-palette.ts'

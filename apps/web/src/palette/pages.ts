@@ -5,8 +5,8 @@ import type { T } from '../messages/index.ts'
 import { paths, navItemGroupsOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
 import { toPlanSearch } from '../runs/index.ts'
 import type { IconName, PageTab } from '../ui/index.ts'
+import type { SearchSource } from './object-results.ts'
 import type { SearchResult } from './result.ts'
-import type { SearchSource } from './things.ts'
 
 export type PaletteUser = { administers: boolean; isFrozen: boolean }
 

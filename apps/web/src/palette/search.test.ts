@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 import { guestActions } from '../actions/index.ts'
 import { testContext } from '../actions/testing/context.ts'
 import { loadPageStrings, loadStartupStrings } from '../messages/index.ts'
+import { objectResultsOf, actionResultsOf } from './object-results.ts'
 import { pageResultsOf } from './pages.ts'
 import { search, searchGuestsFor } from './search.ts'
-import { objectResultsOf, actionResultsOf } from './things.ts'
 
 await Promise.all([loadPageStrings('en'), loadPageStrings('zh-CN')])
 const nodes = ['alder', 'birch'].map((name) => ({ name, state: 'online' }) as NodeRow)

@@ -6,10 +6,10 @@ import { useCluster, useClusterId, useGuests } from '../cluster/index.ts'
 import { loadPageStrings, loadStartupStrings, type T, useLocale } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cleanText } from '../ui/index.ts'
+import { guestResult, nodeResult, objectResultsOf, actionResultsOf } from './object-results.ts'
 import { pageResultsOf } from './pages.ts'
 import type { SearchResult } from './result.ts'
 import { search, searchGuestsFor } from './search.ts'
-import { guestResult, nodeResult, objectResultsOf, actionResultsOf } from './things.ts'
 
 /** A function that searches everything, or the guests for a chosen verb. `isActive`: something was typed. */
 export function useSearch(isActive: boolean): (typed: string, verb: string | null) => SearchResult[] {

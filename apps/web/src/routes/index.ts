@@ -16,5 +16,5 @@ export {
   useTab,
 } from './tabs.ts'
 export { planSearch } from './search.ts'
-export { fromSort, toSort, useUrlSearch } from './use-address.ts'
+export { fromSort, toSort, useUrlSearch } from './use-url-search.ts'
 export { tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfNode, tabsOfStorage, tabsOfUpdates } from './tab-lists.ts'

@@ -3,8 +3,8 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { ButtonLink, Icon, WithRunStrings } from '../ui/index.ts'
 import { guestFixRunFor } from './fixes.ts'
-import { SuggestedRunLinks } from './OfferLinks.tsx'
 import { toPlanSearch } from './run-request.ts'
+import { SuggestedRunLinks } from './SuggestedRunLinks.tsx'
 import { useOfferedRunbooks } from './use-runs.ts'
 
 /** `fixes`: the guide, and the rule where a finding names one. */

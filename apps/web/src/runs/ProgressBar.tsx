@@ -9,8 +9,8 @@ import { paths } from '../routes/index.ts'
 import { IconButton, StatusIcon, toneTextClasses } from '../ui/index.ts'
 import { type FollowedRun, unfollowRun } from './run-host-state.ts'
 import { runStateAppearance, isRunFinished, needsUser, runDisplayState } from './run-states.ts'
+import { translateRunMessage } from './run-strings.ts'
 import { RunFollowUp } from './RunResult.tsx'
-import { translateRunMessage } from './say-run.ts'
 import { startOrConfirm } from './start-or-confirm.ts'
 
 /** A run that has succeeded leaves the bar by itself. All others stay until they are closed. */

@@ -2,7 +2,7 @@ import { useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect } from 'react'
 import { ClusterContext } from '../cluster/index.ts'
 import { WithRunStrings } from '../ui/index.ts'
-import { LazyPlanDialog } from './plan/AskedPlan.tsx'
+import { LazyPlanDialog } from './plan/LazyPlanDialog.tsx'
 import { closeConfirmation, followRun, useRunHostState } from './run-host-state.ts'
 
 const ProgressBar = lazy(async () => ({ default: (await import('./ProgressBar.tsx')).ProgressBar }))

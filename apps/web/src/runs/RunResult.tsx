@@ -7,7 +7,7 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Button, UntrustedText, StatusLabel } from '../ui/index.ts'
 import { runStateAppearance, isRunFinished, runDisplayState } from './run-states.ts'
-import { alreadyQuotesPveMessage, translateRunMessage } from './say-run.ts'
+import { alreadyQuotesPveMessage, translateRunMessage } from './run-strings.ts'
 
 /** The result of an action, beside its button: its state, the undo and a link to the run. */
 export function RunResult({ run }: { run: RunRow }) {

@@ -2,7 +2,7 @@ import type { PlannedAction } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
 import { CallLine, CodeLine } from '../ui/index.ts'
 import { stepNodeOf } from './run-states.ts'
-import { translateRunMessage, formatPlannedText } from './say-run.ts'
+import { translateRunMessage, formatPlannedText } from './run-strings.ts'
 
 /** The exact call of a step, and the same as a shell command. */
 export function StepCall({ act }: { act: PlannedAction }) {

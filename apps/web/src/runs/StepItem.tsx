@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { formatDuration } from '../format/index.ts'
 import { useLocale, useT } from '../messages/index.ts'
 import { CodeLine, UntrustedText, Step, type StepVariant } from '../ui/index.ts'
-import { translateRunMessage, joinSentences } from './say-run.ts'
+import { translateRunMessage, joinSentences } from './run-strings.ts'
 import { StepCall } from './StepCall.tsx'
 
 type Props = { step: PlannedStep; number: number; variant?: StepVariant; aside?: ReactNode; children?: ReactNode }

@@ -4,8 +4,8 @@ import { useIsClusterAdmin, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Button, WithRunStrings } from '../ui/index.ts'
-import { LazyPlanDialog } from './plan/AskedPlan.tsx'
-import { useInlineRun } from './use-run-here.ts'
+import { LazyPlanDialog } from './plan/LazyPlanDialog.tsx'
+import { useInlineRun } from './use-inline-run.ts'
 import { useOfferedRunbooks } from './use-runs.ts'
 
 /** `guest`: the task's guest, whose own run knows what stopping leaves behind. */

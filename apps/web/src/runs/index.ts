@@ -2,10 +2,10 @@ export { guestFixRunFor } from './fixes.ts'
 export { PlanSummary } from './plan/PlanSummary.tsx'
 export { confirmRun, followRun } from './run-host-state.ts'
 export { RunHost } from './RunHost.tsx'
-export { LazyPlanDialog } from './plan/AskedPlan.tsx'
+export { LazyPlanDialog } from './plan/LazyPlanDialog.tsx'
 export { Checks } from './plan/Checks.tsx'
 export { ForceStop } from './ForceStop.tsx'
-export { SuggestedRunLinks } from './OfferLinks.tsx'
+export { SuggestedRunLinks } from './SuggestedRunLinks.tsx'
 export { planKind } from './plan/plan-kind.ts'
 export { PlanImpact, PlanNotes } from './plan/PlanNotes.tsx'
 export { FixLink } from './FixLink.tsx'
@@ -27,16 +27,16 @@ export {
   groupRuns,
   runDisplayState,
 } from './run-states.ts'
-export { ActiveRunList } from './RunsAtWork.tsx'
-export { ActiveRuns } from './RunsNow.tsx'
-export { alreadyQuotesPveMessage, runLabel, translateRunMessage, joinSentences } from './say-run.ts'
+export { ActiveRunList } from './ActiveRunList.tsx'
+export { ActiveRuns } from './ActiveRuns.tsx'
+export { alreadyQuotesPveMessage, runLabel, translateRunMessage, joinSentences } from './run-strings.ts'
 export { StartBar } from './plan/StartBar.tsx'
 export { StepCall } from './StepCall.tsx'
 export { StepItem } from './StepItem.tsx'
 export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './plan/use-plan.ts'
 export { useRunNeedsCurrentUser, useOfferedRunbooks, useRuns } from './use-runs.ts'
-export { isHarmless, startIfHarmless, useInlineRun } from './use-run-here.ts'
+export { isHarmless, startIfHarmless, useInlineRun } from './use-inline-run.ts'
 export {
   maxBulkGuests,
   bulkPlanSearch,

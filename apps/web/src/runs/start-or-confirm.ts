@@ -1,6 +1,6 @@
 import { confirmRun, followRun } from './run-host-state.ts'
 import type { RunRequest } from './run-request.ts'
-import { startIfHarmless } from './use-run-here.ts'
+import { startIfHarmless } from './use-inline-run.ts'
 
 /** A harmless run takes one press. All others open their plan in a dialog. */
 export async function startOrConfirm(cluster: string, runRequest: RunRequest, title: string): Promise<void> {

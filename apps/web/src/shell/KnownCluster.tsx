@@ -1,6 +1,6 @@
 import { Outlet, useParams } from '@tanstack/react-router'
 import { useSession } from '../api/index.ts'
-import { DemoChangedNotice, NotFoundPage } from './PageBroken.tsx'
+import { DemoChangedNotice, NotFoundPage } from './PageErrorBoundary.tsx'
 
 /** Renders a cluster's pages, or a "not found" notice inside the app frame so that the navigation still works. */
 export function KnownCluster() {

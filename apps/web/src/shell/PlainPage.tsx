@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Logo } from '../ui/index.ts'
 import { LanguageChoice, ThemeChoice } from './Appearance.tsx'
-import { pagePaddingClass } from './PageBroken.tsx'
+import { pagePaddingClass } from './PageErrorBoundary.tsx'
 
 function Bar({ children, end }: { children: ReactNode; end: ReactNode }) {
   return (

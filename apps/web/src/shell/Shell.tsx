@@ -15,11 +15,11 @@ import { useT, withPageStrings } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
 import { RunHost } from '../runs/index.ts'
 import { Banners } from './Banners.tsx'
-import { DemoControls } from './DemoLine.tsx'
-import { BottomNavigation } from './FootBar.tsx'
-import { pagePaddingClass } from './PageBroken.tsx'
+import { BottomNavigation } from './BottomNavigation.tsx'
+import { DemoControls } from './DemoControls.tsx'
+import { pagePaddingClass } from './PageErrorBoundary.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
-import { Sidebar } from './Rail.tsx'
+import { Sidebar } from './Sidebar.tsx'
 
 const loadSignInDialog = withPageStrings(async () => ({
   default: (await import('../pages/sign-in/index.ts')).SignInDialog,

@@ -1,5 +1,5 @@
 export { LanguageChoice, ThemeChoice } from './Appearance.tsx'
 export { KnownCluster } from './KnownCluster.tsx'
-export { NotFoundPage, PageErrorBoundary } from './PageBroken.tsx'
+export { NotFoundPage, PageErrorBoundary } from './PageErrorBoundary.tsx'
 export { PlainPage } from './PlainPage.tsx'
 export { RootLayout } from './RootLayout.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { UntrustedText } from './Quote.tsx'
+import { UntrustedText } from './UntrustedText.tsx'
 
 const kinds = {
   critical: 'bg-critical-fill text-on-critical',

@@ -2,7 +2,7 @@ import { createLink } from '@tanstack/react-router'
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 import { Icon, type IconName } from './graphics/Icon.tsx'
-import { StatusIcon } from './graphics/Mark.tsx'
+import { StatusIcon } from './graphics/StatusIcon.tsx'
 
 const variants = {
   plain: 'border-line-control text-ink hover:bg-hover',

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { Button, IconButton } from './Button.tsx'
 import { copyText } from './clipboard.ts'
-import { UntrustedText } from './Quote.tsx'
+import { UntrustedText } from './UntrustedText.tsx'
 
 /** The display limit: longer than any real call or command, and short enough to render. */
 const shownAtMost = 4000

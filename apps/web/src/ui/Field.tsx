@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
-import { StatusIcon } from './graphics/Mark.tsx'
+import { StatusIcon } from './graphics/StatusIcon.tsx'
 
 type Frame = { label: ReactNode; hint?: ReactNode; error?: string | null | undefined }
 

@@ -3,7 +3,7 @@ import { useT } from '../messages/index.ts'
 import { CodeLine } from './CodeLine.tsx'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
-import { StatusLabel } from './graphics/Mark.tsx'
+import { StatusLabel } from './graphics/StatusIcon.tsx'
 import { Card } from './page/Section.tsx'
 
 const edges = { plain: 'border-line-2', warn: 'border-warn-fill', critical: 'border-critical-fill' }

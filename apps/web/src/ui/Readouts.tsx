@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { toneTextClasses } from './graphics/Mark.tsx'
+import { toneTextClasses } from './graphics/StatusIcon.tsx'
 
 /** The key metrics at the top of a page, side by side. `old`: the values are stale. */
 export function Readouts({ old = false, children }: { old?: boolean; children: ReactNode }) {

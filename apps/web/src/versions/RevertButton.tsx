@@ -6,8 +6,8 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../runs/index.ts'
 import { ButtonLink, CheckField, Disclosure, UntrustedText } from '../ui/index.ts'
+import { interfacesAddedOrRemoved, describeChangedSettings } from './describe-change.ts'
 import { allowsPartialRevert, revertibleChanges, revertInput } from './revert-input.ts'
-import { interfacesAddedOrRemoved, describeChangedSettings } from './say-changed.ts'
 
 /** Opens the plan that reverts an object to its former settings. */
 export function RevertButton({ version }: { version: ObjectVersion }) {

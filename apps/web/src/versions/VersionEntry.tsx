@@ -8,9 +8,9 @@ import { paths } from '../routes/index.ts'
 import { runLabel } from '../runs/index.ts'
 import { Entry, sanitizeInlineName } from '../ui/index.ts'
 import { ChangedLines } from './ChangedLines.tsx'
+import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './describe-change.ts'
 import { useVersionedObjectLabels } from './objects.ts'
 import { RevertButton } from './RevertButton.tsx'
-import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './say-changed.ts'
 
 /** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
 type Props = { version: ObjectVersion; named: boolean; atMost?: number }

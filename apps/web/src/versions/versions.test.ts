@@ -2,10 +2,10 @@ import type { SettingChange, SettingsVersion, VersionKind, VersionSettings } fro
 import { maskedValue } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { loadVersionStrings } from '../messages/index.ts'
-import { loadStartupStrings } from '../messages/load-texts.ts'
+import { loadStartupStrings } from '../messages/load-strings.ts'
 import { changesBefore } from './changes-before.ts'
+import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './describe-change.ts'
 import { revertInput } from './revert-input.ts'
-import { interfacesAddedOrRemoved, describeChangedSettings, describeChangeTime } from './say-changed.ts'
 import { settingsSideBySide, shownChanges } from './shown-changes.ts'
 
 const evening = new Date(2026, 9, 20, 21, 10).getTime() / 1000

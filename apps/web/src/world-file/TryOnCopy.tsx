@@ -2,7 +2,7 @@ import { useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Disclosure } from '../ui/index.ts'
-import { ClusterCopyCommand, ClusterCopyDownload } from './CopyDownload.tsx'
+import { ClusterCopyCommand, ClusterCopyDownload } from './ClusterCopyDownload.tsx'
 
 /** Offered for changes that are hard to undo. The demo itself does not need it, and a sign-in by terminal code may not read configurations. */
 export function TryOnCopy({ what = 'change' }: { what?: 'change' | 'failure' }) {

@@ -1,2 +1,2 @@
-export { ClusterCopyCommand, ClusterCopyDownload } from './CopyDownload.tsx'
+export { ClusterCopyCommand, ClusterCopyDownload } from './ClusterCopyDownload.tsx'
 export { TryOnCopy } from './TryOnCopy.tsx'

@@ -1,5 +1,5 @@
 import type { PveResource } from '@steward/pve-format'
-import { buildClusterState, emptyClusterState, type ClusterReadings } from '../assemble.ts'
+import { buildClusterState, emptyClusterState, type ClusterReadings } from '../build-state.ts'
 import type { ClusterState } from '../cluster-state.ts'
 
 export const guestResource = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({

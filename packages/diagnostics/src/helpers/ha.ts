@@ -26,7 +26,7 @@ export const isHaDisarmed = (rows: readonly PveHaRow[]) =>
 /**
  * Whether an HA status row shows an armed watchdog, as in "pve1 (active, watchdog active, …)". The master closes its
  * own watchdog when it loses quorum, and so does an agent in maintenance mode once its resources have left
- * (docs/pve-behaviour.md §14.3).
+ * (docs/dev/pve-behaviour.md §14.3).
  */
 export const hasArmedWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
   type === 'lrm' && /\(active\b|watchdog active/.test(status)

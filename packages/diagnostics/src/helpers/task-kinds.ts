@@ -2,7 +2,7 @@
 const consoles = new Set(['vncproxy', 'vncshell', 'termproxy', 'spiceproxy', 'spiceshell'])
 export const isConsoleTask = (type: string) => consoles.has(type)
 
-/** Whether a task's exit message shows that a user or a service restart interrupted it (docs/pve-behaviour.md §4.3). */
+/** Whether a task's exit message shows that a user or a service restart interrupted it (docs/dev/pve-behaviour.md §4.3). */
 export const wasTaskInterrupted = (exit: string | null) =>
   /received interrupt|interrupted by signal|unexpected status|aborted/i.test(exit ?? '')
 
@@ -25,7 +25,7 @@ const ofBackups = new Set(['backup', 'snapshot', 'snapshot-delete'])
 /**
  * Whether a running task could hold a guest's lock. Candidates are the guest's own tasks, a clone (listed under its
  * source) or migration on any node, and a job for many guests, which names none of them. Except for cluster-wide bulk
- * actions, tasks work on the guests of their own node (docs/pve-behaviour.md §5.1). A console locks nothing.
+ * actions, tasks work on the guests of their own node (docs/dev/pve-behaviour.md §5.1). A console locks nothing.
  */
 export function taskMayLockGuest(
   task: { type: string; subject: string; node: string },

@@ -2,7 +2,7 @@ import { usageRatio } from '@steward/pve-format'
 import { isMissingInput } from '../engine/rule-input.ts'
 import { agentEnabled } from '../helpers/guest-config.ts'
 import { isShutdownTask, isStartTask, taskMayLockGuest } from '../helpers/task-kinds.ts'
-import { haHandlingOf, haStateOf } from './ha-stance.ts'
+import { haHandlingOf, haStateOf } from './ha-handling.ts'
 import type { ActiveTask, StuckCheckResult, StuckCheckName, StuckInputs } from './inputs.ts'
 
 type Parts = Partial<Omit<StuckCheckResult, 'name'>> & { say: string }

@@ -1,7 +1,7 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { isVersionAtLeast, isSettingEnabled, parseStartup } from '@steward/pve-format'
 import { agentEnabled } from '../helpers/guest-config.ts'
-import type { HaHandling } from './ha-stance.ts'
+import type { HaHandling } from './ha-handling.ts'
 
 export type ShutdownForecastInputs = {
   guest: GuestWithoutMetrics

@@ -18,7 +18,7 @@ import type { StuckCheckResult, StuckDiagnosis, StuckInputs, StuckVerdict } from
 /**
  * Diagnoses why a guest is stuck. Checks quorum, HA, tasks, the configuration lock and its owner, signs of a held lock
  * file, run state, agent and storage, and names the cause. A lock is only declared left over if all conditions are
- * proven (docs/pve-behaviour.md §5.1); otherwise the result lists the missing inputs.
+ * proven (docs/dev/pve-behaviour.md §5.1); otherwise the result lists the missing inputs.
  */
 export function diagnoseStuckGuest(facts: StuckInputs): StuckDiagnosis {
   const stations = [
@@ -132,7 +132,7 @@ function byQuorum(state: StateOf): Judgement | null {
 /**
  * After a stop, PVE's own clean-up may hold the guest's lock file for up to 30 s without a visible task. Later, if all
  * tasks are visible and none is running, the holder is another kind of process, which only the node can name
- * (docs/pve-behaviour.md §5.2).
+ * (docs/dev/pve-behaviour.md §5.2).
  */
 function byFlock(facts: StuckInputs, state: StateOf): Judgement | null {
   const lock = state('lock')

@@ -1,3 +1,4 @@
+import { ignoredReply } from '../reply-schemas.ts'
 import {
   Acl,
   AuthUrl,
@@ -12,7 +13,6 @@ import {
   Users,
   Version,
 } from '../schemas/access.ts'
-import { ignoredReply } from '../wire.ts'
 import { defineCall } from './define.ts'
 
 export const accessCalls = {

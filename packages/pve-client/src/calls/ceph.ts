@@ -1,5 +1,5 @@
+import { flag, tolerantList, ignoredReply } from '../reply-schemas.ts'
 import * as ceph from '../schemas/ceph.ts'
-import { flag, tolerantList, ignoredReply } from '../wire.ts'
 import { defineCall } from './define.ts'
 
 /**

@@ -1,5 +1,5 @@
+import { tolerantList, numeric } from '../reply-schemas.ts'
 import * as cluster from '../schemas/cluster.ts'
-import { tolerantList, numeric } from '../wire.ts'
 import { defineCall } from './define.ts'
 
 export const clusterCalls = {

@@ -1,6 +1,6 @@
+import { tolerantList, text, upidText } from '../reply-schemas.ts'
 import * as guest from '../schemas/guest.ts'
 import { RrdPoint } from '../schemas/node.ts'
-import { tolerantList, text, upidText } from '../wire.ts'
 import { defineCall } from './define.ts'
 
 const rrd = { timeframe: ['hour', 'day', 'week', 'month', 'year'], cf: { maybe: ['AVERAGE', 'MAX'] } } as const

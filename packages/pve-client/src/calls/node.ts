@@ -1,8 +1,8 @@
+import { tolerantList, ignoredReply, text } from '../reply-schemas.ts'
 import { Version } from '../schemas/access.ts'
 import { TaskRow } from '../schemas/cluster.ts'
 import { ConsoleTicket, TerminalTicket } from '../schemas/guest.ts'
 import * as node from '../schemas/node.ts'
-import { tolerantList, ignoredReply, text } from '../wire.ts'
 import { defineCall } from './define.ts'
 
 const cf = { maybe: ['AVERAGE', 'MAX'] } as const

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, optionalKey, numeric, text, tolerantList } from '../wire.ts'
+import { flag, optionalKey, numeric, text, tolerantList } from '../reply-schemas.ts'
 
 export const Version = z.object({ version: text, release: text, repoid: text })
 

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, optionalKey, numeric, text } from '../wire.ts'
+import { flag, optionalKey, numeric, text } from '../reply-schemas.ts'
 
 /** A small part of `ceph status`. Its shape is Ceph's own and changes with its releases. */
 export const CephStatus = z.object({

@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { flag, tolerantList, fastTolerantList, optionalKey, numeric, text } from '../wire.ts'
+import { flag, tolerantList, fastTolerantList, optionalKey, numeric, text } from '../reply-schemas.ts'
 
 /**
- * One row of /cluster/resources. The keys depend on `type` and on the age of the statistics (docs/pve-behaviour.md §7);
+ * One row of /cluster/resources. The keys depend on `type` and on the age of the statistics (docs/dev/pve-behaviour.md §7);
  * `status` of a VM is QEMU's run state, not just running or stopped.
  */
 export const Resource = z.object({

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, optionalKey, numeric, text, tolerantList } from '../wire.ts'
+import { flag, optionalKey, numeric, text, tolerantList } from '../reply-schemas.ts'
 
 const pressure = {
   pressurecpusome: optionalKey(numeric),
@@ -163,7 +163,7 @@ export const ContainerMigratePreconditions = z.looseObject({
   'dependent-ha-resources': optionalKey(z.array(text)),
 })
 
-/** The agent's own errors arrive with status 200 (docs/pve-behaviour.md §9.2). */
+/** The agent's own errors arrive with status 200 (docs/dev/pve-behaviour.md §9.2). */
 const AgentError = z.object({ error: z.looseObject({ class: optionalKey(text), desc: optionalKey(text) }) })
 
 const agentReply = <S extends z.ZodType>(result: S) => z.object({ result: z.union([AgentError, result]) })

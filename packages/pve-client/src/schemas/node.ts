@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, tolerantList, optionalKey, numeric, text } from '../wire.ts'
+import { flag, tolerantList, optionalKey, numeric, text } from '../reply-schemas.ts'
 
 const usage = z.object({
   total: optionalKey(numeric),

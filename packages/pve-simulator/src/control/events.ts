@@ -1,6 +1,6 @@
 import type { Simulator } from '../simulator.ts'
 import { UsageError } from '../usage-error.ts'
-import type { InvalidResponseKind } from './disturbances.ts'
+import type { InvalidResponseKind } from './fault-injector.ts'
 import { numberField, stringField, type JsonFields } from './input.ts'
 import { worldEvents } from './world-events.ts'
 

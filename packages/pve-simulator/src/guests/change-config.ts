@@ -1,12 +1,12 @@
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { isRunning, lockOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
-import { findNetworkCardFault } from './cards.ts'
 import { requireMatchingDigest } from './digest.ts'
 import { allocateDrives, driveKeyPattern } from './drives.ts'
 import { requireUnlocked, requireWritableConfig } from './files.ts'
 import { canHotplugChange } from './hotplug.ts'
 import { withGeneratedMacs } from './macs.ts'
+import { findNetworkCardFault } from './network-cards.ts'
 
 export interface ConfigChange {
   readonly set: Config

@@ -1,4 +1,4 @@
-import { requireBridgeAccess, requireDeviceAccess } from '../access/guest-rights.ts'
+import { requireBridgeAccess, requireDeviceAccess } from '../access/guest-permissions.ts'
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { isCloudInitVolume, drivesOf, isRunning, type Drive, type Guest } from '../world/guest.ts'

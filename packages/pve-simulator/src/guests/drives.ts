@@ -1,4 +1,4 @@
-import { requireVolumeAccess } from '../access/guest-rights.ts'
+import { requireVolumeAccess } from '../access/guest-permissions.ts'
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { isCloudInitVolume, drivesOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'

@@ -12,9 +12,9 @@ import {
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { findNetworkCardFault, networkCardsOf } from './cards.ts'
 import { findMissingStorage, lockedErrorMessage, findMissingVolume, requireWritableConfig, takeFlock } from './files.ts'
 import { findMissingHostPath } from './host-paths.ts'
+import { findNetworkCardFault, networkCardsOf } from './network-cards.ts'
 import { applyPendingChanges, handleGuestStart } from './power.ts'
 
 /** Guests whose names have this prefix fail at every start, so that start failures can be tested. */

@@ -1,5 +1,5 @@
-import { configInBackup } from '../guests/archived.ts'
 import { runBackupTask, type BackupOptions } from '../guests/backup.ts'
+import { configInBackup } from '../guests/backup-config.ts'
 import { sha1OfJson } from '../guests/digest.ts'
 import { backupLimitOf, parseRetentionRules } from '../guests/retention.ts'
 import { notifyAllTargets } from '../notifications/send.ts'

@@ -30,7 +30,7 @@ function microsecondsOf(entries: readonly JournalEntry[]): number[] {
   })
 }
 
-/** Selects and prints journal entries as mini-journalreader does; see docs/pve-behaviour.md §16.1. */
+/** Selects and prints journal entries as mini-journalreader does; see docs/dev/pve-behaviour.md §16.1. */
 function journal(call: ApiCall): string[] {
   const { node } = call
   const entries = journalOf(call.world, node)

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { requireVolumeAccess } from '../access/guest-rights.ts'
+import { requireVolumeAccess } from '../access/guest-permissions.ts'
 import { findDiskByVolume, volumePath } from '../guests/files.ts'
 import { importMetadata, virtualSize } from '../guests/import-source.ts'
 import { isZfs } from '../guests/snapshot-limits.ts'

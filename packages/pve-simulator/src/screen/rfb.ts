@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { WebSocket } from 'ws'
 import { glyphColumnsOf } from './font.ts'
-import type { ConsoleScreen } from './offers.ts'
+import type { ConsoleScreen } from './waiting-consoles.ts'
 
 /** A character takes 6 by 10 pixels, each drawn as 2 by 2. */
 const sign = { width: 12, height: 20 }

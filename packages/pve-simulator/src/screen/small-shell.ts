@@ -1,4 +1,4 @@
-import type { ShellHost } from './machines.ts'
+import type { ShellHost } from './shell-hosts.ts'
 
 export type Shell = { type(text: string): void; resize(columns: number, rows: number): void }
 type Output = { write(text: string): void; close(): void }

@@ -4,8 +4,8 @@ import ssh2, { type AuthContext, type Connection, type ServerChannel } from 'ssh
 import { listen } from '../protocol/ports.ts'
 import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { NodeRootDirectory } from './folder.ts'
 import { generateSshKeyPair } from './keys.ts'
+import { NodeRootDirectory } from './root-directory.ts'
 
 interface Given {
   readonly world: () => World

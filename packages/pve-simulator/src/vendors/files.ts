@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { World } from '../world/world.ts'
-import type { VendorFault } from './troubles.ts'
+import type { VendorFault } from './faults.ts'
 
 /** An image that a distribution publishes. */
 export interface VendorFile {

@@ -11,7 +11,7 @@ import {
   formatWorldFileError,
   findBrokenReferences,
   type WorldFileError,
-} from './world-problems.ts'
+} from './world-file-errors.ts'
 
 /** A world loaded from a file. It can be chosen by name, like a built-in scenario. */
 export interface LoadedWorld {

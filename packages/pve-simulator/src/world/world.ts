@@ -4,7 +4,7 @@ import type { Matcher, Webhook } from '../notifications/matcher.ts'
 import { serverError } from '../protocol/errors.ts'
 import { Scheduler } from '../sim/scheduler.ts'
 import { TaskStore } from '../tasks/store.ts'
-import type { VendorFault } from '../vendors/troubles.ts'
+import type { VendorFault } from '../vendors/faults.ts'
 import type { Ceph } from './ceph.ts'
 import type {
   BackupJobDescription,

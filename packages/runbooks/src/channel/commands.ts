@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { shellLine } from '../shell-words.ts'
 import { outputOrValue } from '../text.ts'
+import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './allowed-file-contents.ts'
 import { pveServices } from './services.ts'
-import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './texts.ts'
 
 export type PveService = (typeof pveServices)[number]
 
@@ -44,7 +44,7 @@ const AptFile = z
 const Command = z.discriminatedUnion('name', [
   /**
    * `qm unlock` / `pct unlock`: removes the config lock, even if its owner is still running. Without a lock `qm` is silent and `pct`
-   * fails; both fail while another process holds the guest's lock file (docs/pve-behaviour.md §5.1).
+   * fails; both fail while another process holds the guest's lock file (docs/dev/pve-behaviour.md §5.1).
    */
   z.object({ name: z.literal('guest-unlock'), kind: Kind, vmid: Vmid }),
   z.object({ name: z.literal('container-unmount'), vmid: Vmid }),

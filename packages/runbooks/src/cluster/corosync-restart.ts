@@ -12,12 +12,12 @@ import {
   restartCorosyncStep,
   runsCorosyncVersion,
   type DirectEditReadings,
-} from './corosync-alone.ts'
+} from './corosync-direct-edit.ts'
 import { memberLinkEntries, type LinkedMember } from './corosync-text.ts'
 
 /**
  * A running corosync refuses a file in which a link has another address, so it has to be restarted on every node
- * (docs/pve-behaviour.md §6.14).
+ * (docs/dev/pve-behaviour.md §6.14).
  */
 export type CorosyncRestartReadings = DirectEditReadings & {
   /** Nodes that are on but without quorum: the cluster file system does not replicate the new file to them. */

@@ -1,4 +1,4 @@
-import { isSafeCorosyncText } from '../channel/texts.ts'
+import { isSafeCorosyncText } from '../channel/allowed-file-contents.ts'
 
 /** A member as requested for corosync.conf: its votes, and its address on each link by the link's number. */
 export type LinkedMember = { name: string; votes: number; links: Readonly<Record<string, string>> }

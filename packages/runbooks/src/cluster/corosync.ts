@@ -4,7 +4,7 @@ import type { Act } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/off.ts'
+import { nodeName } from '../repair/node-off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
@@ -14,7 +14,7 @@ import {
   readDirectEdit,
   upgradeDirectEdit,
   type DirectEditReadings,
-} from './corosync-alone.ts'
+} from './corosync-direct-edit.ts'
 import {
   changesLinkAddress,
   readCorosyncRestart,

@@ -72,7 +72,7 @@ function linkChecks({ link0, link1 }: Wanted, { node, addresses }: Readings): Ru
   const each = chosen.map((address, number) => {
     const params = { address, number, node: node ?? '' }
     const held = addresses.find((one) => one.address === address)
-    // PVE accepts any address here, and the cluster breaks when the next node joins (docs/pve-behaviour.md §6.12).
+    // PVE accepts any address here, and the cluster breaks when the next node joins (docs/dev/pve-behaviour.md §6.12).
     if (!held) return block(`link${number}`, say('cluster.link-missing', params))
     return held.changes
       ? warn(`link${number}`, say('cluster.link-changes', { ...params, on: held.on }))

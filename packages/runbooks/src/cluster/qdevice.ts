@@ -41,7 +41,7 @@ async function readQdeviceState(pve: PveReader): Promise<Readings> {
 
 /**
  * The host of the cluster's QDevice. All nodes are queried, because a node whose own service has stopped reports none
- * (docs/pve-behaviour.md §6.6).
+ * (docs/dev/pve-behaviour.md §6.6).
  */
 export async function qdeviceHost(
   pve: PveReader,

@@ -62,7 +62,7 @@ const votesOf = (node: string, { ofNode }: VotesNow): number => getOwnProperty(o
 
 /**
  * The nodes that HA would reset. A node's watchdog is armed while it has HA resources, and for a while afterwards
- * (docs/pve-behaviour.md §14.3). The resources of the stopping node may first move to any other node.
+ * (docs/dev/pve-behaviour.md §14.3). The resources of the stopping node may first move to any other node.
  */
 async function resetNodes(node: string, { resources, watched }: HaNow, pve: PveReader): Promise<string[]> {
   const others = (await pve.cluster.nodes()).flatMap(({ name, online }) => (online && name !== node ? [name] : []))

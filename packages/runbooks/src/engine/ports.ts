@@ -10,7 +10,7 @@ export type WriteResult =
   | { kind: 'done'; words?: string }
   /** PVE (or the shell) refused: certainly not done. */
   | { kind: 'refused'; words: string }
-  /** No response arrived, so the write may or may not have been done (docs/pve-behaviour.md §1.6). */
+  /** No response arrived, so the write may or may not have been done (docs/dev/pve-behaviour.md §1.6). */
   | { kind: 'doubt'; words: string }
   /** Only the user can do the write, with the command that the plan shows. */
   | { kind: 'by-hand' }

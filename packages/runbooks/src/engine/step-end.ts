@@ -48,7 +48,7 @@ async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof
   return Outputs.partial().parse(Object.fromEntries(found))
 }
 
-/** PVE counts the task as done, and its log has the warnings (docs/pve-behaviour.md §4.3). */
+/** PVE counts the task as done, and its log has the warnings (docs/dev/pve-behaviour.md §4.3). */
 function tellWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void {
   record.problem ??= say('engine.warnings', { count: warnings })
   record.words ??= words

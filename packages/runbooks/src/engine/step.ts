@@ -289,7 +289,7 @@ const waitTask = (doing: StepContext, upid: string, mayStop: () => boolean) =>
 /**
  * A node that joins a cluster refuses every password for a few seconds, and has another certificate and other accounts
  * before its task has ended: it can no longer be queried, so only the effect shows the result
- * (docs/pve-behaviour.md §6.12). It is not contacted meanwhile, because it counts each refused sign-in.
+ * (docs/dev/pve-behaviour.md §6.12). It is not contacted meanwhile, because it counts each refused sign-in.
  */
 async function askThere<Answer>(doing: StepContext, ask: () => Promise<Answer>) {
   const at = callTargetOf(doing.step.act)

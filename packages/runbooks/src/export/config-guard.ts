@@ -2,7 +2,7 @@ import type { PlannedStep } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { identifyingLines } from '../guest/shared/identity.ts'
 import { shellWord } from '../shell-words.ts'
-import { isPveAct, formatPlannedText, type ExportInput, type ExpectedConfig, type ExportedStep } from './forms.ts'
+import { isPveAct, formatPlannedText, type ExportInput, type ExpectedConfig, type ExportedStep } from './common.ts'
 /**
  * The lines that an export compares before it writes. Steward itself sends PVE's digest, so that it does not overwrite
  * newer changes, but an export runs later and more than once, when the digest may differ for any reason. A value such

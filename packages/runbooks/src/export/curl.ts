@@ -1,7 +1,6 @@
 import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import {
   promptForOutputsLines,
   placeholdersOf,
@@ -17,7 +16,8 @@ import {
   type ExportInput,
   type ExportResult,
   type ExportedStep,
-} from './forms.ts'
+} from './common.ts'
+import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import { commonNotes } from './notes.ts'
 
 /**
@@ -90,7 +90,7 @@ function toLines(step: ExportedStep, words: ExportInput['words']): string[] {
   const fields = parameterPairs(act).map(
     ([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${shellArgument(value)}`,
   )
-  // PVE accepts the parameters of a DELETE only in the address (docs/pve-behaviour.md §2.3).
+  // PVE accepts the parameters of a DELETE only in the address (docs/dev/pve-behaviour.md §2.3).
   const inAddress = act.method === 'DELETE' && fields.length > 0 ? ['--get'] : []
   const path = formatPlannedText(act.path, (blank) => `"$(encode "$${placeholderVariable(blank)}")"`, shellWord)
   const call = ['run', act.method, path, ...inAddress, ...fields].join(' ')

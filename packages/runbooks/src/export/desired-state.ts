@@ -1,6 +1,6 @@
 import { decodeSshKeys } from '@steward/pve-format'
 import type { PlannedStep, PlannedText } from '@steward/contracts'
-import { isPveAct, placeholderVariable, formatPlannedText } from './forms.ts'
+import { isPveAct, placeholderVariable, formatPlannedText } from './common.ts'
 
 /** An image that PVE downloads to a storage. */
 export type DeclaredImage = {

@@ -7,8 +7,8 @@ import hcl from 'hcl2-parser'
 import { parse } from 'yaml'
 import { describe, expect, test } from 'vitest'
 import { commandText } from '../channel/commands.ts'
+import type { ExportInput } from './common.ts'
 import { exportPlan } from './export.ts'
-import type { ExportInput } from './forms.ts'
 
 const words = ({ key, params = {} }: TranslatableMessage) => `${key} ${Object.values(params).join(' ')}`
 /** A hostile guest name, also used in notes. */

@@ -1,7 +1,7 @@
 import type { PlannedAction, PlannedStep, PlannedText, TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
+import { placeholdersOf, secretsOf, formatPlannedText } from './common.ts'
 import type { DeclaredState } from './desired-state.ts'
-import { placeholdersOf, secretsOf, formatPlannedText } from './forms.ts'
 
 /** Notes that every format needs. */
 export function commonNotes(steps: readonly PlannedStep[]): TranslatableMessage[] {

@@ -6,8 +6,8 @@ import {
   type ProviderResource,
   type ProviderValue,
 } from './bpg.ts'
+import type { ExportInput, ExportResult } from './common.ts'
 import { declaredStateOf } from './desired-state.ts'
-import type { ExportInput, ExportResult } from './forms.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
 /**

@@ -1,8 +1,6 @@
 import type { PlannedStep, PlannedText } from '@steward/contracts'
 import { mapParameters } from '../list-parameters.ts'
 import { say } from '../say.ts'
-import { configChangedMessage } from './config-guard.ts'
-import { declaredStateOf, type DeclaredVm, type DeclaredState } from './desired-state.ts'
 import {
   commentLine,
   connectionSuffix,
@@ -14,7 +12,9 @@ import {
   type ExportInput,
   type ExportResult,
   type ExportedStep,
-} from './forms.ts'
+} from './common.ts'
+import { configChangedMessage } from './config-guard.ts'
+import { declaredStateOf, type DeclaredVm, type DeclaredState } from './desired-state.ts'
 import { commonNotes } from './notes.ts'
 
 const head = `import os

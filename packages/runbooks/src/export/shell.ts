@@ -3,7 +3,6 @@ import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellLine, shellWord } from '../shell-words.ts'
 import { decodePath } from '../text.ts'
-import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import {
   promptForOutputsLines,
   commentLine,
@@ -15,7 +14,8 @@ import {
   type ExportInput,
   type ExportResult,
   type ExportedStep,
-} from './forms.ts'
+} from './common.ts'
+import { withConfigGuard, shellConfigGuard } from './config-guard.ts'
 import { commonNotes, nodeInPath } from './notes.ts'
 
 type Sent = Exclude<PlannedAction, { kind: 'look' | 'person' }>

@@ -8,8 +8,8 @@ import {
   type ProviderArguments,
   type ProviderValue,
 } from './bpg.ts'
+import { commentLine, isPveAct, formatPlannedText, type ExportInput, type ExportResult } from './common.ts'
 import { declaredStateOf } from './desired-state.ts'
-import { commentLine, isPveAct, formatPlannedText, type ExportInput, type ExportResult } from './forms.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
 const Power = z.object({ vmid: z.number(), action: z.string() })

@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { ShellAct } from '../acts.ts'
-import { parseNetworkRollbackState, type NetworkRollbackState } from '../channel/answers.ts'
 import type { ShellCommand } from '../channel/commands.ts'
+import { parseNetworkRollbackState, type NetworkRollbackState } from '../channel/output-parsers.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'

@@ -4,7 +4,7 @@ import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
-import { nodeName, nodeFailedReason } from '../repair/off.ts'
+import { nodeName, nodeFailedReason } from '../repair/node-off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
@@ -25,7 +25,7 @@ type Readings = {
 
 /**
  * HA's own maintenance mode: HA moves its guests off the node, and back when the mode ends
- * (docs/pve-behaviour.md §4.15).
+ * (docs/dev/pve-behaviour.md §4.15).
  */
 export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   id: 'node-maintenance',

@@ -156,7 +156,7 @@ export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick
     capture: async (pve): Promise<Json> => ({ uptime: uptime ?? 0, at: pve.now() }),
     verify: (pve, before) => (command === 'reboot' ? cameBack(pve, node, before) : isGone(pve, node)),
     // Allows for the firmware, for guests that shut down, and for 80 s of waiting for quorum at boot
-    // (docs/pve-behaviour.md §6.10).
+    // (docs/dev/pve-behaviour.md §6.10).
     waitSec: 1200,
     undo: { notPossible: say(command === 'reboot' ? 'node-power.undo-reboot' : 'node-power.undo-shutdown') },
   }

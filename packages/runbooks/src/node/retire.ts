@@ -2,7 +2,7 @@ import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { upgradeReadings } from '../stored-readings.ts'
-import { drainChecks, drainRuns, DrainInput, readDrain, type DrainReadings } from './empty.ts'
+import { drainChecks, drainRuns, DrainInput, readDrain, type DrainReadings } from './drain.ts'
 import { migrationTargetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
 

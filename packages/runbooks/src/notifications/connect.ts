@@ -6,7 +6,7 @@ import { quorateCheck } from '../guest/shared/checks.ts'
 import type { PveReader, WebhookNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { networkAccessPermissions, mayDownloadAt } from '../storage/fetch-right.ts'
+import { networkAccessPermissions, mayDownloadAt } from '../storage/download-permission.ts'
 import { pveshAct } from '../template/calls.ts'
 import { text as joined } from '../text.ts'
 

@@ -9,7 +9,7 @@ import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { nodeName } from './off.ts'
+import { nodeName } from './node-off.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -26,7 +26,7 @@ type Readings = {
 /**
  * Gives the cluster's corosync.conf to a node whose corosync does not start. Corosync reads a local copy, which the
  * cluster file system only writes with quorum, so a wrong copy is never corrected by itself
- * (docs/pve-behaviour.md §6.9).
+ * (docs/dev/pve-behaviour.md §6.9).
  */
 export const corosyncRepair = defineRunbook<Wanted, Readings>({
   id: 'corosync-repair',

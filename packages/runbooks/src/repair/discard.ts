@@ -10,8 +10,8 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { nodesOffDeclaration, nodeName, nodeOffCheck } from './off.ts'
-import { suggestDirectoryRemoval } from './remove-folder.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck } from './node-off.ts'
+import { suggestDirectoryRemoval } from './remove-directory.ts'
 import {
   stopIncomingMigrationSteps,
   isLastGuestOfRemovedNode,
@@ -19,7 +19,7 @@ import {
   guestOnTarget,
   removeStaleLockStep,
 } from './start-elsewhere.ts'
-import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
+import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
 type Wanted = z.infer<typeof Input>

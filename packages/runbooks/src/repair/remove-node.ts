@@ -9,10 +9,10 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { removeNodeReferenceSteps } from './mentions.ts'
-import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './off.ts'
-import { suggestDirectoryRemoval } from './remove-folder.ts'
-import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
+import { removeNodeReferenceSteps } from './node-references.ts'
+import { suggestDirectoryRemoval } from './remove-directory.ts'
+import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -29,7 +29,7 @@ type Readings = {
 
 /**
  * Permanently removes a node that is off from the cluster. PVE only removes it from corosync.conf; the lists that refer
- * to it are corrected first, because some of their entries cannot be removed afterwards (docs/pve-behaviour.md §6.11).
+ * to it are corrected first, because some of their entries cannot be removed afterwards (docs/dev/pve-behaviour.md §6.11).
  */
 export const nodeRemove = defineRunbook<Wanted, Readings>({
   id: 'node-remove',

@@ -22,7 +22,7 @@ import type { WithOptional } from '../stored-readings.ts'
 import { ageWithUnit } from './age.ts'
 import { nodeBoundDeviceChecks, nodeBoundDevicesIn, withNodeBoundDevices } from './node-bound-devices.ts'
 import { guestOnTarget } from './start-elsewhere.ts'
-import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
+import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),

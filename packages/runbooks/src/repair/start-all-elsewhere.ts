@@ -5,7 +5,7 @@ import { Vmid } from '../guest/shared/read-guest.ts'
 import type { ConfiguredGuest, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck } from './off.ts'
+import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck } from './node-off.ts'
 
 const Input = z.object({
   node: nodeName,

@@ -11,9 +11,9 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { ageWithUnit } from './age.ts'
-import { nodesOffDeclaration, nodeOffCheck, nodeBackReason } from './off.ts'
-import { suggestDirectoryRemoval } from './remove-folder.ts'
-import { upgradeConfiguredGuest } from './upgrade-filed-guest.ts'
+import { nodesOffDeclaration, nodeOffCheck, nodeBackReason } from './node-off.ts'
+import { suggestDirectoryRemoval } from './remove-directory.ts'
+import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),

@@ -5,7 +5,7 @@ import { nodeAclPath } from '../permissions.ts'
 import type { NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
-import { nodeName } from './off.ts'
+import { nodeName } from './node-off.ts'
 
 const Input = z.object({ node: nodeName })
 

@@ -7,7 +7,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
-import { changedAgainChecks, revertInputShape, unrevertableChecks } from './former.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks } from './revert-input.ts'
 
 const Input = z.object({
   path: z.string().regex(/^\/[\w./-]{0,200}$/),

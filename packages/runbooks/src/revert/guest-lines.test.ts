@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { isSameConfigValue } from '../guest/config/config-change.ts'
 import { revertedLines } from './guest-lines.ts'
-import { keysNeedingRoot } from './guest-rights.ts'
+import { keysNeedingRoot } from './guest-permissions.ts'
 
 const now = { boot: 'order=scsi0', tags: 'a', scsi0: 'local-lvm:vm-101-disk-0,discard=on,size=32G' }
 

@@ -8,7 +8,7 @@ import {
   type ConfigValues,
   type RevertObstacle,
 } from '@steward/pve-format'
-import type { SettingLines } from './former.ts'
+import type { SettingLines } from './revert-input.ts'
 
 export type RevertedLines = {
   /** The lines as they are sent to PVE. */

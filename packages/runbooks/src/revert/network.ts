@@ -23,7 +23,7 @@ import {
   unrevertableChecks,
   applySettingLines,
   type SettingLines,
-} from './former.ts'
+} from './revert-input.ts'
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */
 const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })

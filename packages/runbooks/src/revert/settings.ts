@@ -8,9 +8,9 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
-import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './former.ts'
 import { settingsLists, type SettingsList } from './lists.ts'
 import { shorterRetention } from './retention.ts'
+import { changedAgainChecks, revertInputShape, unrevertableChecks, applySettingLines } from './revert-input.ts'
 import { findExcludedStorageUsers, type ExcludedStorageUsers } from './storage-users.ts'
 
 const Input = z.object({

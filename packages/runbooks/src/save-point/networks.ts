@@ -3,8 +3,8 @@ import type { StoredSettings } from '@steward/pve-format'
 import { warn, type NextRun } from '../define-runbook.ts'
 import { readNetwork } from '../network/readings.ts'
 import type { PveReader } from '../pve-reader.ts'
-import type { SettingLines } from '../revert/former.ts'
 import { interfaceNamesIn, isAddressMethodKey, linesOfNetwork } from '../revert/network.ts'
+import type { SettingLines } from '../revert/revert-input.ts'
 import { say } from '../say.ts'
 
 /** The settings of each node's network. */

@@ -4,10 +4,10 @@ import { takesSpace } from '../effects/effect.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
-import { savePointDescription, timeInSavePointName, savePointNameAt, savePointOf } from './mark.ts'
+import { savePointDescription, timeInSavePointName, savePointNameAt, savePointOf } from './naming.ts'
 import { changedNetworks, recordNetworks } from './networks.ts'
 import { savePointRemove } from './remove.ts'
-import { spaceClaimsOf, spaceEffectsOf } from './room.ts'
+import { spaceClaimsOf, spaceEffectsOf } from './space-claims.ts'
 import { savePoint } from './take.ts'
 
 const at = Date.UTC(2026, 11, 24, 18, 45, 12) / 1000

@@ -23,9 +23,9 @@ import {
   type SkippedGuest,
   type StoredCheck,
 } from './each-guest.ts'
-import { daySec, savePointDescription, timeInSavePointName, savePointNameAt, type SavePoint } from './mark.ts'
+import { daySec, savePointDescription, timeInSavePointName, savePointNameAt, type SavePoint } from './naming.ts'
 import { recordNetworks, type NetworksByNode } from './networks.ts'
-import { spaceClaimsOf, spaceEffectsOf, upgradeSpaceClaim, type SpaceClaim } from './room.ts'
+import { spaceClaimsOf, spaceEffectsOf, upgradeSpaceClaim, type SpaceClaim } from './space-claims.ts'
 
 export const maxSavePointGuests = 200
 

@@ -16,7 +16,7 @@ import { unprotectedChecks } from '../guest/shared/checks.ts'
 import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { absolutePath } from './folder.ts'
+import { absolutePath } from './bind-mount.ts'
 import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
 
 const optionIn = (about: FormContext, name: string) =>

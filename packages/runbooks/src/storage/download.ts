@@ -10,10 +10,10 @@ import {
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
+import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../external-client.ts'
 import { choice, node, storage, text, type FormContext } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { quorateCheck } from '../guest/shared/checks.ts'
-import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../outside.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -21,7 +21,7 @@ import type { WithOptional } from '../stored-readings.ts'
 import type { OutputLookup } from '../text.ts'
 import { checksum } from './checksum-field.ts'
 import { allowContentSteps } from './content.ts'
-import { networkAccessPermissions, mayDownloadAt } from './fetch-right.ts'
+import { networkAccessPermissions, mayDownloadAt } from './download-permission.ts'
 import { downloadFileStep, downloadedVolume, fileExists, type FileLocation } from './files.ts'
 import { supportsImageImport, supportsUncompressedTemplates } from './versions.ts'
 
@@ -37,7 +37,7 @@ const kindOf = (url: string) => endings.find(([ending]) => ending.test(pathIn(ur
 
 /**
  * The file name for a download. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in qcow2
- * format (docs/pve-behaviour.md §10.1).
+ * format (docs/dev/pve-behaviour.md §10.1).
  */
 export function downloadFileName(url: string, content: UploadContent): string | null {
   const name = normalizeUploadName(pathIn(url).replaceAll(/%[0-9A-Fa-f]{2}/g, '_'))

@@ -120,7 +120,7 @@ export function downloadFileStep(place: FileLocation, { url, sum, there = false 
   }
 }
 
-/** wget's exit codes give the reason that PVE's final message lacks (docs/pve-behaviour.md §10.2). */
+/** wget's exit codes give the reason that PVE's final message lacks (docs/dev/pve-behaviour.md §10.2). */
 function whyNot(words: string, { storage }: FileLocation) {
   const [, got, wanted] = /checksum mismatch: got '(\w{8})\w*' != expect '(\w{8})/.exec(words) ?? []
   if (got !== undefined && wanted !== undefined) return say('storage.mismatch-sums', { got, wanted })

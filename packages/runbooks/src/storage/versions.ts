@@ -4,7 +4,7 @@ import { isVersionAtLeast } from '@steward/pve-format'
 const isFrom = (version: string | null, release: string): boolean =>
   version === null || isVersionAtLeast(version, release)
 
-/** Whether storages accept disk images for import, as they do since PVE 8.4 (docs/pve-behaviour.md §10.1). */
+/** Whether storages accept disk images for import, as they do since PVE 8.4 (docs/dev/pve-behaviour.md §10.1). */
 export const supportsImageImport = (version: string | null): boolean => isFrom(version, '8.4')
 /** Whether storages accept appliances for import, which came before disk images. */
 export const supportsOvaImport = (version: string | null): boolean => isFrom(version, '8.3')

@@ -26,7 +26,7 @@ export const installsAgent = ({ image, agent }: { image: string; agent: boolean 
 
 /**
  * The `cicustom` value that installs the agent. It only sets `vendor`, because the other sections would replace name,
- * keys and password (docs/pve-behaviour.md §10.9).
+ * keys and password (docs/dev/pve-behaviour.md §10.9).
  */
 export const agentSnippet = (storage: string): string => `vendor=${storage}:snippets/${file}`
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ExternalClient } from '../outside.ts'
+import type { ExternalClient } from '../external-client.ts'
 import { findImageSource } from './image-source.ts'
 
 const disk = (start: string) => {

@@ -11,7 +11,7 @@ import {
   type CloudImage,
   type ImageFormat,
 } from '@steward/images'
-import { ExternalError, externalErrorMessage, type ExternalClient } from '../outside.ts'
+import { ExternalError, externalErrorMessage, type ExternalClient } from '../external-client.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { fileNameWithChecksum } from '../storage/files.ts'
@@ -158,7 +158,7 @@ export async function withUniqueFileName(
 
 /**
  * The file name for an image's URL. PVE refuses `.img` for a disk, but the `.img` files of most distributions are in
- * qcow2 format (docs/pve-behaviour.md §10.1).
+ * qcow2 format (docs/dev/pve-behaviour.md §10.1).
  */
 export function imageFileNameOf(url: string): string | null {
   const [, path = ''] = /^https?:\/\/[^/?#]+\/([^?#]+)/.exec(url) ?? []

@@ -1,6 +1,7 @@
 import { mirrorUrlOf, imageCatalog, findImage, imageMirrors, parseChecksum, type CloudImage } from '@steward/images'
 import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
+import { privateHostRemark } from '../external-client.ts'
 import {
   nameservers,
   bridge,
@@ -22,7 +23,6 @@ import { refinementError } from '../form/form.ts'
 import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { vmidField } from '../guest/clone/vmid.ts'
 import { kvmField } from '../guest/config/kvm.ts'
-import { privateHostRemark } from '../outside.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
 import { canInstallAgent } from './agent-snippet.ts'

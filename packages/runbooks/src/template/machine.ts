@@ -12,7 +12,7 @@ const firmwareOf = ({ image, firmware }: TemplateInput): Firmware =>
 
 /**
  * The options of a VM from a cloud image. Its cloud-init drive is on SCSI, where every image finds it, and it has a
- * serial port, without which some images panic after their disk has grown (docs/pve-behaviour.md §10.10).
+ * serial port, without which some images panic after their disk has grown (docs/dev/pve-behaviour.md §10.10).
  */
 export function templateVmOptions(
   input: TemplateInput,

@@ -1,11 +1,11 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { cpuLevel, findImage, type CpuLevel } from '@steward/images'
+import { ExternalError, externalErrorMessage, type ExternalClient } from '../external-client.ts'
 import { isPublicKey } from '../form/fields.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
-import { ExternalError, externalErrorMessage, type ExternalClient } from '../outside.ts'
 import type { StorageNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { mayDownloadAt } from '../storage/fetch-right.ts'
+import { mayDownloadAt } from '../storage/download-permission.ts'
 import { findImageSource, withUniqueFileName, type ImageSource } from './image-source.ts'
 import type { TemplateInput } from './input.ts'
 

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { parsePackagePreview, parseUpgradeState, type UpgradeState } from '../channel/answers.ts'
+import { parsePackagePreview, parseUpgradeState, type UpgradeState } from '../channel/output-parsers.ts'
 import { migrateStep } from '../guest/migrate/migrate.ts'
 import { powerStep } from '../guest/power/power.ts'
 import { joinGuestNames } from '../guest/shared/read-guest.ts'

@@ -1,15 +1,15 @@
 import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
 import { commandInput, dispatcherArguments, commandRisk, commandTimeoutSec, type ShellCommand } from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
-import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/channels.ts'
+import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { parseHostInput } from '../../pve/connections/addresses.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { dispatcherDigest, refusedExitStatus } from './dispatcher.ts'
+import { interpretExitStatus, type ShellOutcome } from './exit-status.ts'
 import { sshSetupCommands } from './install.ts'
-import { interpretExitStatus, type ShellOutcome } from './judge.ts'
 import type { SshAddress, SshResult, SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 
@@ -45,7 +45,7 @@ type Deps = {
 }
 
 /** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
-const ssh = () => import('./over-ssh.ts')
+const ssh = () => import('./lazy-ssh.ts')
 
 export function createSshAccessService({ clock, store, audit, suggest }: Deps): SshAccessService {
   let held: SshKeyPair | null = null

@@ -6,12 +6,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
 import { dispatcherDigest, dispatcherScript } from './dispatcher.ts'
 import { makeKeyPair } from './keys.ts'
-import { verifySshAccess } from './prove.ts'
 import { fetchHostKey, openSsh, runOverSsh } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 import { forbiddenCommands } from './testing/attacks.ts'
 import { sampleCorosyncConf, fakeNode, type FakeNode } from './testing/node.ts'
 import { isSshdInstalled, startSshd, type RealSshd } from './testing/sshd.ts'
+import { verifySshAccess } from './verify-access.ts'
 
 /** These tests use a real OpenSSH server, set up with the commands that Steward shows. */
 describe.runIf(isSshdInstalled())('over a real sshd', () => {

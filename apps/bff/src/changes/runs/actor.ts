@@ -5,7 +5,7 @@ import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
-import { withVnetZone } from './plan/vnet-needs.ts'
+import { withVnetZone } from './plan/vnet-permissions.ts'
 
 /** A user or token that reads a cluster. */
 export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }

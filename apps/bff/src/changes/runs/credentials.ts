@@ -1,7 +1,7 @@
 import type { PveAuth } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
-import type { BoardTokens } from '../../users/boards/access.ts'
+import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import { tokenActor, type Actor } from './actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'

@@ -25,8 +25,8 @@ import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
 import { type Viewer } from './actor.ts'
 import { childIndexOf } from './batch/batch.ts'
 import { decisionsFor } from './decisions.ts'
+import { locateInterruptedGuests } from './interrupted-guests.ts'
 import { hasSecrets } from './secrets.ts'
-import { locateInterruptedGuests } from './whereabouts.ts'
 
 /** A run as shown in a list. */
 export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {

@@ -4,8 +4,8 @@ import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance } from 'fastify'
 import { AppError, TooManyAttempts } from '../../http/app-error.ts'
 import { installErrorHandler } from '../../http/plugins/errors.ts'
-import { installOriginGuard } from '../../http/plugins/guard.ts'
 import { installSecurityHeaders } from '../../http/plugins/headers.ts'
+import { installOriginGuard } from '../../http/plugins/origin-guard.ts'
 import { createRefusalRecorder } from '../../http/plugins/refusals.ts'
 import { installStaticWeb } from '../../http/plugins/static-web.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
@@ -15,9 +15,9 @@ import { generateAccessCode, accessCodesMatch } from '../../users/sessions/codes
 import { version } from '../../version.ts'
 import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
 import { sqliteConnectionOf } from '../store/database.ts'
-import { describeKeyProblem } from '../store/seal.ts'
+import { describeKeyProblem } from '../store/secret-cipher.ts'
 import { auditLog } from '../store/tables/audit.ts'
-import { createSettingsAuditor } from '../store/tables/settings-notes.ts'
+import { createSettingsAuditor } from '../store/tables/settings-auditor.ts'
 
 export type KeyRecovery = {
   app: FastifyInstance

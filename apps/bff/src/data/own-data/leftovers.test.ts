@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { eventually, startSteward } from '../../testing/steward.ts'
-import { withWorkDirectory } from '../store/backup/work-folder.ts'
+import { withWorkDirectory } from '../store/backup/work-directory.ts'
 
 test('a running server removes the copy of a killed backup, but not that of a running one', async () => {
   const steward = await startSteward()

@@ -9,9 +9,9 @@ import type { Log } from '../../runtime/log.ts'
 import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { writeOrDefer } from '../store/deferred-writes.ts'
 import { fileProblemOf } from '../store/file-errors.ts'
-import type { SecretCipher } from '../store/seal.ts'
+import type { SecretCipher } from '../store/secret-cipher.ts'
 import { jsonSetting, saveSettingText } from '../store/tables/settings.ts'
-import { addNightlyBackup, listNightlyBackups } from './backup-folder.ts'
+import { addNightlyBackup, listNightlyBackups } from './backup-directory.ts'
 import { isBackupDue, nextBackupDueMs } from './backup-schedule.ts'
 
 export type NightlyBackups = {

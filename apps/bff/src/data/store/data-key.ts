@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
 import { AppError } from '../../http/app-error.ts'
+import { canDecryptSecrets, listEncryptedValues, undecryptableValues } from './encrypted-values.ts'
 import { DataError, withFileErrorsExplained } from './file-errors.ts'
 import {
   databasePath,
@@ -13,8 +14,7 @@ import {
   type DataLocation,
 } from './files.ts'
 import { discardUnreadableSecrets } from './lost-secrets.ts'
-import { formatKeyFile, generateEncryptionKey, readKeyFile, createSecretCipher } from './seal.ts'
-import { canDecryptSecrets, listEncryptedValues, undecryptableValues } from './sealed-values.ts'
+import { formatKeyFile, generateEncryptionKey, readKeyFile, createSecretCipher } from './secret-cipher.ts'
 
 /**
  * Checks the encryption key without changing anything. Returns null if it decrypts the stored secrets, or on a first

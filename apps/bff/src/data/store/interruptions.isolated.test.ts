@@ -11,7 +11,7 @@ import { writeBackup } from './backup/write-backup.ts'
 import { openDatabase } from './database.ts'
 import type { DataLocation } from './files.ts'
 import { migrations } from './migrations/migrations.ts'
-import { formatKeyFile, generateEncryptionKey } from './seal.ts'
+import { formatKeyFile, generateEncryptionKey } from './secret-cipher.ts'
 import { createTestData, createTestDirectory, tokenAfterStart } from './testing/data.ts'
 
 /** Called before each operation that changes a file, and in the middle of each streamed write. */

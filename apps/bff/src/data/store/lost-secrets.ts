@@ -1,12 +1,12 @@
 import type { LostSecret } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
-import type { SecretCipher } from './seal.ts'
 import {
   deleteEncryptedValue,
   replaceEncryptedValue,
   undecryptableValues,
   type EncryptedValue,
-} from './sealed-values.ts'
+} from './encrypted-values.ts'
+import type { SecretCipher } from './secret-cipher.ts'
 
 export const lostSecretsKey = 'lost-secrets'
 

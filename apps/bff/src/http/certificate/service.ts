@@ -7,8 +7,8 @@ import PQueue from 'p-queue'
 import { ConfigError, type Config } from '../../config.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { CertificateWithKey } from './authority.ts'
-import { readSuppliedCertificate } from './given-files.ts'
 import { toCertificateName, listOwnHostNames, permitsName, nameConstraintsFor } from './names.ts'
+import { readSuppliedCertificate } from './supplied-files.ts'
 
 /** The TLS certificate of this server, which may be renewed while it runs. */
 export type ServerCertificate = {

@@ -9,7 +9,7 @@ import type { Requester } from '../../pve/connections/service.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import type { ScriptTokens } from '../../users/sessions/script-tokens.ts'
 import { sessionLimits, type LiveSession, type Sessions } from '../../users/sessions/sessions.ts'
-import type { SetupGate } from '../../users/sessions/setup-door.ts'
+import type { SetupGate } from '../../users/sessions/setup-gate.ts'
 import { AppError } from '../app-error.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 

@@ -6,7 +6,7 @@ import type { BoardEmbedService } from '../../users/boards/embeds.ts'
 import type { BoardService } from '../../users/boards/service.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names =
   | 'openBoard'

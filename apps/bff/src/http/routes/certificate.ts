@@ -1,13 +1,13 @@
 import { X509Certificate } from 'node:crypto'
 import { rootFilePath, rootFiles, rootFileTypes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
-import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../app-error.ts'
 import { mobileConfig } from '../certificate/mobile-config.ts'
 import type { ServerCertificate } from '../certificate/service.ts'
 import { trustCommand } from '../certificate/trust-command.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; note: SettingsAuditor }
 

@@ -3,9 +3,9 @@ import { buildInstallCommand, installScript, installScriptPath } from '../../cha
 import type { SshAccessStatus, SshAccessService } from '../../changes/channel/service.ts'
 import { AppError } from '../app-error.ts'
 import type { OwnAddresses } from '../own-address.ts'
-import type { BaseUrlOf } from '../plugins/own-path.ts'
+import type { BaseUrlOf } from '../plugins/base-path.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 
 type Names = 'readChannel' | 'setUpChannel' | 'confirmHostKey' | 'proveChannel' | 'removeChannel'

@@ -16,7 +16,7 @@ import type { Sessions } from '../../users/sessions/sessions.ts'
 import { AppError } from '../app-error.ts'
 import { mayCompress } from '../plugins/compression.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
 type Deps = {

@@ -5,7 +5,7 @@ import type { ConnectionService } from '../../pve/connections/service.ts'
 import type { SessionOpener } from '../../users/sessions/open-session.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names =
   | 'listAudit'

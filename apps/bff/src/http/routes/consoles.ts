@@ -4,7 +4,7 @@ import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
 import { AppError } from '../app-error.ts'
 import { notFound } from '../plugins/errors.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; consoles: ConsoleProxy }
 

@@ -4,7 +4,7 @@ import type { DraftOwner, DraftStore } from '../../data/store/tables/drafts.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names = 'listDrafts' | 'readDraft' | 'saveDraft' | 'removeDraft'
 type Deps = { requestAuth: RequestAuth; clock: Clock; drafts: DraftStore }

@@ -8,7 +8,7 @@ import { readStuckDiagnosis } from '../../pve/diagnosis/stuck.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 import type { FastifyRequest } from 'fastify'
 
 type Names =

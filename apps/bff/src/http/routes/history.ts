@@ -4,7 +4,7 @@ import { listEvents } from '../../pve/history/events.ts'
 import { readHistory } from '../../pve/history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore }
 

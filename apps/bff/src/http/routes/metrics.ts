@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { renderClusterMetrics } from '../../outbound/metrics/metrics.ts'
-import { createMonotonicCounters } from '../../outbound/metrics/totals.ts'
+import { createMonotonicCounters } from '../../outbound/metrics/monotonic-counters.ts'
 import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { streamText } from '../plugins/compression.ts'

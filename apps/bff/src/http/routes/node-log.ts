@@ -2,7 +2,7 @@ import { PveError } from '@steward/pve-client'
 import { readNodeJournal } from '../../pve/node-log/read-log.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; sessions: Sessions }
 

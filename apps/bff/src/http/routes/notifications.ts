@@ -3,9 +3,9 @@ import type { PushKeys } from '../../outbound/notifications/push.ts'
 import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
 import type { TargetService } from '../../outbound/notifications/targets.ts'
 import type { OwnAddresses } from '../own-address.ts'
-import type { BaseUrlOf } from '../plugins/own-path.ts'
+import type { BaseUrlOf } from '../plugins/base-path.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names =
   | 'listTargets'

@@ -1,8 +1,8 @@
-import type { OwnDataServices } from '../../data/own-data/area.ts'
-import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
+import type { OwnDataServices } from '../../data/own-data/services.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; note: SettingsAuditor }
 type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'

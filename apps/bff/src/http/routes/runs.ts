@@ -9,20 +9,20 @@ import {
   guestsWrittenBy,
 } from '@steward/runbooks'
 import type { Actor, Viewer } from '../../changes/runs/actor.ts'
-import { rootRunId } from '../../changes/runs/batch/tree.ts'
+import { rootRunId } from '../../changes/runs/batch/root-run.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
+import { inEnglish } from '../../changes/runs/english-messages.ts'
 import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
 import type { RunService } from '../../changes/runs/service.ts'
-import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names =
   | 'listRunbooks'

@@ -8,7 +8,7 @@ import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; clock: Clock; store: HistoryStore }
 

@@ -1,9 +1,9 @@
-import type { ImageUpdateChecker } from '../../outbound/internet/image-news.ts'
+import type { ImageUpdateChecker } from '../../outbound/internet/image-updates.ts'
 import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
-import type { WebClient } from '../../outbound/internet/outside.ts'
+import type { WebClient } from '../../outbound/internet/web-client.ts'
 import { listTemplates } from '../../pve/lookups/templates.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; imageNews: ImageUpdateChecker; outside: Pick<WebClient, 'speed'> }
 

@@ -3,7 +3,7 @@ import { contract } from '@steward/contracts/schemas'
 import type { FastifyInstance } from 'fastify'
 import type { UploadService } from '../../pve/pass-through/uploads.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Names = 'announceUpload' | 'readUpload' | 'cancelUpload'
 type Deps = { requestAuth: RequestAuth; uploads: UploadService }

@@ -1,9 +1,9 @@
 import type { FastifyRequest } from 'fastify'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
-import type { VersionViewer, VersionQueries } from '../../pve/versions/read.ts'
+import type { VersionViewer, VersionQueries } from '../../pve/versions/queries.ts'
 import { hasPrivilegeAt } from '../../users/access/visibility.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; versionReads: VersionQueries }
 

@@ -2,7 +2,7 @@ import { exportAnonymizedWorld } from '../../pve/world-file/write-world.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
 import type { RequestAuth } from './auth.ts'
-import type { Handlers } from './implement.ts'
+import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock }
 

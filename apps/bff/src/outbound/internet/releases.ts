@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { ageMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ReleaseStore } from '../../data/store/tables/releases.ts'
-import type { SettingsAuditor } from '../../data/store/tables/settings-notes.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Requester } from '../../pve/connections/service.ts'
-import { toPrintableText } from '../../pve/diagnosis/safe-text.ts'
-import { createWebClient, isPrivateAddressRefusal } from './outside.ts'
+import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import { createWebClient, isPrivateAddressRefusal } from './web-client.ts'
 
 export type ReleaseChecker = {
   read(): ReleaseCheck

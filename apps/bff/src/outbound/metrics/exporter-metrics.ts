@@ -1,7 +1,7 @@
 import { isSettingEnabled } from '@steward/pve-format'
 import { clusterWideKey } from '../../pve/readers/reading-store.ts'
-import { clusterIdLabel, guestIdLabel, type MetricsSource } from './measured.ts'
-import { stateSetSamples, lazySamples, type Metric, type MetricSample } from './text.ts'
+import { clusterIdLabel, guestIdLabel, type MetricsSource } from './metrics-source.ts'
+import { stateSetSamples, lazySamples, type Metric, type MetricSample } from './text-format.ts'
 
 const guestStates =
   'stopped request_stop request_start request_start_balance started fence recovery migrate relocate freeze error'

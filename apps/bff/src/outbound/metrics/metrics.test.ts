@@ -7,7 +7,7 @@ import { parse } from 'yaml'
 import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { eventually } from '../../testing/steward.ts'
-import { createMonotonicCounters } from './totals.ts'
+import { createMonotonicCounters } from './monotonic-counters.ts'
 
 let world: RunWorld
 beforeAll(async () => {

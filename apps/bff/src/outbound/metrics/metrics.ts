@@ -1,7 +1,7 @@
 import { exporterServiceMetrics } from './exporter-metrics.ts'
-import { quorateValue, type MetricsSource } from './measured.ts'
+import { quorateValue, type MetricsSource } from './metrics-source.ts'
 import { metricsOfResources } from './resources.ts'
-import { serializeMetrics, type Metric } from './text.ts'
+import { serializeMetrics, type Metric } from './text-format.ts'
 
 /**
  * Uses the names and labels of prometheus-pve-exporter, so that users' dashboards and alerts keep working. Metrics with

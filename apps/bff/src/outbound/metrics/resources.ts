@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { clusterIdLabel, guestIdLabel, quorateValue, type MetricsSource } from './measured.ts'
-import { lazySamples, type Metric, type MetricSample } from './text.ts'
+import { clusterIdLabel, guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
+import { lazySamples, type Metric, type MetricSample } from './text-format.ts'
 
 /** The metrics that prometheus-pve-exporter makes from `/cluster/resources`, with its names and labels. */
 export function metricsOfResources(measured: MetricsSource, now: number): Metric[] {

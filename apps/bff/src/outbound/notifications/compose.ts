@@ -1,9 +1,9 @@
 import type { FindingRow, FindingSeverity, TargetSettings } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { createRuleTranslator, type RuleTranslator } from '../../pve/diagnosis/say.ts'
-import type { DueNotifications } from './due.ts'
+import { createRuleTranslator, type RuleTranslator } from '../../pve/diagnosis/translator.ts'
+import type { DueNotifications } from './due-notifications.ts'
 import type { MqttMessage } from './sensors.ts'
-import { notificationStrings } from './words.ts'
+import { notificationStrings } from './strings.ts'
 
 /** A notification as text, before it is converted to its service's format. */
 export type NotificationMessage = {

@@ -11,9 +11,14 @@ import {
   type NotificationMessage,
   type MessageDetail,
 } from './compose.ts'
-import { createProblemFilter, type ClusterProblems } from './concerns.ts'
 import { DeliveryError, type MessageSender } from './deliver.ts'
-import { findDueNotifications, isInQuietHours, type DueNotifications, type NotifiedProblem } from './due.ts'
+import {
+  findDueNotifications,
+  isInQuietHours,
+  type DueNotifications,
+  type NotifiedProblem,
+} from './due-notifications.ts'
+import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
 import { groupProblemsByDeliveryStatus } from './problem-status.ts'
 import {
   deliveryAddressOf,

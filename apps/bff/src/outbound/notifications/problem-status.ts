@@ -1,7 +1,7 @@
 import { isMachineReadTarget, type ProblemDeliveryState, type ProblemGroup } from '@steward/contracts'
 import type { StoredTarget } from '../../data/store/tables/notifications.ts'
-import { createProblemFilter, type ClusterProblems } from './concerns.ts'
-import { deliveryStatusResolver, type DeliveryStatus, type NotifiedProblem } from './due.ts'
+import { deliveryStatusResolver, type DeliveryStatus, type NotifiedProblem } from './due-notifications.ts'
+import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
 type Asked = {
   target: Pick<StoredTarget, 'id' | 'choices'>
   isFailing: boolean

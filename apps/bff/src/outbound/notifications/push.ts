@@ -1,8 +1,8 @@
 import type { PushKeyStore, VapidKeys } from '../../data/store/tables/push-keys.ts'
-import type { WebRequest } from '../internet/outside.ts'
+import type { WebRequest } from '../internet/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
-import { utf8Length, truncateMessageToFit } from './lengths.ts'
 import type { TargetFieldValues } from './requests.ts'
+import { utf8Length, truncateMessageToFit } from './truncate.ts'
 
 export type PushKeys = {
   publicKey(): Promise<string>

@@ -1,7 +1,7 @@
 import type { StoredTarget } from '../../data/store/tables/notifications.ts'
 import type { OwnAddresses } from '../../http/own-address.ts'
 import type { DeliveryAddress } from './deliver.ts'
-import type { NotifiedProblem } from './due.ts'
+import type { NotifiedProblem } from './due-notifications.ts'
 
 /** The progress of a target's monthly reports. */
 export type ReportProgress = {

@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto'
 import type { TargetKind } from '@steward/contracts'
-import type { WebRequest } from '../internet/outside.ts'
+import type { WebRequest } from '../internet/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
-import { utf8Length, truncateMessageToFit } from './lengths.ts'
+import { utf8Length, truncateMessageToFit } from './truncate.ts'
 
 /** Target kinds whose HTTP request can be built from the message alone. */
 export type HttpTargetKind = Exclude<TargetKind, 'email' | 'push' | 'homeassistant'>

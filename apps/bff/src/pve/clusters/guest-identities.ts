@@ -9,7 +9,7 @@ import {
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { isNodeReadable } from '../readers/sources/own-views.ts'
+import { isNodeReadable } from '../readers/sources/node-views.ts'
 
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }

@@ -4,7 +4,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
 import { createAddressService } from './cluster-addresses.ts'
 import { learnEndpoints } from './learn-endpoints.ts'
-import { createReadingAccountService } from './reading.ts'
+import { createReadingAccountService } from './reading-account-service.ts'
 import { renewedCertificates } from './renewed-certificates.ts'
 import type { ConnectionDeps, ConnectionService, ConnectionAuditor } from './service.ts'
 

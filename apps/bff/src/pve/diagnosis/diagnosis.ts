@@ -18,20 +18,20 @@ import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { withCurrentThresholdNames } from './earlier-names.ts'
+import { isCheckComplete, summarizeMissingInputs } from './check-status.ts'
+import { clampFindingTimes, clampInitialScanTime, clampObservedTimes } from './clamp-times.ts'
+import { vmidOfFinding, advanceFindings, nextFindingTransitionAt, type FindingsState } from './finding-lifecycle.ts'
+import { compileIgnores } from './ignores.ts'
 import {
   beginInitialScan,
   parseInitialScan,
   finishedInitialScan,
   advanceInitialScan,
   deferredNotifyTimeOf,
-} from './first-look.ts'
-import { clampFindingTimes, clampInitialScanTime, clampObservedTimes } from './future-times.ts'
-import { compileIgnores } from './ignores.ts'
-import { isCheckComplete, summarizeMissingInputs } from './judgement.ts'
-import { vmidOfFinding, advanceFindings, nextFindingTransitionAt, type FindingsState } from './life.ts'
+} from './initial-scan.ts'
 import { meterLimitsOf } from './meter-limits.ts'
-import { parseLastCheckedAt, updateObservations, serializeObservations, parseObservations } from './observe.ts'
+import { parseLastCheckedAt, updateObservations, serializeObservations, parseObservations } from './observations.ts'
+import { withCurrentThresholdNames } from './renamed-thresholds.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { rules, subjectKey, type DetectedProblem, type ProblemSubject } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
 import { watchScenario, type ProfileDiagnoser, type ScenarioWatcher, type WatchOptions } from '../../testing/watcher.ts'
-import type { OneOffDiagnosis } from './judge-once.ts'
+import type { OneOffDiagnosis } from './diagnose-once.ts'
 
 /**
  * Compares the findings in each simulated world with golden/<name>.json. This shows a new rule that reports a problem

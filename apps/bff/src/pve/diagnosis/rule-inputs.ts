@@ -12,8 +12,8 @@ import type {
   InputReading,
 } from '@steward/diagnostics'
 import { withoutFormerGuestTasks } from '../clusters/guest-identities.ts'
-import { createMetricsStripper } from '../clusters/steady.ts'
-import { findRemovedTargets, isNothingToRead, notReadYet, findUnreadTargets } from './unread.ts'
+import { createMetricsStripper } from '../clusters/rows-without-metrics.ts'
+import { findRemovedTargets, isNothingToRead, notReadYet, findUnreadTargets } from './unread-targets.ts'
 
 /** Keeps the identity of unchanged inputs, so that only rules whose inputs changed run again. */
 export type InputCache = {

@@ -22,8 +22,8 @@ import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { hasPrivilegeAt, type AccessFilter, type PermissionMap } from '../../users/access/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { interpretGuestStatus } from '../readers/current.ts'
-import { isNodeReadable } from '../readers/sources/own-views.ts'
+import { interpretGuestStatus } from '../readers/guest-status.ts'
+import { isNodeReadable } from '../readers/sources/node-views.ts'
 import type { Diagnosis } from './diagnosis.ts'
 
 /** The subset of `ClusterView` that is needed here. */

@@ -3,8 +3,8 @@ import type { StoredHistorySubject, StateChange } from '../../data/store/tables/
 import { unixSeconds } from '../../runtime/clock.ts'
 import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import { timeSeriesFromBlocks } from './blocks.ts'
-import { historyKeyOf, storageHistoryId } from './follow.ts'
 import type { HistoryDeps } from './read-history.ts'
+import { historyKeyOf, storageHistoryId } from './track-objects.ts'
 
 const most = 200
 const mostStorages = 5

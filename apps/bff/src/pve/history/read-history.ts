@@ -7,7 +7,7 @@ import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { availabilityOf, maxReadingGapSec, type PollingPeriod } from './availability.ts'
 import { timeSeriesFromBlocks } from './blocks.ts'
-import { storageHistoryId } from './follow.ts'
+import { storageHistoryId } from './track-objects.ts'
 
 /** The cluster data that a user may see in the history. */
 export type VisibleHistory = {

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import type { LiveMessage } from '@steward/contracts'
-import { createGzipStream, compressChunk, type GzipChunk } from './gzip-pieces.ts'
+import { createGzipStream, compressChunk, type GzipChunk } from './gzip-chunks.ts'
 
 /** A browser that lags behind by more than this is disconnected. It reconnects and starts with a full list. */
 const maxBacklogBytes = 1_048_576

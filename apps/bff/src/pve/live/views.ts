@@ -1,7 +1,7 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
 import { diffRows, type ClusterState } from '@steward/cluster-state'
 import type { AccessFilter } from '../../users/access/visibility.ts'
-import { vmidOfFinding } from '../diagnosis/life.ts'
+import { vmidOfFinding } from '../diagnosis/finding-lifecycle.ts'
 import { createRedactor, type Redactor } from './redact.ts'
 
 export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']

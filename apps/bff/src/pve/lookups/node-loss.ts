@@ -7,7 +7,7 @@ import {
   readGuestConfigSummaries,
   readNodeLiveness,
   readReplicas,
-} from '../../changes/runs/reader/away.ts'
+} from '../../changes/runs/reader/offline-nodes.ts'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { ClusterView } from '../clusters/views.ts'

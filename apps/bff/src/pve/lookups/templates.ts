@@ -120,7 +120,7 @@ function aboutDisks(values: ConfigValues): Pick<TemplateRow, 'storages' | 'bytes
 
 /**
  * An identity that copies share with their template: PVE copies the notes and, if there are none, the creation time of
- * the first one (docs/pve-behaviour.md §10.4).
+ * the first one (docs/dev/pve-behaviour.md §10.4).
  */
 function identityOf(values: ConfigValues): string | null {
   const notes = parseTemplateNotes(values['description'] ?? '')

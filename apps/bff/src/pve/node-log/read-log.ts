@@ -23,7 +23,7 @@ type Asked = { at?: number | undefined; page?: string | undefined }
 
 const empty: NodeLogReply = { lines: [], earlier: null, later: null, hasLater: false }
 
-/** Reads one page of a node's journal with the user's ticket. See docs/pve-behaviour.md §16.1. */
+/** Reads one page of a node's journal with the user's ticket. See docs/dev/pve-behaviour.md §16.1. */
 export async function readNodeJournal(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
   if (token === undefined)
     return source.unit === undefined || source.unit === 'kernel' ? openJournal(source, at) : openUnit(source, at)

@@ -5,12 +5,12 @@ import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
 import { isValidUploadName, normalizeUploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
 import { hasPrivilege, type Actor } from '../../changes/runs/actor.ts'
+import { inEnglish } from '../../changes/runs/english-messages.ts'
 import { readUsage } from '../../changes/runs/reader/storages-now.ts'
-import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { AppError, errorMessageOf } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { runMinorGc } from './free-young.ts'
+import { runMinorGc } from './minor-gc.ts'
 
 export type UploadRequest = {
   node: string

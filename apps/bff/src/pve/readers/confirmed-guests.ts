@@ -1,6 +1,6 @@
 import type { PveResource } from '@steward/pve-format'
 
-/** PVE's list shows the states that pvestatd collects every 10 s, or later on a busy node (docs/pve-behaviour.md §7.1). */
+/** PVE's list shows the states that pvestatd collects every 10 s, or later on a busy node (docs/dev/pve-behaviour.md §7.1). */
 const lagMs = 25_000
 const confirmable = new Set(['running', 'stopped', 'paused'])
 

@@ -8,12 +8,12 @@ import {
   type ClusterReadings,
 } from '@steward/cluster-state'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import type { RoundResults } from './gathered.ts'
-import { respondingNodeOf } from './main-answer.ts'
+import { respondingNodeOf } from './responding-node.ts'
+import type { RoundResults } from './round-results.ts'
 import { isIncompleteConfigLock } from './rounds/config-round.ts'
 import { isNodeLost } from './rounds/view-rounds.ts'
 import type { SectionStates } from './scheduler/section-states.ts'
-import { collectNodeViews } from './sources/own-views.ts'
+import { collectNodeViews } from './sources/node-views.ts'
 
 /** The sections for which the two sides of a network split respond differently. */
 const sidedSections = ['resources', 'status', 'ha'] as const

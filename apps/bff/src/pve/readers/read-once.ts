@@ -5,15 +5,15 @@ import { buildClusterState, emptyClusterState, type ClusterState, type ClusterRe
 import { errorCodeOf, errorMessageOf } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { ReadingsSource } from './cluster-poller.ts'
-import { sectionReaders, type SectionReader } from './definitions.ts'
-import { emptyRoundResults, type RoundResults } from './gathered.ts'
-import { emptyReadings, respondingNodeView, withEndpointTracking, nodeReachability } from './main-answer.ts'
 import type { ReadingName } from './reading-definitions.ts'
 import { recordMissingReading } from './reading-store.ts'
+import { emptyReadings, respondingNodeView, withEndpointTracking, nodeReachability } from './responding-node.ts'
+import { emptyRoundResults, type RoundResults } from './round-results.ts'
 import { pollingRounds } from './rounds/rounds.ts'
 import { versionRounds } from './rounds/version-rounds.ts'
 import type { PollingRound, RoundContext, PollTarget } from './scheduler/round.ts'
-import { collectNodeViews } from './sources/own-views.ts'
+import { sectionReaders, type SectionReader } from './section-readers.ts'
+import { collectNodeViews } from './sources/node-views.ts'
 
 export type ReadOnceDeps = {
   api: PveApi

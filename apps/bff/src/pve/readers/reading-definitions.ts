@@ -1,6 +1,6 @@
 import type { CallName, CallReply } from '@steward/pve-client'
 import type { KeyedReadings, InternalRuleInput, InputReading, RuleInput } from '@steward/diagnostics'
-import type { PollIntervals } from './scheduler/pace.ts'
+import type { PollIntervals } from './scheduler/intervals.ts'
 
 /**
  * The names of the inputs that are read only for the rules. The others come from the cluster state or from Steward

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { loadSecretCipher } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
 import {
   type TestBrowser,

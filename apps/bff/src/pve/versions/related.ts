@@ -2,8 +2,8 @@ import { versionKinds, type VersionKind } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import type { VersionedObjectSelector } from './keeper.ts'
-import { runSubjectOf, canChangeSettings } from './who.ts'
+import { runSubjectOf, canChangeSettings } from './attribution.ts'
+import type { VersionedObjectSelector } from './recorder.ts'
 
 const all = (...kinds: VersionKind[]): VersionedObjectSelector[] => kinds.map((kind) => ({ kind }))
 const ofNode = (node: string): VersionedObjectSelector[] => [

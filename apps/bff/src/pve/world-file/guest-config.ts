@@ -1,6 +1,6 @@
 import { parseProperty, parseVolume, printProperty, printVolume, type ConfigValues } from '@steward/pve-format'
-import { isPveKeyword } from './pve-words.ts'
-import type { Anonymizer } from './renaming.ts'
+import type { Anonymizer } from './anonymizer.ts'
+import { isPveKeyword } from './pve-keywords.ts'
 
 type Write = (text: string, names: Anonymizer) => string | null
 

@@ -1,7 +1,7 @@
 import type { GuestRow, StorageRow, TaskRow } from '@steward/contracts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import type { Anonymizer } from './anonymizer.ts'
 import { anonymizeGuestConfig, anonymizeConfigValue } from './guest-config.ts'
-import type { Anonymizer } from './renaming.ts'
 
 type Readings = ReturnType<ReadingsSource['gathered']>['inputs']
 export type WorldEntry = Record<string, unknown>

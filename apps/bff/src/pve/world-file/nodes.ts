@@ -1,8 +1,8 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { isServiceDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import type { Anonymizer } from './anonymizer.ts'
 import { withoutEmptyValues, type WorldEntry } from './guests.ts'
-import type { Anonymizer } from './renaming.ts'
 
 type Context = {
   source: ReadingsSource

@@ -1,9 +1,9 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/diagnostics'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import type { Anonymizer } from './anonymizer.ts'
 import { withoutEmptyValues, type WorldEntry } from './guests.ts'
 import { keepIfKnown } from './nodes.ts'
-import type { Anonymizer } from './renaming.ts'
 
 type Context = { source: ReadingsSource; names: Anonymizer; now: number }
 

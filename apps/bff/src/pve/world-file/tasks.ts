@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
+import type { Anonymizer } from './anonymizer.ts'
 import type { WorldEntry } from './guests.ts'
-import type { Anonymizer } from './renaming.ts'
 
 /** The error message fragments that identify a kind of failure. The rest of a message may contain private names. */
 const reasons = [

@@ -9,7 +9,7 @@ import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, testClock, type TestSteward } from '../steward.ts'
 import { publicNamesOfRelease } from './names.ts'
-import { replayRequests, type ApiRequestStep } from './play.ts'
+import { replayRequests, type ApiRequestStep } from './replay-requests.ts'
 import { findBreakingChanges, type ResponseShape, responseShapeOf } from './shape.ts'
 
 /** A recording by `tools/record-release.ts`: the replies to a program, and the data directory after a power failure. */

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { createClockJumpDetector } from '../../runtime/clock-watch.ts'
+import { createClockJumpDetector } from '../../runtime/clock-jump-detector.ts'
 import { callAsRoot, eventually, guestsOf, passTime, testClock } from '../steward.ts'
 
 const hour = 3600

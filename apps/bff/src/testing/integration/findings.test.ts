@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { withCurrentThresholdNames } from '../../pve/diagnosis/earlier-names.ts'
+import { withCurrentThresholdNames } from '../../pve/diagnosis/renamed-thresholds.ts'
 import {
   simulatorEnvironment,
   eventually,

@@ -7,7 +7,7 @@ import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openDatabase } from '../../data/store/database.ts'
 import { createOwnHostCheck } from '../../http/plugins/own-names.ts'
-import { createAccountLockout } from '../../users/sessions/guessing.ts'
+import { createAccountLockout } from '../../users/sessions/account-lockout.ts'
 import { simulatorEnvironment, startSteward, type TestSteward } from '../steward.ts'
 
 const cluster = 'cluster'

@@ -11,7 +11,7 @@ import { expect, test } from 'vitest'
 import { readConfig } from '../../config.ts'
 import { openDatabase } from '../../data/store/database.ts'
 import { migrations } from '../../data/store/migrations/migrations.ts'
-import { loadSecretCipher } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { auditLog } from '../../data/store/tables/audit.ts'
 import { listenOnFreePort } from '../listen.ts'
 

@@ -2,11 +2,11 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import type { PveApi } from '@steward/pve-client'
 import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
-import type { FinishedBackupTask } from '../../pve/readers/gathered.ts'
-import { readFinishedBackupTasks } from '../../pve/readers/rounds/backup-runs.ts'
+import type { FinishedBackupTask } from '../../pve/readers/round-results.ts'
+import { readFinishedBackupTasks } from '../../pve/readers/rounds/backup-tasks.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import type { BoardClusterState } from './seen.ts'
+import type { BoardClusterState } from './cluster-state.ts'
 
 /** `okAt`: end of the last successful backup; `isOk`: whether the newest one succeeded. */
 export type TileBackupStatus = { okAt: number | null; isOk: boolean }

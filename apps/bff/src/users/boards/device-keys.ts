@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { tryDecrypt, type SecretCipher } from '../../data/store/seal.ts'
+import { tryDecrypt, type SecretCipher } from '../../data/store/secret-cipher.ts'
 
 const purpose = (id: string) => `device-key/${id}`
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { generateEncryptionKey, createSecretCipher } from '../../data/store/seal.ts'
+import { generateEncryptionKey, createSecretCipher } from '../../data/store/secret-cipher.ts'
 import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { testClock } from '../../testing/steward.ts'
 import { createBoardDeviceService } from './devices.ts'

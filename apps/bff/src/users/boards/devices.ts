@@ -4,7 +4,7 @@ import { AppError, TooManyAttempts } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isWriteFailure } from '../../data/store/deferred-writes.ts'
-import type { SecretCipher } from '../../data/store/seal.ts'
+import type { SecretCipher } from '../../data/store/secret-cipher.ts'
 import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { deviceKeyGenerationOf, newDeviceKey } from './device-keys.ts'
 

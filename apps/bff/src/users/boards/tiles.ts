@@ -1,7 +1,7 @@
 import type { BoardTile, GuestRow, RunImpact, TileState, TileSubject } from '@steward/contracts'
 import { oldestLastBackupAt, type BackupWatch } from './backups.ts'
+import type { BoardClusterState } from './cluster-state.ts'
 import { isReplacedGuest } from './replaced-guests.ts'
-import type { BoardClusterState } from './seen.ts'
 
 type Question = {
   seen: (cluster: string) => BoardClusterState | null

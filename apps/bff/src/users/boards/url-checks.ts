@@ -1,6 +1,6 @@
 import type { UrlTestReply } from '@steward/contracts'
 import { ExternalError } from '@steward/runbooks'
-import { createWebClient } from '../../outbound/internet/outside.ts'
+import { createWebClient } from '../../outbound/internet/web-client.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 /** How long a check's result is cached. URLs are checked only while a board is open. */

@@ -1,12 +1,12 @@
 import type { Session } from '@steward/contracts'
 import type { Cookies } from '../../http/plugins/cookies.ts'
 import type { RequestAuth } from '../../http/routes/auth.ts'
-import type { HandlerContext } from '../../http/routes/implement.ts'
+import type { HandlerContext } from '../../http/routes/register-handlers.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { refreshUserAccess } from '../access/access-keeper.ts'
-import { describeUserAgent } from './device.ts'
+import { refreshUserAccess } from '../access/permission-refresher.ts'
 import { sessionLimits, type ClusterSignIn, type Sessions } from './sessions.ts'
+import { describeUserAgent } from './user-agent.ts'
 
 type Deps = { clock: Clock; registry: ClusterRegistry; sessions: Sessions; cookies: Cookies; requestAuth: RequestAuth }
 

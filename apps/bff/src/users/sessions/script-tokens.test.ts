@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import { openDatabase } from '../../data/store/database.ts'
-import { loadSecretCipher } from '../../data/store/seal.ts'
+import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { connectionStore } from '../../data/store/tables/connections.ts'
 import { startSteward } from '../../testing/steward.ts'
 

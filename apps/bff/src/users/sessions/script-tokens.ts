@@ -7,7 +7,7 @@ import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { UserAccess } from '../../pve/clusters/user-access.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import type { Clock } from '../../runtime/clock.ts'
-import { readUserAccess } from '../access/access-keeper.ts'
+import { readUserAccess } from '../access/permission-refresher.ts'
 
 /** PVE's answer about a token is kept this long, also a refusal: a script in a loop must not cause a flood of 401s. */
 const answerLifeMs = 60_000

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
-import type { RunSignInStore } from '../../data/store/tables/kept-sign-ins.ts'
+import type { RunSignInStore } from '../../data/store/tables/run-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'

@@ -6,7 +6,7 @@ import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { createAccountLockout } from './guessing.ts'
+import { createAccountLockout } from './account-lockout.ts'
 import { ticketLifetimeMs, type ClusterSignIn, type Sessions } from './sessions.ts'
 
 const challengeLifeMs = 5 * 60_000

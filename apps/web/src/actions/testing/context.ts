@@ -1,7 +1,7 @@
 import type { Locale } from '@steward/messages'
 import { loadStartupStrings } from '../../messages/index.ts'
 import type { ActionContext } from '../action.ts'
-import { guestActionDefinitions } from '../guest-verbs.ts'
+import { guestActionDefinitions } from '../guest-action-definitions.ts'
 
 /** An administrator's view of a cluster without problems. */
 export const testContext = async (locale: Locale): Promise<ActionContext> => ({

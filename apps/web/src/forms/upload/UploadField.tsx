@@ -6,7 +6,7 @@ import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sanitizeInlineName, Notice, SelectField } from '../../ui/index.ts'
-import { UploadResult, volumeFileName, FileUploader } from './UploadNew.tsx'
+import { UploadResult, volumeFileName, FileUploader } from './FileUploader.tsx'
 
 type Props = {
   label: ReactNode

@@ -47,7 +47,7 @@ export const shellQuoteFileName = (name: string) => `'${cleanText(name, 200).pla
 
 /**
  * Inspects a file before upload. PVE trusts a disk image's extension: it refuses most, and a wrong one yields a disk
- * that does not boot (docs/pve-behaviour.md §10.1). So the extension is set from the content.
+ * that does not boot (docs/dev/pve-behaviour.md §10.1). So the extension is set from the content.
  */
 export async function examineFile(
   { content, disk = content === 'import' }: UploadPlace,

@@ -3,7 +3,7 @@ import { useNow } from '../../api/index.ts'
 import { formatDay } from '../../format/index.ts'
 import { useLocale } from '../../messages/index.ts'
 import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
-import { releaseNotes } from './news.ts'
+import { releaseNotes } from './release-notes.ts'
 
 /** Shows the version, its release notes, and this installation's commands to update and downgrade. */
 export function UpdateSection({ info }: { info: AboutInfo }) {

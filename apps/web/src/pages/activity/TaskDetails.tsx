@@ -5,7 +5,7 @@ import { formatClock, formatDay } from '../../format/index.ts'
 import { useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { CopyButton, KeyValues, UntrustedText } from '../../ui/index.ts'
-import { TaskSubject, TaskUser } from './TaskWord.tsx'
+import { TaskSubject, TaskUser } from './TaskLabels.tsx'
 import { TaskDuration } from './Times.tsx'
 
 export function TaskDetails({ task, names }: { task: TaskRow; names: GuestNames }) {

@@ -3,7 +3,7 @@ import type { TaskRow } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
 import { FilterBar, sanitizeInlineName, FilterSelect, SearchBox, sortRows } from '../../ui/index.ts'
 import { taskGuestId, taskFilters } from './filter.ts'
-import { taskTypeLabel } from './TaskWord.tsx'
+import { taskTypeLabel } from './TaskLabels.tsx'
 import type { TaskView } from './use-task-view.ts'
 
 type Choice = { value: string; label: string }

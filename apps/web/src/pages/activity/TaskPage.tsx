@@ -27,12 +27,12 @@ import {
   Section,
   UnknownValue,
 } from '../../ui/index.ts'
-import { exitMeaningOf } from './exit-words.ts'
+import { exitMeaningOf } from './exit-messages.ts'
 import { taskGuestId, taskFilterStateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
 import { parseProgress } from './progress.ts'
 import { TaskDetails } from './TaskDetails.tsx'
-import { taskTypeLabel } from './TaskWord.tsx'
+import { taskTypeLabel } from './TaskLabels.tsx'
 import { TaskDuration } from './Times.tsx'
 import { useTask } from './use-task.ts'
 import { useTaskLog } from './use-task-log.ts'

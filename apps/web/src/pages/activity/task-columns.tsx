@@ -6,7 +6,7 @@ import { paths } from '../../routes/index.ts'
 import { StopTask } from '../../runs/index.ts'
 import { type Column, UntrustedText } from '../../ui/index.ts'
 import { taskGuestId, taskFilterStateOf } from './filter.ts'
-import { TaskSubject, taskTypeLabel, TaskUser } from './TaskWord.tsx'
+import { TaskSubject, taskTypeLabel, TaskUser } from './TaskLabels.tsx'
 import { Timestamp, TaskDuration } from './Times.tsx'
 
 const sorted = () => null

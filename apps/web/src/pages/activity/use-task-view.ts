@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useUrlSearch } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
 import { sortTasks, filterTasks, taskGuestId, isSortable, taskFilterStateOf, type TaskFilterState } from './filter.ts'
-import { taskTypeLabel } from './TaskWord.tsx'
+import { taskTypeLabel } from './TaskLabels.tsx'
 
 export function useGuestNames(): GuestNames {
   const { rows } = useGuests()

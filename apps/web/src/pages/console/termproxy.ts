@@ -39,7 +39,7 @@ export function disconnectReasonOf(code: number, reached: 'nothing' | 'server' |
   return code === 1006 ? 'lost' : null
 }
 
-/** The client's side of PVE's termproxy, after the login that the server sends; see docs/pve-behaviour.md §15.1. */
+/** The client's side of PVE's termproxy, after the login that the server sends; see docs/dev/pve-behaviour.md §15.1. */
 export function connectTermproxy(address: string, events: Events): Termproxy {
   const socket = new WebSocket(address)
   socket.binaryType = 'arraybuffer'

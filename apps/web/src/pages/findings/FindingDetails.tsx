@@ -27,7 +27,7 @@ import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
-import { useWithGuestNames } from './use-named.ts'
+import { useWithGuestNames } from './use-guest-names.ts'
 import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
 
 /** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */

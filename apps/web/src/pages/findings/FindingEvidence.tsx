@@ -5,7 +5,7 @@ import { useCluster } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { evidenceInChinese, loadHelpStrings, useLocale } from '../../messages/index.ts'
 import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../ui/index.ts'
-import { evidenceAsJson, evidenceAsText } from './bundle.ts'
+import { evidenceAsJson, evidenceAsText } from './evidence-export.ts'
 
 /** The exact values and calls that a finding is based on, with an export for a forum post. */
 export function FindingEvidence({ row }: { row: FindingRow }) {

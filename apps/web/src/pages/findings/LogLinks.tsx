@@ -4,7 +4,7 @@ import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
-import { relevantLogsOf } from './log-places.ts'
+import { relevantLogsOf } from './relevant-logs.ts'
 
 export function LogLinks({ row }: { row: FindingRow }) {
   const t = useT()

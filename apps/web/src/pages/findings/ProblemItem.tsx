@@ -6,9 +6,9 @@ import { Badge, Button, HeadlineClauses, WithHelpStrings, Loading } from '../../
 import { FindingFrame } from './FindingFrame.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
+import { ProblemFixButton } from './ProblemFixButton.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
-import { ProblemFixButton } from './ProblemVerb.tsx'
-import { useNamedProblem } from './use-named.ts'
+import { useNamedProblem } from './use-guest-names.ts'
 import { unreachableNodeOf } from './use-network-change.ts'
 
 const loadDetails = () => import('./FindingDetails.tsx')

@@ -6,7 +6,7 @@ import { Loading, WithRuleStrings } from '../../ui/index.ts'
 const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ default: module.ProblemItem })))
 
 export const LazyProblemFixButton = lazy(async () => ({
-  default: (await import('./ProblemVerb.tsx')).ProblemFixButton,
+  default: (await import('./ProblemFixButton.tsx')).ProblemFixButton,
 }))
 export const ProblemMenu = lazy(async () => ({ default: (await import('./ProblemMenu.tsx')).ProblemMenu }))
 

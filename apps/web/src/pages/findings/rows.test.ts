@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { problemTitleOf, translateRuleString, withGuestNames } from '../../cluster/index.ts'
 import { testFinding } from '../../cluster/testing/world.ts'
 import { loadRuleStrings, loadStartupStrings, type T } from '../../messages/index.ts'
-import { problemFixOf } from './verbs.ts'
+import { problemFixOf } from './problem-fixes.ts'
 
 const texts: Record<string, string> = { ...english }
 const guests = new Map([['111', 'paperless']])

@@ -4,8 +4,8 @@ import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { CheckField, sortRows } from '../../ui/index.ts'
 import { type FilterKey, filterKeys, stateFilters, splitFilterValues } from './filter.ts'
+import { FilterValueLabel } from './FilterValueLabel.tsx'
 import type { GuestView } from './use-guest-view.ts'
-import { FilterValueLabel } from './ValueWord.tsx'
 
 /** The filter menu: every value that occurs, with its count and a checkbox. */
 export function FilterMenu({ view }: { view: GuestView }) {

@@ -5,8 +5,8 @@ import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { UntrustedText, StatusLabel } from '../../ui/index.ts'
-import type { Grouping } from './arrange.ts'
 import { stateFilters } from './filter.ts'
+import type { Grouping } from './sort-and-group.ts'
 
 const nameClass = 'text-base font-semibold text-ink'
 

@@ -2,9 +2,9 @@ import { type KeyboardEvent, type RefObject, useEffect } from 'react'
 import { useT } from '../../messages/index.ts'
 import { cx, Icon, searchFrameClass, searchInputClass, useSearchInput } from '../../ui/index.ts'
 import { type FilterKey, filterKeys, extractFilterTokens, splitFilterValues, activeViewOf } from './filter.ts'
+import { FilterValueLabel } from './FilterValueLabel.tsx'
 import { nameLinkSelector } from './guest-columns.tsx'
 import type { GuestView } from './use-guest-view.ts'
-import { FilterValueLabel } from './ValueWord.tsx'
 
 /** The search field, with the active filters in it. */
 export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObject<HTMLInputElement | null> }) {

@@ -3,12 +3,12 @@ import { type KeyboardEvent, useMemo } from 'react'
 import { useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable } from '../../ui/index.ts'
-import { groupOf } from './arrange.ts'
 import type { ColumnLayout } from './column-choice.ts'
 import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
 import { guestColumns, nameLinkSelector, phoneColumns, checkboxColumn, checkboxSelector } from './guest-columns.tsx'
+import { groupOf } from './sort-and-group.ts'
+import type { GuestSelection } from './use-guest-selection.ts'
 import type { GuestView } from './use-guest-view.ts'
-import type { GuestSelection } from './use-picks.ts'
 
 const denseAbove = 50
 

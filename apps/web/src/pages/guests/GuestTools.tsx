@@ -2,11 +2,11 @@ import { type ReactNode, type RefObject, useState } from 'react'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { buttonClass, CheckField, cx, Icon, Popover, popoverItemClass } from '../../ui/index.ts'
-import { groupingsFor } from './arrange.ts'
 import { type ColumnChoice, columnNames, type ColumnLayout } from './column-choice.ts'
 import { filterKeys, splitFilterValues, viewNames, activeViewOf, guestListViews } from './filter.ts'
 import { FilterMenu } from './FilterMenu.tsx'
 import { GuestSearch } from './GuestSearch.tsx'
+import { groupingsFor } from './sort-and-group.ts'
 import type { GuestView } from './use-guest-view.ts'
 
 type Props = {

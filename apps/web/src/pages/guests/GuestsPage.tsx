@@ -25,9 +25,9 @@ import { FilterMenu } from './FilterMenu.tsx'
 import { GuestTable } from './GuestTable.tsx'
 import { Groupings, GuestTools } from './GuestTools.tsx'
 import { savePointGuests } from './save-point-guests.ts'
+import { type GuestSelection, useGuestSelection } from './use-guest-selection.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
-import { type GuestSelection, useGuestSelection } from './use-picks.ts'
-import { useIsPhone, useWidth } from './use-room.ts'
+import { useIsPhone, useWidth } from './use-width.ts'
 
 export function GuestsPage() {
   const t = useT()

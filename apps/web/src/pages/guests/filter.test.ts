@@ -1,8 +1,8 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { sortAndGroupGuests, toGrouping, toSort } from './arrange.ts'
 import { asksForTemplates, filterGuests, extractFilterTokens } from './filter.ts'
+import { sortAndGroupGuests, toGrouping, toSort } from './sort-and-group.ts'
 
 const guests = [
   guest(100, { name: 'web', tags: ['prod'] }),

@@ -4,7 +4,6 @@ import { GuestRowActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink, GuestWebPage } from '../../addresses/index.ts'
 import type { T } from '../../messages/index.ts'
 import { cleanText, type Column, UntrustedText } from '../../ui/index.ts'
-import type { Grouping } from './arrange.ts'
 import { columnWidths, type ColumnLayout, slimWidth } from './column-choice.ts'
 import {
   BackupCell,
@@ -17,6 +16,7 @@ import {
   StateAndAge,
   TagsCell,
 } from './guest-cells.tsx'
+import type { Grouping } from './sort-and-group.ts'
 
 const rem = (width: number) => `${width}rem`
 

@@ -10,7 +10,6 @@ import {
 } from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
-import { sortAndGroupGuests, fromSort, type Grouping, toGrouping, toSort } from './arrange.ts'
 import {
   asksForTemplates,
   filterGuests,
@@ -19,6 +18,7 @@ import {
   splitFilterValues,
   guestListViews,
 } from './filter.ts'
+import { sortAndGroupGuests, fromSort, type Grouping, toGrouping, toSort } from './sort-and-group.ts'
 
 type Search = GuestFilter & { sort?: string; group?: string }
 

@@ -16,8 +16,15 @@ import {
   SearchBox,
   StateCountFilters,
 } from '../../ui/index.ts'
-import { sortNodeLines, filterNodeLines, isSortable, nodeFilters, nodeFilterStateOf, toNodeLines } from './arrange.ts'
 import { nodeColumns } from './node-columns.tsx'
+import {
+  sortNodeLines,
+  filterNodeLines,
+  isSortable,
+  nodeFilters,
+  nodeFilterStateOf,
+  toNodeLines,
+} from './node-lines.ts'
 
 const byName = { column: 'node', descending: false }
 

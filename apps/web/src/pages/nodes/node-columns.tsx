@@ -13,7 +13,7 @@ import {
   Sparkline,
 } from '../../ui/index.ts'
 import { nodeNameColumn } from '../findings/index.ts'
-import type { NodeLine } from './arrange.ts'
+import type { NodeLine } from './node-lines.ts'
 
 const sorted = () => null
 // Missing data is drawn as one hatched gap, not as an empty line.

@@ -8,7 +8,7 @@ import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import { changeTimeOf } from '../../versions/index.ts'
-import { chartMetricByRule } from './measures.ts'
+import { chartMetricByRule } from './chart-metrics.ts'
 
 type Props = { row: FindingRow; clusterData: ClusterData; changes: readonly ObjectVersion[] }
 

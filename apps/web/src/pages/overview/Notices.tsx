@@ -5,7 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { StatusIcon, WithRuleStrings } from '../../ui/index.ts'
 import { LazyProblemFixButton, useNamedProblem } from '../findings/index.ts'
-import { OverviewColumn } from './Column.tsx'
+import { OverviewColumn } from './OverviewColumn.tsx'
 
 const shownAtMost = 2
 

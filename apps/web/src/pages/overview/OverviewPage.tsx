@@ -16,19 +16,19 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ActiveRuns } from '../../runs/index.ts'
 import { cx, SpiritLevel, Loading, PageHead } from '../../ui/index.ts'
-import { OverviewSummaries } from './Answers.tsx'
-import { OverviewColumn, threeColumnsClass } from './Column.tsx'
+import { chartMetricByRule } from './chart-metrics.ts'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
-import { ComingUp, SinceYesterday } from './Lately.tsx'
-import { chartMetricByRule } from './measures.ts'
 import { needsMap } from './node-layout.ts'
 import { NodeColumns } from './NodeColumns.tsx'
 import { Notices } from './Notices.tsx'
-import { OverviewHeadline } from './Opening.tsx'
-import { UncheckedInputs, OtherProblems } from './ProblemsNow.tsx'
+import { UncheckedInputs, OtherProblems } from './OtherProblems.tsx'
+import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
+import { OverviewHeadline } from './OverviewHeadline.tsx'
+import { OverviewSummaries } from './OverviewSummaries.tsx'
+import { ComingUp, SinceYesterday } from './RecentEvents.tsx'
 
-const Cause = lazy(async () => ({ default: (await import('./Cause.tsx')).HeadlineProblemDetails }))
+const Cause = lazy(async () => ({ default: (await import('./HeadlineProblemDetails.tsx')).HeadlineProblemDetails }))
 const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
 
 export function OverviewPage() {

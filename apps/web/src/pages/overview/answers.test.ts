@@ -3,8 +3,8 @@ import { beforeAll, expect, test } from 'vitest'
 import { mergeSharedStorages } from '../../cluster/index.ts'
 import { testGuest, testNode, testQuorum, testStorage } from '../../cluster/testing/world.ts'
 import { loadStartupStrings, type T } from '../../messages/index.ts'
-import { summarizeBackups, summarizeNodeLoss, summarizeStorage, summarizeUpdates } from './answer-words.ts'
 import { nodeLayoutOf, needsMap, shownGuests } from './node-layout.ts'
+import { summarizeBackups, summarizeNodeLoss, summarizeStorage, summarizeUpdates } from './summary-texts.ts'
 
 let t: T
 beforeAll(async () => {

@@ -1,4 +1,4 @@
-export { type SummaryText, summarizeBackups, summarizeUpdates } from './answer-words.ts'
+export { type SummaryText, summarizeBackups, summarizeUpdates } from './summary-texts.ts'
 export { type Headline, headlineOf } from './headline.ts'
-export { formatHeadline } from './lead.ts'
-export { RecentEventList } from './Lately.tsx'
+export { formatHeadline } from './headline-text.ts'
+export { RecentEventList } from './RecentEvents.tsx'

@@ -3,7 +3,7 @@ import { StaleNote, useNodes, VotesDiagram, unknownReasonLabel } from '../../clu
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { HeadlineClauses, Crumbs, StatusIcon, sanitizeInlineName, PageHead } from '../../ui/index.ts'
-import { quorumHeadlineOf, isNodeResponding } from './judge.ts'
+import { quorumHeadlineOf, isNodeResponding } from './quorum-analysis.ts'
 
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 

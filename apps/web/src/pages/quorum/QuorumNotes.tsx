@@ -1,7 +1,7 @@
 import type { ClusterStatus, SectionStatus } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
 import { Notice, UntrustedText } from '../../ui/index.ts'
-import { missingQuorumReadings } from './judge.ts'
+import { missingQuorumReadings } from './quorum-analysis.ts'
 
 /** Reasons why the votes may be misleading: missing data, an old cache, or expected votes that were changed by hand. */
 export function QuorumNotes({ clusterStatus }: { clusterStatus: ClusterStatus }) {

@@ -19,8 +19,8 @@ import {
   type StepVariant,
   Steps,
 } from '../../ui/index.ts'
-import { type MissingNode, type RecoveryStep as QuorumAdvice, quorumRecoverySteps } from './judge.ts'
 import { listNames } from './names.ts'
+import { type MissingNode, type RecoveryStep as QuorumAdvice, quorumRecoverySteps } from './quorum-analysis.ts'
 
 /** The steps to restore the quorum, in order. */
 export function StepsSection({ quorum }: { quorum: QuorumStatus }) {

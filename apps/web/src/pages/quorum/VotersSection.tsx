@@ -6,7 +6,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { TryOnCopy } from '../../world-file/index.ts'
-import { isNodeResponding } from './judge.ts'
+import { isNodeResponding } from './quorum-analysis.ts'
 
 type Voter = {
   node: string | null

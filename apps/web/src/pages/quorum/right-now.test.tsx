@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { pveQuery, apiQuery, queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
 import { loadQuorumStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
-import { QuorumLossEffects } from './RightNow.tsx'
+import { QuorumLossEffects } from './QuorumLossEffects.tsx'
 
 afterEach(() => {
   cleanup()

@@ -5,7 +5,7 @@ import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT, type T } from '../../messages/index.ts'
 import { hasChangedNothing, translateRunMessage } from '../../runs/index.ts'
 import { Button, Notice, Section } from '../../ui/index.ts'
-import { UndoConflicts } from './ChangedSince.tsx'
+import { UndoConflicts } from './UndoConflicts.tsx'
 
 type What =
   | 'confirm'

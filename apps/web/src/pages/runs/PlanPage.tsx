@@ -33,7 +33,7 @@ import {
 import { TryOnCopy } from '../../world-file/index.ts'
 import { ExportSection } from './ExportSection.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
-import { SavePointOffer } from './SaveFirst.tsx'
+import { SavePointOffer } from './SavePointOffer.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
 

@@ -34,14 +34,14 @@ import {
 } from '../../ui/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
 import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
-import { runHeadlineOf, runSubtitlesOf } from './run-head.ts'
+import { PausedRunNotice } from './PausedRunNotice.tsx'
+import { runHeadlineOf, runSubtitlesOf } from './run-headline.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { RunGuests } from './RunGuests.tsx'
 import { RunLog } from './RunLog.tsx'
-import { RunProgressLine, stepsInRow } from './RunRail.tsx'
+import { RunProgressLine, stepsInRow } from './RunProgressLine.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
-import { PausedRunNotice } from './WaitsFor.tsx'
 
 /** The polling interval: a fallback in case the live stream is lost. */
 const askAgainMs = 10_000

@@ -10,7 +10,7 @@ import { ClusterContext } from '../../cluster/index.ts'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
 import { RunHeaderActions } from './Decisions.tsx'
-import { runHeadlineOf, runSubtitlesOf } from './run-head.ts'
+import { runHeadlineOf, runSubtitlesOf } from './run-headline.ts'
 import { RunLog } from './RunLog.tsx'
 
 const clone = (id: number, name: string): RunRow => ({

@@ -14,7 +14,7 @@ import {
   StatusLabel,
   TextField,
 } from '../../ui/index.ts'
-import { AddressProofForm, needsAddressProof } from './ProofForm.tsx'
+import { AddressProofForm, needsAddressProof } from './AddressProofForm.tsx'
 
 type Row = { key: number; node: string | null; host: string; port: string; known: ConnectionEndpoint | null }
 type Props = { connection: Connection; onChange: (connection: Connection) => void }

@@ -16,7 +16,7 @@ import {
   Section,
 } from '../../ui/index.ts'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
-import { describeReadingMode } from './reading-words.ts'
+import { describeReadingMode } from './reading-mode.ts'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const columnsOf = (t: T): Column<Connection>[] => [

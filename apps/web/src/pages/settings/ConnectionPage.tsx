@@ -33,10 +33,10 @@ import {
 import { ReadingChoice } from '../setup/index.ts'
 import { OpenIdAddress } from '../sign-in/index.ts'
 import { AddressesForm } from './AddressesForm.tsx'
+import { ConfirmChangedCertificate } from './ConfirmChangedCertificate.tsx'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
 import { NotAdmin } from './NotAdmin.tsx'
-import { describeReadingMode } from './reading-words.ts'
-import { ConfirmChangedCertificate } from './Repin.tsx'
+import { describeReadingMode } from './reading-mode.ts'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const route = getRouteApi('/inside/settings/clusters/$cluster')

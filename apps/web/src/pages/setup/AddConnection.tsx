@@ -6,7 +6,7 @@ import { useT } from '../../messages/index.ts'
 import { Button, Loading, UntrustedText, Section } from '../../ui/index.ts'
 import { AddressForm, forgetTypedAddress, typedAddress } from './AddressForm.tsx'
 import { CertificateConfirm } from './CertificateConfirm.tsx'
-import { parseJoinInformation } from './join-text.ts'
+import { parseJoinInformation } from './join-information.ts'
 import { PermissionReport } from './PermissionReport.tsx'
 import { ReadingChoice } from './ReadingChoice.tsx'
 

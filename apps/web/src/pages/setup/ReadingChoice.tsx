@@ -4,7 +4,7 @@ import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
-import { CreateReadingAccount, type ReadingProps } from './MakeReader.tsx'
+import { CreateReadingAccount, type ReadingProps } from './CreateReadingAccount.tsx'
 
 const ways = ['Make', 'Paste', 'SignIn'] as const
 type Way = (typeof ways)[number]

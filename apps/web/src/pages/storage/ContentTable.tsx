@@ -5,8 +5,8 @@ import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useUrlSearch } from '../../routes/index.ts'
 import { DataTable, FilterBar, sanitizeInlineName, FilterSelect, SearchBox } from '../../ui/index.ts'
 import { sortVolumes, filterVolumes, isSortable, type ContentScope } from './content.ts'
+import { contentTypeLabel, sortContentTypes } from './labels.ts'
 import { volumeColumns } from './volume-columns.tsx'
-import { contentTypeLabel, sortContentTypes } from './words.ts'
 
 export function ContentTable({ volumes, place }: { volumes: readonly StorageVolume[]; place: ContentScope }) {
   const t = useT()

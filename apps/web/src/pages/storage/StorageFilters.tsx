@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { useT } from '../../messages/index.ts'
 import { FilterBar, sanitizeInlineName, FilterSelect, SearchBox, sortRows } from '../../ui/index.ts'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './labels.ts'
 import { groupings, storageFilters } from './lines.ts'
 import type { StorageView } from './use-storage-view.ts'
-import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 export function StorageFilters({ view: { all, search, grouping, change } }: { view: StorageView }) {
   const t = useT()

@@ -35,11 +35,11 @@ import {
 } from '../../ui/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './labels.ts'
 import { StorageChart } from './StorageChart.tsx'
 import { StorageSettings } from './StorageSettings.tsx'
-import { StorageStatusByNode } from './StorageViews.tsx'
+import { StorageStatusByNode } from './StorageStatusByNode.tsx'
 import { UploadSection } from './UploadSection.tsx'
-import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 export function StoragePage() {
   const t = useT()

@@ -3,11 +3,11 @@ import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, EmptyState, sanitizeInlineName, PageHead, StateCountFilters } from '../../ui/index.ts'
+import { storageTypeLabel } from './labels.ts'
 import { type Grouping, groupOf, storageFilterStateOf, type StorageLine } from './lines.ts'
 import { storageColumns } from './storage-columns.tsx'
 import { StorageFilters } from './StorageFilters.tsx'
 import { type StorageView, useStorageView } from './use-storage-view.ts'
-import { storageTypeLabel } from './words.ts'
 
 export function StoragesPage() {
   const t = useT()

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { FileUploader } from '../../forms/index.ts'
 import { useT } from '../../messages/index.ts'
 import { WithRunStrings, SelectField } from '../../ui/index.ts'
-import { contentTypeLabel, uploadableContentKinds } from './words.ts'
+import { contentTypeLabel, uploadableContentKinds } from './labels.ts'
 
 /** Uploads a local file to the storage. */
 export function UploadForm({ row, onDone }: { row: StorageRow; onDone: () => void }) {

@@ -6,8 +6,8 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
+import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './labels.ts'
 import type { StorageLine } from './lines.ts'
-import { contentTypeLabel, sortContentTypes, storageTypeLabel } from './words.ts'
 
 const sorted = () => null
 

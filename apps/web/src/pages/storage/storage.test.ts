@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { indexFindingsBySubject } from '../../cluster/own-findings.ts'
+import { indexFindingsBySubject } from '../../cluster/findings-by-subject.ts'
 import { sortVolumes, filterVolumes, volumeOwnerOf, shortVolumeName, usageByGuest } from './content.ts'
 import { sortAndGroupStorages, filterStorageLines, storageFilterStateOf, toStorageLines } from './lines.ts'
 

@@ -3,6 +3,7 @@ import { useFindingsBySubject, useStorages } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useUrlSearch } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
+import { contentTypeLabel, storageTypeLabel } from './labels.ts'
 import {
   sortAndGroupStorages,
   filterStorageLines,
@@ -11,7 +12,6 @@ import {
   type StorageLine,
   toStorageLines,
 } from './lines.ts'
-import { contentTypeLabel, storageTypeLabel } from './words.ts'
 
 const byName = { column: 'storage', descending: false }
 

@@ -14,8 +14,8 @@ import {
   Tag,
 } from '../../ui/index.ts'
 import { volumeOwnerOf, type ContentScope, shortVolumeName } from './content.ts'
-import { FileActions } from './FileActs.tsx'
-import { contentTypeLabel } from './words.ts'
+import { FileActions } from './FileActions.tsx'
+import { contentTypeLabel } from './labels.ts'
 
 const sorted = () => null
 

@@ -3,7 +3,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, KeyValues, Loading, WithRunStrings, Section } from '../../ui/index.ts'
-import { TemplateAge, TemplateClones, NewerImageNote, TemplateOriginText } from './about.tsx'
+import { TemplateAge, TemplateClones, NewerImageNote, TemplateOriginText } from './template-details.tsx'
 import { useTemplates } from './use-templates.ts'
 
 /** On a template's own page: the same details as in the template list, and a link to that list. */

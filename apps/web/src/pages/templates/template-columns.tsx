@@ -3,8 +3,8 @@ import { Link } from '@tanstack/react-router'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, UntrustedText } from '../../ui/index.ts'
-import { TemplateAge, TemplateClones, NewerImageNote, TemplateOriginText } from './about.tsx'
-import { TemplateActions } from './TemplateActs.tsx'
+import { TemplateAge, TemplateClones, NewerImageNote, TemplateOriginText } from './template-details.tsx'
+import { TemplateActions } from './TemplateActions.tsx'
 
 type Given = { t: T; cluster: string; canAct: boolean; unreadGuests: number }
 

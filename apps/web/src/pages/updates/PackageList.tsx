@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useT } from '../../messages/index.ts'
 import { Loading, Section } from '../../ui/index.ts'
-import { sortUpdatesByImportance } from './arrange.ts'
+import { sortUpdatesByImportance } from './merge-updates.ts'
 import { UpdateItem } from './UpdateItem.tsx'
 import { describeEmptyUpdateList, type Updates } from './use-updates.ts'
 

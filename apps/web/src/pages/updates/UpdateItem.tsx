@@ -1,7 +1,7 @@
 import type { ChangelogExcerpt } from '@steward/pve-format'
 import { useT } from '../../messages/index.ts'
 import { Badge, Disclosure, sanitizeInlineName, UntrustedText, Tag } from '../../ui/index.ts'
-import type { MergedUpdate } from './arrange.ts'
+import type { MergedUpdate } from './merge-updates.ts'
 
 type Props = { update: MergedUpdate; news: ChangelogExcerpt | null | undefined; everywhere: boolean }
 

@@ -4,7 +4,7 @@ import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
-import { mergeUpdates, type MergedUpdate } from './arrange.ts'
+import { mergeUpdates, type MergedUpdate } from './merge-updates.ts'
 
 /** A node fetches each changelog from its vendor, and has three workers for everybody. */
 const readAtOnce = 2

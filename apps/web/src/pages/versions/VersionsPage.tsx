@@ -18,7 +18,7 @@ import {
 } from '../../ui/index.ts'
 import { useFreshVersionsQuery, useVersionedObjectLabels } from '../../versions/index.ts'
 import { ChangeEntries } from './ChangeEntries.tsx'
-import { VersionComparison } from './Compare.tsx'
+import { VersionComparison } from './VersionComparison.tsx'
 import { hasPage, VersionsCrumbs } from './VersionsCrumbs.tsx'
 
 const subjects = ['node', ...versionKinds] as const

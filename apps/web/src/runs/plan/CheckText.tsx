@@ -4,7 +4,7 @@ import { translateRuleString, useClusterId } from '../../cluster/index.ts'
 import { loadRuleStrings, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { WithLazyStrings } from '../../ui/index.ts'
-import { translateRunMessage } from '../say-run.ts'
+import { translateRunMessage } from '../run-strings.ts'
 
 type Props = { check: Pick<RunCheck, 'says' | 'problem'> }
 

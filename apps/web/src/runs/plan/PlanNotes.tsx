@@ -4,7 +4,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Card, CodeLine, Notice, UntrustedText, StatusLabel } from '../../ui/index.ts'
-import { runLabel, translateRunMessage, joinSentences } from '../say-run.ts'
+import { runLabel, translateRunMessage, joinSentences } from '../run-strings.ts'
 
 /** Describes the downtime and data loss of a run. */
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {

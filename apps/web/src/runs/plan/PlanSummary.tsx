@@ -1,7 +1,7 @@
 import type { RunPlan } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
 import { CodeLines, sanitizeInlineName } from '../../ui/index.ts'
-import { formatPlannedText } from '../say-run.ts'
+import { formatPlannedText } from '../run-strings.ts'
 import { StepCall } from '../StepCall.tsx'
 import { Checks } from './Checks.tsx'
 import { includedGuestsOf } from './group-checks.ts'

@@ -1,6 +1,6 @@
 import { formatQuantity, percentQuantity } from '../../format/index.ts'
 import { cx } from '../cx.ts'
-import { toneTextClasses } from './Mark.tsx'
+import { toneTextClasses } from './StatusIcon.tsx'
 
 type Props = {
   /** The fill level 0..1. Null is drawn as unknown, never as zero. */

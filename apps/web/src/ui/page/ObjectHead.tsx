@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { sanitizeInlineName } from '../clean-text.ts'
 import { cx } from '../cx.ts'
-import { UntrustedText } from '../Quote.tsx'
+import { UntrustedText } from '../UntrustedText.tsx'
 import { useWindowTitle } from './PageHead.tsx'
 
 export type HeadValue = {

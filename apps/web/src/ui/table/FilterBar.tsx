@@ -3,7 +3,7 @@ import { buttonClass } from '../Button.tsx'
 import { cx } from '../cx.ts'
 import { inputBoxClass, innerInputClass } from '../Field.tsx'
 import { Icon } from '../graphics/Icon.tsx'
-import { type Tone, toneTextClasses } from '../graphics/Mark.tsx'
+import { type Tone, toneTextClasses } from '../graphics/StatusIcon.tsx'
 
 /** Search field and filters above a list. Their values belong in the page's address. */
 export function FilterBar({ children }: { children: ReactNode }) {

@@ -7,7 +7,7 @@ import { lockOwners } from '../../helpers/lock-owners.ts'
 const newTaskSec = 20
 
 /**
- * A config lock without a running task that may own it (docs/pve-behaviour.md §5.1). Not reported if the tasks of other
+ * A config lock without a running task that may own it (docs/dev/pve-behaviour.md §5.1). Not reported if the tasks of other
  * users are hidden.
  */
 export const lockLeftOver = defineRule({

@@ -7,7 +7,7 @@ import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
  * Detects lost quorum from the views of all nodes and the HA manager. `/cluster/status` alone can be wrong either way
- * (docs/pve-behaviour.md §6.4).
+ * (docs/dev/pve-behaviour.md §6.4).
  */
 export const quorumLost = defineRule({
   id: 'quorum-lost',
@@ -59,7 +59,7 @@ const resetAfterSec = 80
 
 /**
  * Nodes whose watchdog is armed: those with HA resources, and those whose agent is still active after its
- * last resource has left (docs/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
+ * last resource has left (docs/dev/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
  * was lost.
  */
 function aboutToReset(

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
-/** `/cluster/status` is a cache that is only updated when the membership changes (docs/pve-behaviour.md §6.4). */
+/** `/cluster/status` is a cache that is only updated when the membership changes (docs/dev/pve-behaviour.md §6.4). */
 export const quorumStatusStale = defineRule({
   id: 'quorum-status-stale',
   area: 'quorum',

@@ -1,4 +1,4 @@
-import { runScriptInGuest } from '../../guests/inside.ts'
+import { runScriptInGuest } from '../../guests/guest-commands.ts'
 import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'

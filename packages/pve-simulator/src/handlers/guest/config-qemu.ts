@@ -1,5 +1,5 @@
 import ssh2 from 'ssh2'
-import { requireVmConfigPrivileges } from '../../access/guest-rights.ts'
+import { requireVmConfigPrivileges } from '../../access/guest-permissions.ts'
 import { changeConfig, type ConfigChange } from '../../guests/change-config.ts'
 import { configDigestOf, requireMatchingDigest } from '../../guests/digest.ts'
 import { checkDrives } from '../../guests/drives.ts'

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { ApiError } from '../../protocol/errors.ts'
-import { guestShellHost, nodeShellHost } from '../../screen/machines.ts'
-import { isConsoleWaiting, registerConsole, claimConsole, type ConsoleScreen } from '../../screen/offers.ts'
+import { guestShellHost, nodeShellHost } from '../../screen/shell-hosts.ts'
+import { isConsoleWaiting, registerConsole, claimConsole, type ConsoleScreen } from '../../screen/waiting-consoles.ts'
 import { metricsReceivedFrom, nodeMetricsOf } from '../../stats/publish.ts'
 import { isRunning, type Guest } from '../../world/guest.ts'
 

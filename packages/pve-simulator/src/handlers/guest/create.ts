@@ -5,8 +5,8 @@ import {
   requireVmConfigPrivileges,
   requireGuestPrivileges,
   requireVolumeAccess,
-} from '../../access/guest-rights.ts'
-import { configInBackup } from '../../guests/archived.ts'
+} from '../../access/guest-permissions.ts'
+import { configInBackup } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'

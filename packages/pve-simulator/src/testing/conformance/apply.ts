@@ -3,7 +3,7 @@ import { patchWorld } from '../../control/patch.ts'
 import type { Simulator } from '../../simulator.ts'
 import { isRunning, isTemplate, lockOf, type Guest } from '../../world/guest.ts'
 import type { HaService, World } from '../../world/world.ts'
-import type { ImpliedFact } from './implied.ts'
+import type { ImpliedFact } from './implied-state.ts'
 import type { RecordedState, GuestFact, ServiceFact, StorageFact } from './recorded-state.ts'
 
 /** Updates the world to match the state that a recording shows. Returns the number of changes. */

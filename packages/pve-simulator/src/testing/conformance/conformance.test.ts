@@ -12,8 +12,8 @@ import { minimumMatchRates, storySetupOf } from './story.ts'
  * The comparison rules are in `compare.ts`.
  *
  * The recordings also show which guests, storages, users and tasks existed and in what state (`recorded-state.ts`),
- * what an action's outcome implies about its guest, such as a lock or an ignored power button (`implied.ts`), and which
- * requests were sent without being recorded (`unrecorded.ts`). `stories/` adds by hand what was done outside the API:
+ * what an action's outcome implies about its guest, such as a lock or an ignored power button (`implied-state.ts`), and which
+ * requests were sent without being recorded (`unrecorded-tasks.ts`). `stories/` adds by hand what was done outside the API:
  * power, network, daemons, `pvecm` and hanging storages.
  *
  * This is not circular: it describes the cluster as a scenario would, and never the shape of a response. No refusal,

@@ -6,7 +6,7 @@ import type { GuestDescription } from '../../world/description.ts'
 import { addKnownGuest } from './apply.ts'
 import { recordedStateOf, type GuestFact } from './recorded-state.ts'
 import type { StorySetup } from './story.ts'
-import type { SeenTask } from './unrecorded.ts'
+import type { SeenTask } from './unrecorded-tasks.ts'
 
 type Config = Record<string, string | number>
 

@@ -8,7 +8,7 @@ import type { Node } from '../../world/node.ts'
 import type { World } from '../../world/world.ts'
 import { applyRecordedState } from './apply.ts'
 import { guestDescriptionOf, StoryGuests } from './guests.ts'
-import { stateImpliedByRecording, stateImpliedByTask, recordedTaskResults, type TaskEnd } from './implied.ts'
+import { stateImpliedByRecording, stateImpliedByTask, recordedTaskResults, type TaskEnd } from './implied-state.ts'
 import { recordedStateOf, type GuestFact } from './recorded-state.ts'
 import { taskQueriedBy, dataOf } from './recordings.ts'
 import { RequestReplayer, type Outcome } from './requests.ts'
@@ -19,7 +19,7 @@ import {
   tasksWithUnrecordedStart,
   tasksSeenInRecordings,
   type SeenTask,
-} from './unrecorded.ts'
+} from './unrecorded-tasks.ts'
 
 type Result = { outcomes: readonly Outcome[]; factsSet: number }
 

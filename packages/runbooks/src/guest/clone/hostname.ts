@@ -4,7 +4,7 @@ import { say } from '../../say.ts'
 import { isCloudInitDrive } from '../config/drive-line.ts'
 
 /**
- * The future host name of a renamed guest. Cloud-init gets the name up to the first dot (docs/pve-behaviour.md §10.3),
+ * The future host name of a renamed guest. Cloud-init gets the name up to the first dot (docs/dev/pve-behaviour.md §10.3),
  * unless its user data comes from a file; without cloud-init, PVE does not change the system in a VM.
  */
 export function renameHostnameNotice(name: string, kind: GuestKind, config: ConfigValues): TranslatableMessage | null {

@@ -62,7 +62,7 @@ type Readings = GuestReadings & {
   paths: DeviceProblem[]
 }
 
-/** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
+/** Moves a guest to another node; HA moves the guests that it manages (docs/dev/pve-behaviour.md §4.6). */
 export const guestMigrate = defineRunbook<Wanted, Readings>({
   id: 'guest-migrate',
   input: Input,

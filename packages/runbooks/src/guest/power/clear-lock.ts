@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
 import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
-import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../repair/off.ts'
+import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../repair/node-off.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { upgradeWithDefaults } from '../../stored-readings.ts'
@@ -43,7 +43,7 @@ export const lockReadingDefaults = { off: [] } satisfies Partial<LockReadings>
 
 /**
  * Removes a config lock whose owner is proven to have ended. The proof is repeated right before the write, together
- * with the configuration's digest (docs/pve-behaviour.md §5.1). The API removes a VM's lock with a ticket of root@pam;
+ * with the configuration's digest (docs/dev/pve-behaviour.md §5.1). The API removes a VM's lock with a ticket of root@pam;
  * a container's can only be removed in a shell of its node.
  */
 export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>({

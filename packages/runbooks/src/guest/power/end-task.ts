@@ -47,7 +47,7 @@ const workOf = ({ type }: Pick<LiveTask, 'type'>): Work => works.find(([, form])
 
 /** Consoles do not lock the guest. */
 const isConsole = (type: string): boolean => /proxy|shell/.test(type)
-/** A job for several guests has an empty id, and a clone has its source's (docs/pve-behaviour.md §4.1). */
+/** A job for several guests has an empty id, and a clone has its source's (docs/dev/pve-behaviour.md §4.1). */
 const mayConcern = (task: LiveTask, vmid: number): boolean =>
   task.id === String(vmid) ||
   (task.id === '' && /^(vzdump|migrateall|stopall|bulk-)/.test(task.type)) ||
@@ -56,7 +56,7 @@ const mayConcern = (task: LiveTask, vmid: number): boolean =>
 /**
  * Ends a running task that locks a guest, and reports what remains. PVE kills a worker that does not end within five
  * seconds, and it then cleans up nothing, so a backup is stopped through vzdump's own call if that is allowed
- * (docs/pve-behaviour.md §4.9; pve-manager: PVE/API2/VZDump.pm).
+ * (docs/dev/pve-behaviour.md §4.9; pve-manager: PVE/API2/VZDump.pm).
  */
 export const guestEndTask = defineRunbook<Wanted, Readings>({
   id: 'guest-end-task',

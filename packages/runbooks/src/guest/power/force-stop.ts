@@ -17,7 +17,7 @@ const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
 
 /** Tasks that wait for the guest to shut down, and hold its lock file meanwhile. */
 const waitingTypes = new Set(['qmshutdown', 'vzshutdown', 'qmreboot', 'vzreboot'])
-/** A stop can make PVE end these shutdowns, but not restarts (docs/pve-behaviour.md §4.16). */
+/** A stop can make PVE end these shutdowns, but not restarts (docs/dev/pve-behaviour.md §4.16). */
 const overruled = new Set(['qmshutdown', 'vzshutdown'])
 
 /** A container's uptime depends on the system clock, which may be set back a little. */
@@ -105,7 +105,7 @@ async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): P
     ...readings,
     waiting,
     others: tasks.filter((task) => !waitingTypes.has(task.type) && !/proxy|shell/.test(task.type)),
-    // A task that was started with an API token also belongs to the token's user (docs/pve-behaviour.md §4.4).
+    // A task that was started with an API token also belongs to the token's user (docs/dev/pve-behaviour.md §4.4).
     own: waiting?.user.split('!')[0] === pve.user,
     overrule:
       waiting !== null &&

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
-import { seemsOff } from '../../repair/off.ts'
+import { seemsOff } from '../../repair/node-off.ts'
 import { guestOnTarget } from '../../repair/start-elsewhere.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -16,7 +16,7 @@ type Wanted = z.infer<typeof Input>
 
 /**
  * Clears the HA error state of a guest. HA ignores it until it has been disabled; only then can the requested state be
- * set (docs/pve-behaviour.md §14.1).
+ * set (docs/dev/pve-behaviour.md §14.1).
  */
 export const haClearError = defineRunbook<Wanted, GuestReadings>({
   id: 'ha-clear-error',

@@ -399,7 +399,7 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
         ? null
         : say(kind === 'qemu' && now.qmp ? 'power.is-still' : 'power.is-still-plain', { state: now.qmp ?? now.status })
     },
-    // HA accepts the request at once and acts 10 to 40 s later (docs/pve-behaviour.md §4.6).
+    // HA accepts the request at once and acts 10 to 40 s later (docs/dev/pve-behaviour.md §4.6).
     waitSec: guest.ha.managed ? 180 : action === 'reboot' ? 60 : 20,
     undo: way.undo,
     ...((action === 'shutdown' || action === 'stop') && {
@@ -440,7 +440,7 @@ type Failed = { end: TaskEndNow; pve: PveReader; before: Json; node: string; vmi
 
 /**
  * A request within seconds of a start is lost, and PVE waits for its whole timeout; a second request works
- * (docs/pve-behaviour.md §4.17). The same applies after PVE's own clean-up.
+ * (docs/dev/pve-behaviour.md §4.17). The same applies after PVE's own clean-up.
  */
 async function sentTooEarly({ end, pve, before, node, vmid }: Failed): ReturnType<typeof isLockHeldByCleanUp> {
   const { uptime } = toBefore(before)

@@ -15,7 +15,7 @@ export function guestExistsCheck(readings: GuestReadings): RunCheck {
   return ok('exists', say(status === 'running' ? running : off, { name, node }))
 }
 
-/** PVE refuses most writes without quorum, and aborts some after they have begun (docs/pve-behaviour.md §6.2). */
+/** PVE refuses most writes without quorum, and aborts some after they have begun (docs/dev/pve-behaviour.md §6.2). */
 export function quorateCheck({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
   if (quorate === null) return warn('quorum', say('check.quorum-unknown'))
   return quorate ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('check.quorum-lost'))
@@ -30,7 +30,7 @@ export const unlockedChecks = (readings: GuestReadings, allowed: readonly string
   ...lockFileChecks(readings),
 ]
 
-/** Every change to a guest takes its lock file, and fails after waiting ten seconds (docs/pve-behaviour.md §5.2). */
+/** Every change to a guest takes its lock file, and fails after waiting ten seconds (docs/dev/pve-behaviour.md §5.2). */
 export function lockFileChecks({ guest, lockFile }: GuestReadings): RunCheck[] {
   if (!guest || !lockFile) return []
   const { node } = guest
@@ -60,7 +60,7 @@ export const notTemplateChecks = ({ guest }: GuestReadings): RunCheck[] =>
 export const unprotectedChecks = (isProtected: boolean): RunCheck[] =>
   isProtected ? [block('protection', say('hardware.protected'))] : []
 
-/** HA accepts requests for a guest in its error state but ignores them (docs/pve-behaviour.md §14.1). */
+/** HA accepts requests for a guest in its error state but ignores them (docs/dev/pve-behaviour.md §14.1). */
 export function haStateChecks({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): RunCheck[] {
   if (!guest?.ha.managed) return []
   const state = guest.ha.state ?? '?'

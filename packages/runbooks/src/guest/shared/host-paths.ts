@@ -1,6 +1,6 @@
 import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { parsePathTypes, type PathType } from '../../channel/answers.ts'
 import { isPathList } from '../../channel/commands.ts'
+import { parsePathTypes, type PathType } from '../../channel/output-parsers.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { DeviceProblem } from '../config/network-devices.ts'

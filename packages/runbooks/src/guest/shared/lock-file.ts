@@ -7,7 +7,7 @@ type Place = { node: string; vmid: number }
 
 /**
  * After a stop or a rollback, PVE's own clean-up may hold the guest's lock file for up to 30 s although no task is
- * running (docs/pve-behaviour.md §5.2). Only in that case is it right to repeat the request.
+ * running (docs/dev/pve-behaviour.md §5.2). Only in that case is it right to repeat the request.
  */
 export async function isLockHeldByCleanUp(
   { words }: Pick<TaskEndNow, 'words'>,

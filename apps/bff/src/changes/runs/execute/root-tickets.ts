@@ -2,7 +2,7 @@ import { renewTicket, signIn, type TicketAuth } from '@steward/pve-client'
 import { AppError, toAppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
-import { createAccountLockout } from '../../../users/sessions/guessing.ts'
+import { createAccountLockout } from '../../../users/sessions/account-lockout.ts'
 
 export type RootSignIn = { password: string; otp?: string | undefined }
 

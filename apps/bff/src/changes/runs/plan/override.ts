@@ -2,7 +2,7 @@ import type { RunCheck, RunPlan } from '@steward/contracts'
 import { AppError } from '../../../http/app-error.ts'
 import { isAdmin, type Actor } from '../actor.ts'
 import { toEngineError } from '../execute/errors.ts'
-import { hasPermissionsNow } from './missing.ts'
+import { hasPermissionsNow } from './missing-permissions.ts'
 
 /** Throws unless the actor may override checks. PVE is queried, because stored permissions may be a minute old. */
 export async function assertMayOverride(actor: Actor): Promise<void> {

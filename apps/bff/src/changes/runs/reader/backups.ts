@@ -1,7 +1,7 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { isSameGuest, parseGuestConfigFile, type ConfigValues } from '@steward/pve-format'
 import type { BackupNow } from '@steward/runbooks'
-import type { ReaderView } from './look.ts'
+import type { ReaderView } from './reader-context.ts'
 
 type Deps = {
   api: () => PveApi

@@ -1,7 +1,7 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephNow, SafetyReader } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
-import { nullIfUnreadable, type ReaderContext } from './look.ts'
+import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 /** Whether the error means that Ceph was never installed on the node, or never set up. */
 const isAbsent = (error: unknown): boolean =>

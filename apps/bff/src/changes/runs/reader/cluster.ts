@@ -6,13 +6,13 @@ import {
   readQdevice,
   readCorosyncFileVersion,
 } from './cluster-reads.ts'
-import { readHaGroups, readHaRulesOf } from './guest/mentions.ts'
+import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
-import { readAccessNames, readVersionedSettings } from './kept-settings.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
+import { readAccessNames, readVersionedSettings } from './versioned-settings.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>

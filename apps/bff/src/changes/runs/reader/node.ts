@@ -3,18 +3,18 @@ import { listPassthroughDevices, compareKernels, parseNodeInterface } from '@ste
 import { PveUnreachable, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
 import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
 import { toEngineError } from '../execute/errors.ts'
+import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'
+import { guestStatusReader, nullIfNotOnNode } from './guest/guest-status.ts'
+import { readNodeReferences } from './guest/node-references.ts'
+import type { StartReads } from './guest/start-reads.ts'
+import { readLastLogLine } from './last-log-line.ts'
 import {
   readGuestsConfiguredElsewhere,
   readGuestsConfiguredOn,
   readNodeLiveness,
   readClusterPartition,
-} from './away.ts'
-import { readAddresses, readClockOffset, canNodeConnect, readRepositories, readUpdates } from './cluster-reads.ts'
-import { guestStatusReader, nullIfNotOnNode } from './guest/guest-status.ts'
-import { readNodeReferences } from './guest/mentions.ts'
-import type { StartReads } from './guest/start-reads.ts'
-import { readLastLogLine } from './last-log-line.ts'
-import { nullIfForbidden, nullIfUnreadable, type ReaderContext } from './look.ts'
+} from './offline-nodes.ts'
+import { nullIfForbidden, nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 import type { ShellReads } from './shell-reads.ts'
 import { readActiveTasks } from './tasks.ts'
 

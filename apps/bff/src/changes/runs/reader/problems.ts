@@ -5,7 +5,7 @@ import { createRedactor } from '../../../pve/live/redact.ts'
 import { readingNames, readingDefinitions } from '../../../pve/readers/reading-definitions.ts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'
-import type { ReaderView } from './look.ts'
+import type { ReaderView } from './reader-context.ts'
 
 type RuleEffects = Exclude<AnyRule['effects'], 'none' | undefined>
 type Concerned = { rule: AnyRule; effects: RuleEffects }

@@ -5,8 +5,8 @@ import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
 import { readProblems } from './problems.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
 
 export function safetyReader(look: ReaderContext, cluster: ClusterReader): SafetyReader {

@@ -4,7 +4,7 @@ import type { backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './look.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readStoragesNow } from './storages-now.ts'
 
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }

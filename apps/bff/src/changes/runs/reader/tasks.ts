@@ -1,7 +1,7 @@
 import type { CallReply, PveApi } from '@steward/pve-client'
 import type { LiveTask, TaskReader } from '@steward/runbooks'
 import { readTaskResult } from '../execute/wait-task.ts'
-import type { ReaderContext } from './look.ts'
+import type { ReaderContext } from './reader-context.ts'
 
 export const taskReader = ({ api, asked }: ReaderContext, hide: (text: string) => string): TaskReader => ({
   log: (upid) =>

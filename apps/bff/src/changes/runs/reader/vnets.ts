@@ -1,6 +1,6 @@
 import { parseNodeInterface, type NodeInterface } from '@steward/pve-format'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
-import type { ReaderContext } from './look.ts'
+import type { ReaderContext } from './reader-context.ts'
 
 /**
  * The VNets that the user may see, as interfaces of a node. One is `missing` if its zone does not include the node, or

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { readUsedAddresses } from '../reader/guest/used-addresses.ts'
-import type { ReaderView } from '../reader/look.ts'
+import type { ReaderView } from '../reader/reader-context.ts'
 import { openWorld, params, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld

@@ -23,11 +23,11 @@ import {
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { unixSeconds } from '../../../runtime/clock.ts'
-import { interpretExitStatus } from '../../channel/judge.ts'
+import { interpretExitStatus } from '../../channel/exit-status.ts'
 import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
 import { findTaskOfIntent } from '../execute/wait-task.ts'
-import type { TargetConnector } from '../reader/look.ts'
+import type { TargetConnector } from '../reader/reader-context.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { leaveRig, openCase, openRig, runOnNode, worldText, type HarnessCase, type HarnessRig } from './harness-rig.ts'
 

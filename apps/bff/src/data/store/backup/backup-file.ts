@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises'
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip, createGzip } from 'node:zlib'
 import { DataError, errorCode } from '../file-errors.ts'
-import { formatKeyFile } from '../seal.ts'
+import { formatKeyFile } from '../secret-cipher.ts'
 
 /**
  * The format of a backup: magic, salt, nonce, the content, and the tag of AES-256-GCM. The content is the key as a line

@@ -14,7 +14,7 @@ import {
   unusedFileName,
   type DataLocation,
 } from '../files.ts'
-import { removeBackupLeftovers, withWorkDirectory } from './work-folder.ts'
+import { removeBackupLeftovers, withWorkDirectory } from './work-directory.ts'
 
 /** Runs `work` while no server can use the data, with a path at which it can prepare the new database. */
 export async function withDataLocked<T>(place: DataLocation, work: (prepared: string) => Promise<T>): Promise<T> {

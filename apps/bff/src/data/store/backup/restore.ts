@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import type { DataRollback } from '@steward/contracts'
 import SQLite from 'better-sqlite3'
 import { appliedMigrations } from '../database.ts'
+import { canDecryptSecrets, reencryptSecrets } from '../encrypted-values.ts'
 import { DataError, withFileErrorsExplained } from '../file-errors.ts'
 import {
   chownToDataOwner,
@@ -16,8 +17,7 @@ import {
 } from '../files.ts'
 import { findDatabaseCorruption, hasTable } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
-import { formatKeyFile, readKeyFile, createSecretCipher } from '../seal.ts'
-import { canDecryptSecrets, reencryptSecrets } from '../sealed-values.ts'
+import { formatKeyFile, readKeyFile, createSecretCipher } from '../secret-cipher.ts'
 import { decodeBackup } from './backup-file.ts'
 import { replaceDatabase, withDataLocked } from './replace-data.ts'
 import { markRestored } from './rollback-record.ts'

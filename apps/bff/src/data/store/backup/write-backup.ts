@@ -4,6 +4,7 @@ import { link, readdir, readFile, rename, stat } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { isInExclusiveMode } from '../database.ts'
+import { canDecryptSecrets } from '../encrypted-values.ts'
 import { DataError, errorCode, fileProblemOf, withFileErrorsExplained } from '../file-errors.ts'
 import {
   databasePath,
@@ -15,10 +16,9 @@ import {
   type DataLocation,
 } from '../files.ts'
 import { findDatabaseCorruption, hasTable } from '../integrity.ts'
-import { describeKeyProblem, readKeyFile, createSecretCipher } from '../seal.ts'
-import { canDecryptSecrets } from '../sealed-values.ts'
+import { describeKeyProblem, readKeyFile, createSecretCipher } from '../secret-cipher.ts'
 import { decodeBackup, encodeBackup, backupFingerprintOf, type BufferChunks } from './backup-file.ts'
-import { removeAbandonedWorkDirectories, withWorkDirectory } from './work-folder.ts'
+import { removeAbandonedWorkDirectories, withWorkDirectory } from './work-directory.ts'
 
 export type WrittenBackup = { bytes: number; fingerprint: string }
 export type BackupOptions = {

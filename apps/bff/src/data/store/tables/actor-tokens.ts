@@ -1,5 +1,5 @@
 import type { Database } from '../database.ts'
-import { tryDecrypt, type SecretCipher } from '../seal.ts'
+import { tryDecrypt, type SecretCipher } from '../secret-cipher.ts'
 
 /** `user` is the token's id (`user@realm!name`), and `token` the id with its secret. */
 export type ActorToken = { cluster: string; user: string; token: string }

@@ -2,7 +2,7 @@ import type { Board, BoardEmbed } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { SecretCipher } from '../seal.ts'
+import type { SecretCipher } from '../secret-cipher.ts'
 
 export type StoredDevice = {
   id: string

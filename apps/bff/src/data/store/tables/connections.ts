@@ -2,7 +2,7 @@ import type { ReadingMode } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { SecretCipher } from '../seal.ts'
+import type { SecretCipher } from '../secret-cipher.ts'
 
 export type StoredEndpoint = {
   node: string | null

@@ -3,7 +3,7 @@ import { sql } from 'kysely'
 import { z } from 'zod'
 import type { PollingPeriod } from '../../../pve/history/availability.ts'
 import { seriesBlockIndexOf, withBlockValue, type SeriesBlock } from '../../../pve/history/blocks.ts'
-import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../../pve/history/follow.ts'
+import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../../pve/history/track-objects.ts'
 import type { Database } from '../database.ts'
 
 /** A problem with its subject. `finding` is the same each time the problem returns. */

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto'
 import type { FindingRow, Notification, TargetSettings } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
-import type { NotifiedProblem } from '../../../outbound/notifications/due.ts'
+import type { NotifiedProblem } from '../../../outbound/notifications/due-notifications.ts'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
-import type { SecretCipher } from '../seal.ts'
+import type { SecretCipher } from '../secret-cipher.ts'
 
 /** Secrets are sealed on disk and readable only in memory. */
 export type StoredTarget = {

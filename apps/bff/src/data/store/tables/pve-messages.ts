@@ -1,7 +1,7 @@
 import type { PveMessage } from '@steward/contracts'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
-import type { SecretCipher } from '../seal.ts'
+import type { SecretCipher } from '../secret-cipher.ts'
 
 export type PveMessageStore = {
   /** The keys that PVE must send with its messages, by cluster. */

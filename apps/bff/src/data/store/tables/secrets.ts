@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Database } from '../database.ts'
-import type { SecretCipher } from '../seal.ts'
+import type { SecretCipher } from '../secret-cipher.ts'
 
 export type SecretOwner = { cluster: string; user: string }
 

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { onTestFinished } from 'vitest'
 import { finishInterruptedRestore } from '../backup/restore.ts'
-import { removeBackupLeftovers } from '../backup/work-folder.ts'
+import { removeBackupLeftovers } from '../backup/work-directory.ts'
 import { findKeyProblem } from '../data-key.ts'
 import { sqliteConnectionOf, openDatabase } from '../database.ts'
 import { databasePath, type DataLocation } from '../files.ts'
-import { loadSecretCipher } from '../seal.ts'
+import { loadSecretCipher } from '../secret-cipher.ts'
 import { connectionStore } from '../tables/connections.ts'
 
 /** A directory that is removed after the test. */

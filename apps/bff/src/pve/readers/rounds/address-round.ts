@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { reachableAgentAddresses, type GuestInterface } from '@steward/pve-format'
-import type { RoundResults } from '../gathered.ts'
+import type { RoundResults } from '../round-results.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
-import { isNodeReadable } from '../sources/own-views.ts'
+import { isNodeReadable } from '../sources/node-views.ts'
 
 const hour = 3600
 /** A guest is asked at these times after its start, because its agent and its DHCP lease take a while. */

@@ -12,13 +12,13 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import type { GuestConfigSummary, ClusterState } from '@steward/cluster-state'
-import type { RoundResults } from '../gathered.ts'
 import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
 import { recordMissingReading, recordReading, RetrySoonError } from '../reading-store.ts'
+import type { RoundResults } from '../round-results.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext, PollTarget } from '../scheduler/round.ts'
+import { isNodeReadable } from '../sources/node-views.ts'
 import { isGuestRunningSteward } from '../sources/own-machine.ts'
-import { isNodeReadable } from '../sources/own-views.ts'
 
 /** PVE has no call that lists configurations, so they are read one by one. */
 export const configRound: PollingRound = {

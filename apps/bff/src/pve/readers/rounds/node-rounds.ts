@@ -5,7 +5,7 @@ import { recordMissingReading, recordReading } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
 import { readZfsArcSize, lastZfsArcBytes } from '../sources/arc.ts'
-import { isNodeReadable } from '../sources/own-views.ts'
+import { isNodeReadable } from '../sources/node-views.ts'
 
 const nodesThere = (context: RoundContext) =>
   [...context.clusterState.nodes.values()].filter(isNodeReadable).map(({ name }) => name)

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { emptyRoundResults } from '../gathered.ts'
+import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readingRounds } from './reading-rounds.ts'
 

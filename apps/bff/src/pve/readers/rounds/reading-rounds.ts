@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { disksOf, stoppedServiceSeverity, type GuestConfig } from '@steward/diagnostics'
 import { pveCalls, PveError, type CallName } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import { interpretGuestStatus } from '../current.ts'
+import { interpretGuestStatus } from '../guest-status.ts'
 import {
   readingNames,
   readingDefinitions,
@@ -19,7 +19,7 @@ import { readAgent } from '../sources/agent.ts'
 import { readCeph, cephPollTargets } from '../sources/ceph.ts'
 import { smartPollTargets, readDisks } from '../sources/disks.ts'
 import { readNodeTime } from '../sources/node-time.ts'
-import { isNodeReadable } from '../sources/own-views.ts'
+import { isNodeReadable } from '../sources/node-views.ts'
 import {
   readableNodes,
   readPvestatd,
@@ -29,8 +29,8 @@ import {
 } from '../sources/pvestatd.ts'
 import { readZfs } from '../sources/zfs.ts'
 import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
-import { readRemovedStorages, unlistedStorageTargets } from './gone-storages.ts'
 import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
+import { readRemovedStorages, unlistedStorageTargets } from './removed-storages.ts'
 
 type Reading<Name extends ReadingName> = {
   /** Defaults to every node, guest or storage in the reading's scope. */

@@ -1,8 +1,8 @@
 import { PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test, vi } from 'vitest'
-import { emptyRoundResults } from '../gathered.ts'
 import { RetrySoonError } from '../reading-store.ts'
+import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { pollingRounds } from './rounds.ts'
 

@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
-import type { VersionedLists } from '../gathered.ts'
 import { recordReading, clusterWideKey, type ReadingSet } from '../reading-store.ts'
+import type { VersionedLists } from '../round-results.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import { toPollTargets, type PollingRound } from '../scheduler/round.ts'
 

@@ -4,7 +4,7 @@ import { AppError } from '../../../http/app-error.ts'
 /**
  * Keeps Steward from overloading a node whose hardware hangs. A call that needs a disk, a storage or a guest to answer
  * blocks one of a node's three API workers for as long as that hangs, even after the caller has gone. Three such calls
- * take down the node's whole API, sign-in included (docs/pve-behaviour.md §8.1). So only one slow call per node is sent
+ * take down the node's whole API, sign-in included (docs/dev/pve-behaviour.md §8.1). So only one slow call per node is sent
  * at a time, and after a hang none at all until something shows that it has ended.
  */
 export type HangGuard = {

@@ -1,6 +1,6 @@
 import { buildClusterState, emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { emptyRoundResults } from '../gathered.ts'
+import { emptyRoundResults } from '../round-results.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { createRequestBudget } from './budget.ts'
 import { createRoundSchedule } from './round-schedule.ts'

@@ -2,9 +2,9 @@ import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
 import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
-import type { RoundResults } from '../gathered.ts'
-import type { ReachabilityLevel } from '../sources/own-views.ts'
-import type { PollIntervals } from './pace.ts'
+import type { RoundResults } from '../round-results.ts'
+import type { ReachabilityLevel } from '../sources/node-views.ts'
+import type { PollIntervals } from './intervals.ts'
 
 export type RoundContext = {
   api: PveApi

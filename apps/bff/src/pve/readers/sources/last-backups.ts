@@ -1,6 +1,6 @@
 import type { LastBackup } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
-import type { FinishedBackupTask, RoundResults } from '../gathered.ts'
+import type { FinishedBackupTask, RoundResults } from '../round-results.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 
 /** Everything that is known about the backups of one VMID. */

@@ -4,7 +4,7 @@ import type { PveTask } from '@steward/pve-format'
 import type { ClusterState } from '@steward/cluster-state'
 import PQueue from 'p-queue'
 import type { Clock } from '../../../runtime/clock.ts'
-import { isNodeReadable } from './own-views.ts'
+import { isNodeReadable } from './node-views.ts'
 
 /** The state that a task leaves its guest in. Hibernation ends as `stopped`, but the same task may only pause. */
 const stateAfter = new Map([
@@ -31,7 +31,7 @@ type Deps = {
 
 /**
  * Asks a guest for its state when a task has started or stopped it. PVE's list shows that only with the next round of
- * pvestatd, up to ten seconds later (docs/pve-behaviour.md §7.1).
+ * pvestatd, up to ten seconds later (docs/dev/pve-behaviour.md §7.1).
  */
 export function createPowerTaskWatcher({ api, clock, signal, clusterState, onState }: Deps) {
   /** The tasks seen so far; null until the first list, whose tasks ended before Steward started polling. */

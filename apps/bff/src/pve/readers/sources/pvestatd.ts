@@ -3,7 +3,7 @@ import { PveError } from '@steward/pve-client'
 import { clusterWideKey } from '../reading-store.ts'
 import { CallPausedError } from '../scheduler/hang-guard.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
-import { isNodeReadable } from './own-views.ts'
+import { isNodeReadable } from './node-views.ts'
 
 export const readableNodes = (context: RoundContext) =>
   [...context.clusterState.nodes.values()]
@@ -121,7 +121,7 @@ type Ask = { node: string; storage: string; answerMs: number }
 
 /**
  * The status call would ask every storage of the node. Listing the content of a type that does not exist opens only
- * this one (docs/pve-behaviour.md §8.2).
+ * this one (docs/dev/pve-behaviour.md §8.2).
  */
 const tookMs = ({ answerMs, ...place }: Ask, { api, signal }: RoundContext) =>
   api.call('storageContent', { ...place, content: 'none' }, { signal, answerMs }).then(

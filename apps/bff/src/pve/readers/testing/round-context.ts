@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { emptyClusterState } from '@steward/cluster-state'
-import { emptyRoundResults } from '../gathered.ts'
+import { emptyRoundResults } from '../round-results.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 
 type Reply = { data?: unknown; ms?: number }

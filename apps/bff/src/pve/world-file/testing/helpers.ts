@@ -2,7 +2,7 @@ import { subjectKey, type DetectedProblem, type ProblemSubject } from '@steward/
 import { createApi, createTransport } from '@steward/pve-client'
 import type { SimulatorInfo, Simulator } from '@steward/testing/start-simulator'
 import { unixSeconds, systemClock } from '../../../runtime/clock.ts'
-import { diagnoseOnce } from '../../diagnosis/judge-once.ts'
+import { diagnoseOnce } from '../../diagnosis/diagnose-once.ts'
 import type { ReadingsSource } from '../../readers/cluster-poller.ts'
 import { readClusterOnce } from '../../readers/read-once.ts'
 

@@ -20,7 +20,7 @@ import {
   type RunRequest,
 } from '../../../runs/index.ts'
 import { Button, ButtonLink, cx, Loading, Notice, UntrustedText } from '../../../ui/index.ts'
-import { CapacityImpact } from './NodeEffect.tsx'
+import { CapacityImpact } from './CapacityImpact.tsx'
 import { useMayRun } from './use-guest.ts'
 
 type Props = {

@@ -20,7 +20,7 @@ import { paths } from '../../../routes/index.ts'
 import { StopTask } from '../../../runs/index.ts'
 import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../../ui/index.ts'
 import { taskTypeLabel } from '../../activity/index.ts'
-import { formerNodesOf } from './nodes-before.ts'
+import { formerNodesOf } from './former-nodes.ts'
 import { pveTaskStateOf } from './use-events.ts'
 import { tasksQuery } from './use-guest.ts'
 

@@ -13,7 +13,7 @@ import {
 } from '../../../ui/index.ts'
 import { offeredActions } from './offered-actions.ts'
 import { PhotoField } from './PhotoField.tsx'
-import { type TileSubjectChoices, TileSubjectsField } from './Watches.tsx'
+import { type TileSubjectChoices, TileSubjectsField } from './TileSubjectsField.tsx'
 
 type Props = {
   tile: BoardTile

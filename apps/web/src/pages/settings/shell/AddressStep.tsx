@@ -4,7 +4,7 @@ import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, Disclosure, UntrustedText, TextField } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'
-import { useSshAccessMutation } from './use-channel-act.ts'
+import { useSshAccessMutation } from './use-ssh-access-mutation.ts'
 
 export function AddressStep(props: StepProps) {
   const t = useT()

@@ -4,7 +4,7 @@ import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, CheckField, CodeLine, KeyValues, Notice, UntrustedText } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'
-import { useSshAccessMutation } from './use-channel-act.ts'
+import { useSshAccessMutation } from './use-ssh-access-mutation.ts'
 
 /**
  * The host key step: the user compares the key on the node before the first connection, and again whenever it changes.

@@ -1,7 +1,7 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { reachableAgentAddresses } from '@steward/pve-format'
 import { isAgentEnabled, type FileSystemNow, type GuestNow, type GuestReader } from '@steward/runbooks'
-import type { ReaderContext } from '../look.ts'
+import type { ReaderContext } from '../reader-context.ts'
 import { readConfig } from './guest-config.ts'
 
 type AgentReads = Pick<GuestReader, 'agent' | 'agentRuns' | 'fileInside' | 'addresses' | 'fileSystems'>

@@ -1,8 +1,8 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { GuestNow, GuestLocation } from '@steward/runbooks'
-import { interpretGuestStatus } from '../../../../pve/readers/current.ts'
+import { interpretGuestStatus } from '../../../../pve/readers/guest-status.ts'
 import type { Clock } from '../../../../runtime/clock.ts'
-import type { ReaderContext } from '../look.ts'
+import type { ReaderContext } from '../reader-context.ts'
 
 type GuestAt = (place: GuestLocation) => Promise<GuestNow>
 
@@ -33,7 +33,7 @@ export async function findGuest(
 
 /**
  * Returns null for the error (status 500) with which PVE reports that a guest is not on that node
- * (docs/pve-behaviour.md §1.4).
+ * (docs/dev/pve-behaviour.md §1.4).
  */
 export function nullIfNotOnNode(error: unknown): null {
   if (error instanceof PveError && /Configuration file .* does not exist/.test(error.reason)) return null

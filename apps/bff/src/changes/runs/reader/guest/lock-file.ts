@@ -2,7 +2,7 @@ import type { CallReply } from '@steward/pve-client'
 import type { GuestNow, LockFileNow } from '@steward/runbooks'
 import { unixSeconds } from '../../../../runtime/clock.ts'
 import { parseLockHolders } from '../../../channel/lock-holders.ts'
-import { isLargeBatchChild, type ReaderContext } from '../look.ts'
+import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
 import type { ShellReads } from '../shell-reads.ts'
 
 /** A plan checks PVE's tasks by itself, and PVE's other processes hold the file for half a minute at most. */

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../../../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from '../../testing/world.ts'
-import { ranBeforeNodeLoss, createWasRunningLookup } from '../away.ts'
-import type { ReaderView } from '../look.ts'
+import { ranBeforeNodeLoss, createWasRunningLookup } from '../offline-nodes.ts'
+import type { ReaderView } from '../reader-context.ts'
 
 let world: RunWorld
 beforeAll(async () => {

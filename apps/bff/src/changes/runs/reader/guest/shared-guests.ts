@@ -18,7 +18,7 @@ const lifeMs = 5000
 
 /**
  * Reads `/cluster/resources` and `/cluster/tasks` every five seconds instead of calls for each guest and check. The
- * first lags behind a task by up to ten seconds (docs/pve-behaviour.md §7.1), so verification takes a little longer.
+ * first lags behind a task by up to ten seconds (docs/dev/pve-behaviour.md §7.1), so verification takes a little longer.
  */
 export function createSharedGuests(api: () => PveApi, clock: Clock): SharedGuests {
   const guests = shared(clock, () => readGuests(api()))

@@ -2,7 +2,7 @@ import { PveError } from '@steward/pve-client'
 import { parseProperty, parseNodeInterface } from '@steward/pve-format'
 import { PveUnreachable, ReadRefused, type GuestReader, type NodeReader, type StorageReader } from '@steward/runbooks'
 import { toEngineError } from '../../execute/errors.ts'
-import { isLargeBatchChild, type ReaderContext } from '../look.ts'
+import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
 import { readVnets } from '../vnets.ts'
 import { readNextStartConfig } from './guest-config.ts'
 

@@ -8,8 +8,8 @@ import {
 } from '@steward/pve-format'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { PveReader, UsedAddress, UsedAddresses } from '@steward/runbooks'
-import type { GuestConfigs } from '../../../../pve/readers/configs-now.ts'
-import type { ReaderView } from '../look.ts'
+import type { GuestConfigs } from '../../../../pve/readers/fresh-configs.ts'
+import type { ReaderView } from '../reader-context.ts'
 
 type Deps = { api: () => PveApi; view: ReaderView; entry: PveReader['entry'] }
 

@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import type { ReaderView } from '../look.ts'
+import type { ReaderView } from '../reader-context.ts'
 import { vmidReads } from './vmids.ts'
 
 type World = {

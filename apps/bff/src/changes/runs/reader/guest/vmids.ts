@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { ReadRefused, type ClusterReader, type GuestReader } from '@steward/runbooks'
-import type { ReaderView } from '../look.ts'
+import type { ReaderView } from '../reader-context.ts'
 
 export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange'> & Pick<GuestReader, 'ownerOf'>
 type Deps = {

@@ -1,7 +1,7 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { advanceOneTick } from '../../../../testing/time.ts'
-import type { SimulatorState } from '../promises/kept.ts'
+import type { SimulatorState } from '../promises/broken-promises.ts'
 import { cluster, params, pressKey, type RunWorld } from '../world.ts'
 
 export type LabRequest = { runbook: string; input: unknown }

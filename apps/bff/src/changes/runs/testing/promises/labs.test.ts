@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import type { SimulatorState } from './broken-promises.ts'
 import { signInToWorld } from './context.ts'
 import { seededRandom } from './draw.ts'
-import type { SimulatorState } from './kept.ts'
 import { nodeRequests, offeredRunbookIds, randomRequestFor, worldOf, type RandomRequest, type World } from './offers.ts'
 import { planOnly } from './planning.ts'
 

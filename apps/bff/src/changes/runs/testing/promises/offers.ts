@@ -11,9 +11,9 @@ import {
   type FieldValue,
 } from '@steward/runbooks/forms'
 import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
+import type { SimulatorState } from './broken-promises.ts'
 import type { Rows } from './context.ts'
 import type { SeededRandom } from './draw.ts'
-import type { SimulatorState } from './kept.ts'
 
 /** A possible change: a runbook with an input that its form accepts or a page's button sends. */
 export type RandomRequest = { runbook: string; input: Json }

@@ -1,4 +1,0 @@
-/** Everything that needs the SSH library, so that it is loaded when it is first used. */
-export { makeKeyPair } from './keys.ts'
-export { verifySshAccess } from './prove.ts'
-export { fetchHostKey, runOverSsh } from './ssh.ts'

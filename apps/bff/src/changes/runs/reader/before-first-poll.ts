@@ -1,0 +1,28 @@
+import { readMinimalClusterView } from '../plan/minimal-cluster-view.ts'
+import type { ReaderContext } from './reader-context.ts'
+
+type Picture = ReturnType<ReaderContext['picture']>
+
+const keptMs = 5_000
+
+/**
+ * The cluster as the user's own ticket shows it, while Steward has read none of its nodes: right after its start, or
+ * because PVE refuses its token. null at all other times. Without it, a plan would say that the nodes do not exist.
+ */
+export function readStateBeforeFirstPoll({
+  api,
+  asked,
+  clock,
+  picture,
+}: Pick<ReaderContext, 'api' | 'asked' | 'clock' | 'picture'>) {
+  let last: { atMs: number; picture: Promise<Picture> } | null = null
+  return async (): Promise<Picture | null> => {
+    if (picture().nodes.size > 0) return null
+    if (!last || clock.monotonic() - last.atMs > keptMs)
+      last = {
+        atMs: clock.monotonic(),
+        picture: asked(async () => (await readMinimalClusterView(api(), clock)).clusterState()),
+      }
+    return last.picture
+  }
+}

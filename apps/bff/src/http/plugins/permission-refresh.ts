@@ -1,0 +1,29 @@
+import type { FastifyInstance } from 'fastify'
+import { z } from 'zod'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { PermissionRefresher } from '../../users/access/permission-refresher.ts'
+import type { RequestAuth } from '../routes/auth.ts'
+
+const OfCluster = z.object({ cluster: z.string() })
+
+/**
+ * Reloads a user's permissions before a request is handled, if they are stale or if objects that the user may not see
+ * have appeared since they were read.
+ */
+export function installPermissionRefresh(
+  app: FastifyInstance,
+  deps: { requestAuth: RequestAuth; registry: ClusterRegistry; access: PermissionRefresher },
+) {
+  app.addHook('preHandler', async (request) => {
+    const session = deps.requestAuth.session(request)
+    if (!session) return
+    const asked = OfCluster.safeParse(request.params).data?.cluster
+    const holders = [...session.holders.values()].filter(({ cluster }) => asked === undefined || cluster === asked)
+    await Promise.all(
+      holders.map(async ({ cluster: id, user }) => {
+        const cluster = deps.registry.find(id)
+        if (cluster) await deps.access.freshen(cluster, user)
+      }),
+    )
+  })
+}

@@ -1,0 +1,104 @@
+import type { FindingRow } from '@steward/contracts'
+import { expect, test } from 'vitest'
+import { findDueNotifications, type NotifiedProblem } from './due-notifications.ts'
+import type { ProblemFilter } from './problem-filter.ts'
+import { testProblem } from './testing/helpers.ts'
+
+const day = 24 * 3600
+const noon = Date.UTC(2026, 0, 10, 12) / 1000
+const quietNight = { from: '22:00', to: '07:00', timeZone: 'UTC' }
+
+const row = (id: string, more: Partial<FindingRow> = {}): FindingRow =>
+  testProblem(id, { firstSeenAt: noon - 60, since: noon - 60, confirmedAt: noon, ...more })
+const toldOf = (one: FindingRow, at = noon): NotifiedProblem => ({ ...one, at })
+
+type More = {
+  told?: NotifiedProblem[]
+  now?: number
+  choices?: Partial<Parameters<typeof findDueNotifications>[0]['choices']>
+  concerns?: ProblemFilter
+}
+function due(rows: FindingRow[], more: More = {}) {
+  const { told = [], now = noon, choices = {}, concerns = () => true } = more
+  const found = findDueNotifications({
+    concerns,
+    choices: { severity: 'warning', quiet: null, repeatHours: null, ...choices },
+    told: new Map(told.map((one) => [one.id, one])),
+    rows: new Map(rows.map((one) => [one.id, one])),
+    now,
+  })
+  return { problems: found.problems.map(({ id }) => id), resolved: found.resolved.map(({ id }) => id) }
+}
+
+test('each problem is reported once, the worst first, and again only when it gets worse', () => {
+  const rows = [row('a'), row('b', { severity: 'critical' }), row('c', { severity: 'notice' })]
+  expect(due(rows).problems).toEqual(['b', 'a'])
+  expect(due(rows, { told: [toldOf(row('a')), toldOf(row('b'))] }).problems).toEqual(['b'])
+  expect(due(rows, { told: rows.map((one) => toldOf(one)) }).problems).toEqual([])
+})
+
+test('problems that are unconfirmed, follow from another, or are snoozed or ignored are not reported', () => {
+  const note = { reason: '', by: 'root@pam' }
+  const rows = [
+    row('a', { state: 'pending' }),
+    row('b', { under: 'x' }),
+    row('c', { snooze: { until: noon + 60, ...note } }),
+    row('d', { onPurpose: { at: noon, ...note } }),
+    row('e', { snooze: { until: noon - 60, ...note } }),
+  ]
+  expect(due(rows).problems).toEqual(['e'])
+})
+
+test('a target that does not get the cause gets its consequences', () => {
+  const rows = [row('cause'), row('b', { under: 'cause', area: 'guest' })]
+  expect(due(rows).problems).toEqual(['cause'])
+  expect(due(rows, { concerns: ({ area }) => area === 'guest' }).problems).toEqual(['b'])
+})
+
+test('a recurring problem counts as resolved after half an hour without it', () => {
+  const gone = row('a', { state: 'resolved', resolvedAt: noon, flaps: 1 })
+  expect(due([gone], { told: [toldOf(gone)], now: noon + 1700 }).resolved).toEqual([])
+  expect(due([gone], { told: [toldOf(gone)], now: noon + 1800 }).resolved).toEqual(['a'])
+})
+
+test('a resolved problem is reported when it stays resolved, only to targets that knew of it', () => {
+  const gone = row('a', { state: 'resolved', resolvedAt: noon - 10 })
+  expect(due([gone], { told: [toldOf(gone)] }).resolved).toEqual([])
+  expect(due([gone], { told: [toldOf(gone)], now: noon + 60 }).resolved).toEqual(['a'])
+  expect(due([gone], { now: noon + 60 }).resolved).toEqual([])
+  expect(due([], { told: [toldOf(gone)] }).resolved).toEqual(['a'])
+})
+
+test('during quiet hours only critical problems are sent, the rest comes in the morning', () => {
+  const night = noon + 11 * 3600
+  const rows = [row('a'), row('b', { severity: 'critical' })]
+  const choices = { quiet: quietNight }
+  expect(due(rows, { now: night, choices }).problems).toEqual(['b'])
+  expect(due(rows, { now: night, told: [toldOf(row('old'))], choices }).resolved).toEqual([])
+  expect(due(rows, { now: night + 9 * 3600, choices }).problems).toEqual(['b', 'a'])
+})
+
+test('existing problems of a new cluster are reported later, unless they are critical or concern Steward itself', () => {
+  const old = { tellFrom: noon + day }
+  const rows = [
+    row('a', old),
+    row('b', { severity: 'critical', ...old }),
+    row('c', { area: 'steward', ...old }),
+    row('d'),
+  ]
+  expect(due(rows).problems).toEqual(['b', 'c', 'd'])
+  expect(due(rows, { now: noon + day }).problems).toEqual(['b', 'a', 'c', 'd'])
+})
+
+test('critical problems are repeated if the target is set up so', () => {
+  const worst = row('a', { severity: 'critical' })
+  const told = [toldOf(worst), toldOf(row('b'))]
+  expect(due([worst, row('b')], { told, now: noon + 7 * 3600 }).problems).toEqual([])
+  expect(due([worst, row('b')], { told, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems).toEqual(['a'])
+})
+
+test('a lasting problem that pages show at once is only reported after half a minute', () => {
+  const rows = [row('a', { rule: 'cloud-init-disk-tiny', firstSeenAt: noon, since: noon })]
+  expect(due(rows, { now: noon + 29 }).problems).toEqual([])
+  expect(due(rows, { now: noon + 30 }).problems).toEqual(['a'])
+})

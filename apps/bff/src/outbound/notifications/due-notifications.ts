@@ -1,0 +1,111 @@
+import type { FindingRow, ProblemDeliveryState, QuietHours, TargetSettings } from '@steward/contracts'
+import { flapWindowSec, isProvisional } from '../../pve/diagnosis/finding-lifecycle.ts'
+import type { ProblemFilter } from './problem-filter.ts'
+
+/** A problem as it was when a target was notified; it is named again when it is resolved. */
+export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
+export type DueNotifications = {
+  problems: FindingRow[]
+  resolved: NotifiedProblem[]
+  /** Problems that were resolved without needing a message. */
+  dropped: NotifiedProblem[]
+}
+
+const weight = { critical: 0, warning: 1, notice: 2 } as const
+/** These rules report single events: their end does not mean that the cause was fixed. */
+const happened = new Set(['pve-message-received', 'planned-change-stopped'])
+/** How long a problem must stay away to be notified as resolved. One that has flapped before must stay away longer. */
+const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
+
+export type DueQuery = {
+  /** Whether the target gets this problem at all. */
+  concerns: ProblemFilter
+  choices: Pick<TargetSettings, 'severity' | 'quiet' | 'repeatHours'>
+  told: ReadonlyMap<string, NotifiedProblem>
+  rows: ReadonlyMap<string, FindingRow>
+  now: number
+}
+
+/**
+ * What a target must be told: the difference between the problems it was notified of and the current ones. There is no
+ * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
+ */
+export function findDueNotifications(question: DueQuery): DueNotifications {
+  const { choices, told, rows, now } = question
+  const fateOf = deliveryStatusResolver(question)
+  const isQuiet = isInQuietHours(choices.quiet, now)
+  const over = [...told.values()].filter(({ id }) => {
+    const row = rows.get(id)
+    return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
+  })
+  const silenced = new Set(
+    over.filter(({ id, rule }) => happened.has(rule) || [rows.get(id)].some((row) => row && isSilenced(row, now))),
+  )
+  return {
+    problems: [...rows.values()]
+      .filter((row) => row.state === 'open' && fateOf(row).fate === 'due')
+      .toSorted((a, b) => weight[a.severity] - weight[b.severity] || a.since - b.since || (a.id < b.id ? -1 : 1)),
+    resolved: over.filter((one) => !silenced.has(one) && (one.severity === 'critical' || !isQuiet)),
+    dropped: [...silenced],
+  }
+}
+
+const isSilenced = ({ onPurpose, snooze }: FindingRow, now: number) =>
+  onPurpose !== null || (snooze !== null && snooze.until > now)
+
+/** Whether a target was notified of an open problem, is notified now, or why not. */
+export type DeliveryStatus = {
+  fate: ProblemDeliveryState
+  /** When it was sent, or until when it waits (Unix seconds). */ at: number | null
+}
+
+export function deliveryStatusResolver({
+  concerns,
+  choices,
+  told,
+  rows,
+  now,
+}: DueQuery): (row: FindingRow) => DeliveryStatus {
+  const isQuiet = isInQuietHours(choices.quiet, now)
+  /** A problem is folded under its cause only if the target is also notified of the cause. */
+  const isFolded = ({ under }: FindingRow) => {
+    const cause = under === null ? undefined : rows.get(under)
+    return under !== null && (!cause || concerns(cause))
+  }
+  const isNews = (row: FindingRow, before: NotifiedProblem) =>
+    weight[row.severity] < weight[before.severity] ||
+    (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
+  return (row) => {
+    const before = told.get(row.id)
+    const { severity, area, tellFrom = 0 } = row
+    if (before && !isNews(row, before)) return { fate: 'told', at: before.at }
+    if (!concerns(row)) return { fate: 'elsewhere', at: null }
+    if (row.onPurpose !== null) return { fate: 'ignored', at: null }
+    if (row.snooze !== null && row.snooze.until > now) return { fate: 'snoozed', at: row.snooze.until }
+    if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
+    if (isFolded(row)) return { fate: 'folded', at: null }
+    if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
+    // Problems of Steward itself are always reported at once.
+    if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
+    if (isQuiet && severity !== 'critical') return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
+    return { fate: 'due', at: null }
+  }
+}
+
+export const isInQuietHours = (quiet: QuietHours | null, now: number) => quiet !== null && isWithin(quiet, now)
+
+function isWithin({ from, to, timeZone }: QuietHours, now: number): boolean {
+  const time = clockIn(timeZone, now)
+  return from <= to ? from <= time && time < to : from <= time || time < to
+}
+
+function endOf({ to, timeZone }: QuietHours, now: number): number {
+  const left = (minutesOf(to) - minutesOf(clockIn(timeZone, now)) + 1440) % 1440
+  return now - (now % 60) + left * 60
+}
+
+const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3))
+const clockIn = (timeZone: string, now: number) =>
+  new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(
+    new Date(now * 1000),
+  )

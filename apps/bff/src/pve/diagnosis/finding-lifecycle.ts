@@ -1,0 +1,198 @@
+import type { FindingEvidence, FindingRow } from '@steward/contracts'
+import {
+  type AnyRule,
+  confirmSecOf,
+  isPersistentProblem,
+  type DetectedProblem,
+  type RuleOutcome,
+  rules,
+  subjectKey,
+  defaultConfirmSec,
+} from '@steward/diagnostics'
+import { withoutProblemsCausedByRuns } from './expected-problems.ts'
+
+/** A finding that has been absent this long is resolved. Recurrences are counted in `flaps`. */
+const resolveAfterSec = 30
+/** A problem that returns within this time is the same finding. */
+export const flapWindowSec = 30 * 60
+export const resolvedRetentionSec = 24 * 3600
+/**
+ * How long a resolved finding stays ignored, so that a machine that is on for a few days a month is not reported each
+ * time.
+ */
+const ignoredKeptSec = 365 * 24 * 3600
+const waitSecOf = (rule: AnyRule | undefined) => (rule ? confirmSecOf(rule) : defaultConfirmSec)
+const lastingRules = new Set(rules.filter(isPersistentProblem).map(({ id }) => id))
+
+/**
+ * Whether a persistent problem is too new to notify. It is shown at once, but may be one step of an ongoing change,
+ * such as a clone whose disk is enlarged next. If it goes away in this time, it leaves no trace.
+ */
+export const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
+  lastingRules.has(rule) && now - since < defaultConfirmSec
+
+type Lives = ReadonlyMap<string, FindingRow>
+/** Findings that were not found this time, and since when (Unix seconds). */
+export type FindingAbsences = ReadonlyMap<string, number>
+export type FindingsState = { rows: Lives; absences: FindingAbsences }
+
+export type FindingsUpdate = {
+  now: number
+  outcomes: readonly RuleOutcome[]
+  /** Maps each folded finding's id to the id of its cause. */
+  under: ReadonlyMap<string, string>
+  ruleOf: (id: string) => AnyRule | undefined
+  /** When to notify a new finding; null: at once. */
+  tellFrom?: (finding: DetectedProblem) => number | null
+}
+
+/**
+ * Updates the findings with the next reading, without side effects. A new finding is pending until its rule's time has
+ * passed, one that could not be checked stays as it was, and one that is gone is resolved after a while.
+ */
+export function advanceFindings(before: FindingsState, step: FindingsUpdate): FindingsState {
+  const all = step.outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+  const found = new Map(withoutProblemsCausedByRuns(all, before.rows).map((finding) => [finding.id, finding] as const))
+  const rows = new Map<string, FindingRow>()
+  const absences = new Map<string, number>()
+  for (const finding of found.values()) rows.set(finding.id, seen(finding, before.rows.get(finding.id), step))
+  // An unconfirmed cause may be gone in a moment, and the findings that it explains would be back.
+  const causes = [...found.values()].filter(({ id }) => rows.get(id)?.state === 'open')
+  const explained = new Set(causes.flatMap(({ explains }) => explains.map(subjectKey)))
+  for (const row of before.rows.values()) {
+    if (found.has(row.id)) continue
+    // A cause such as "node is off" ends the finding for certain: no high load returns in a moment.
+    const isOver = explained.has(subjectKey(row.subject))
+    const next = notSeen(row, { absentSince: before.absences.get(row.id), isOver }, step)
+    if (!next) continue
+    rows.set(row.id, next.row)
+    if (next.absentSince !== null) absences.set(row.id, next.absentSince)
+  }
+  return { rows, absences }
+}
+
+/** The next moment at which time alone confirms a finding or ends it (Unix seconds); Infinity when there is none. */
+export function nextFindingTransitionAt(
+  { rows, absences }: FindingsState,
+  now: number,
+  ruleOf: FindingsUpdate['ruleOf'],
+): number {
+  let next = Infinity
+  const consider = (at: number) => {
+    if (at > now) next = Math.min(next, at)
+  }
+  for (const { rule, state, since, firstSeenAt } of rows.values()) {
+    if (state === 'pending' && !ruleOf(rule)?.secondReading) consider((since ?? firstSeenAt) + waitSecOf(ruleOf(rule)))
+    if (state === 'open' && lastingRules.has(rule)) consider((since ?? firstSeenAt) + defaultConfirmSec)
+  }
+  for (const since of absences.values()) consider(since + resolveAfterSec)
+  return next
+}
+
+const weight = { critical: 2, warning: 1, notice: 0 } as const
+
+function seen(finding: DetectedProblem, held: FindingRow | undefined, step: FindingsUpdate): FindingRow {
+  const { now, under, ruleOf } = step
+  const rule = ruleOf(finding.rule)
+  const again = held?.state === 'resolved'
+  const recently = again && now - (held.resolvedAt ?? 0) < flapWindowSec
+  const fresh = !held || (again && !recently)
+  const firstSeenAt = fresh ? now : held.firstSeenAt
+  // A finding that returns is confirmed again; only its history is kept.
+  const since = fresh || again ? now : (held.since ?? held.firstSeenAt)
+  const confirmed = fresh || again ? null : held.confirmedAt
+  const stands = rule?.secondReading
+    ? held !== undefined && !again && newest(finding.evidence) > newest(held.evidence)
+    : now - since >= waitSecOf(rule)
+  const confirmedAt = confirmed ?? (stands && !finding.unsure ? now : null)
+  // A finding counts as new again if it got worse, returned, or failed on a new attempt.
+  const isNews =
+    fresh ||
+    again ||
+    weight[finding.severity] > weight[held.severity] ||
+    (held.tellFrom !== undefined && finding.began !== undefined)
+  const tellFrom = isNews ? (step.tellFrom?.(finding) ?? undefined) : held.tellFrom
+  const row: FindingRow = {
+    id: finding.id,
+    rule: finding.rule,
+    area: rule?.area ?? 'steward',
+    severity: finding.severity,
+    subject: finding.subject,
+    params: sameJson(held?.params, finding.params) && held ? held.params : { ...finding.params },
+    evidence: keepEvidence(again ? undefined : held?.evidence, finding.evidence),
+    fix: rule?.fix ?? '',
+    state: confirmedAt === null ? 'pending' : 'open',
+    under: under.get(finding.id) ?? null,
+    firstSeenAt,
+    since,
+    confirmedAt,
+    severityChangedAt:
+      held && !fresh && held.severity !== finding.severity ? now : fresh ? null : held.severityChangedAt,
+    resolvedAt: null,
+    unseenSince: null,
+    snooze: held?.snooze && held.snooze.until > now ? held.snooze : null,
+    onPurpose: held?.onPurpose ?? null,
+    flaps: fresh ? 0 : held.flaps + (since !== firstSeenAt && confirmed === null && confirmedAt !== null ? 1 : 0),
+    ...(tellFrom === undefined ? {} : { tellFrom }),
+  }
+  return held && sameJson(held, row) ? held : row
+}
+
+function notSeen(
+  row: FindingRow,
+  { absentSince, isOver }: { absentSince: number | undefined; isOver: boolean },
+  { now, outcomes, ruleOf }: FindingsUpdate,
+): { row: FindingRow; absentSince: number | null } | null {
+  if (row.state === 'resolved') {
+    const isMarked = row.onPurpose !== null || (row.snooze !== null && row.snooze.until > now)
+    const kept = isMarked ? ignoredKeptSec : resolvedRetentionSec
+    return now - (row.resolvedAt ?? 0) > kept ? null : { row, absentSince: null }
+  }
+  const outcome = outcomes.find((item) => item.rule === row.rule)
+  // Without the rule there are no findings.
+  if (!outcome || outcome.state === 'off') return null
+  if (wasSubjectUnchecked(outcome, row))
+    return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }
+  const since = absentSince ?? now
+  const wasBrief = isProvisional(row, since) && row.onPurpose === null && row.snooze === null
+  if (now - since < resolveAfterSec && !isOver && !wasBrief && !ruleOf(row.rule)?.atOnce)
+    return { row, absentSince: since }
+  // A finding that was never confirmed leaves no trace.
+  if (row.state === 'pending' || wasBrief)
+    return row.since !== row.firstSeenAt ? { row: over(row, since), absentSince: null } : null
+  return { row: over(row, since), absentSince: null }
+}
+
+/** A finding ended when it was first missing, not when that was confirmed. */
+const over = (row: FindingRow, resolvedAt: number): FindingRow => ({
+  ...row,
+  state: 'resolved',
+  resolvedAt,
+  under: null,
+  unseenSince: null,
+})
+
+/** Whether the rule was unable to check a finding's subject. Such a finding does not count as resolved. */
+export function wasSubjectUnchecked(outcome: RuleOutcome, row: Pick<FindingRow, 'subject'>): boolean {
+  if (outcome.state === 'not-checked' || outcome.state === 'crashed') return true
+  if (outcome.state !== 'ok' && outcome.state !== 'found') return false
+  const [first] = row.subject.id.split('/')
+  return outcome.unseen.some((unseen) => unseen.key === first || unseen.key === row.subject.id)
+}
+
+const newest = (evidence: readonly FindingEvidence[]) => Math.max(0, ...evidence.map(({ readAt }) => readAt ?? 0))
+
+/** Unchanged values keep the time of their first reading, so that a repeated reading does not change the row. */
+function keepEvidence(
+  held: readonly FindingEvidence[] | undefined,
+  next: readonly FindingEvidence[],
+): FindingEvidence[] {
+  const plain = (list: readonly FindingEvidence[]) => list.map(({ what, value, call }) => [what, value, call])
+  return held && sameJson(plain(held), plain(next)) ? [...held] : next.map((item) => ({ ...item }))
+}
+
+const sameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
+
+/** The VMID of the guest that a finding is about. */
+export const vmidOfFinding = ({ subject: { kind, id } }: Pick<FindingRow, 'subject'>): string | null =>
+  kind === 'guest' ? (id.split('/')[0] ?? null) : null

@@ -1,0 +1,31 @@
+import type { FindingRow } from '@steward/contracts'
+import { type Locale, localizeListSeparators } from '@steward/messages'
+import { addStrings, createI18n, type StringTree } from '@steward/messages/i18n'
+import { toPrintableText } from './printable-text.ts'
+
+export type RuleTranslator = (key: string, params?: FindingRow['params']) => string
+
+/**
+ * Creates a translator for the rules' strings, for the command line and notifications, where no browser translates
+ * them.
+ */
+export async function createRuleTranslator(locale: Locale, more: StringTree = {}): Promise<RuleTranslator> {
+  const texts =
+    locale === 'en'
+      ? (await import('@steward/diagnostics/messages/en')).en
+      : (await import('@steward/diagnostics/messages/zh-CN')).zhCN
+  const instance = createI18n(() => undefined)
+  addStrings(instance, locale, texts)
+  addStrings(instance, locale, more)
+  const t = instance.getFixedT(locale)
+  return (key, params = {}) => toPrintableText(String(t(key, clean(params, locale))), 1000)
+}
+
+/** Parameters are cleaned before they are inserted: an escape sequence must not swallow words of the sentence. */
+const clean = (params: FindingRow['params'], locale: Locale) =>
+  Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? localizeListSeparators(toPrintableText(value, 120), locale) : value,
+    ]),
+  )

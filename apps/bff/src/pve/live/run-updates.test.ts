@@ -1,0 +1,39 @@
+import type { LiveMessage } from '@steward/contracts'
+import type { RunRecord } from '@steward/runbooks'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { createRunUpdatePublisher } from './run-updates.ts'
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+const record = (change: Partial<RunRecord>) =>
+  ({
+    id: 7,
+    parent: null,
+    state: 'running',
+    pausedFor: null,
+    user: 'root@pam',
+    endedAt: null,
+    steps: [],
+    ...change,
+  }) as RunRecord
+
+test('many saves become one message, with the runs and whether the list has changed', () => {
+  const sent: LiveMessage[] = []
+  const tell = createRunUpdatePublisher((message) => void sent.push(message))
+  tell(record({}))
+  tell(record({ id: 8, parent: 3 }))
+  vi.advanceTimersByTime(500)
+  tell(record({}))
+  tell(record({}))
+  vi.advanceTimersByTime(500)
+  tell(record({ state: 'succeeded', endedAt: 1 }))
+  vi.advanceTimersByTime(500)
+  expect(sent.filter(({ type }) => type === 'runs')).toEqual([
+    { type: 'runs', ids: [7, 8, 3], listed: true },
+    { type: 'runs', ids: [7], listed: false },
+    { type: 'runs', ids: [7], listed: true },
+  ])
+  // Programs written for earlier releases wait for this message.
+  expect(sent.filter(({ type }) => type !== 'runs')).toEqual(Array(3).fill({ type: 'changed', topic: 'runs' }))
+})

@@ -1,0 +1,141 @@
+import type { GuestConfig, InputReading } from '@steward/diagnostics'
+import type { PveApi } from '@steward/pve-client'
+import type { ClusterState } from '@steward/cluster-state'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { RoundResults } from './round-results.ts'
+import { configChangingTaskPattern, parsePendingConfig, isIncompleteConfigLock } from './rounds/config-round.ts'
+import type { RequestBudget } from './scheduler/budget.ts'
+import { isNodeReadable } from './sources/node-views.ts'
+
+/** The configurations of the existing guests, by VMID. */
+export type GuestConfigs = ReadonlyMap<string, InputReading<GuestConfig>>
+
+export type FreshConfigReader = {
+  /** The guests' configurations at this moment, for decisions that cannot be undone. */
+  read(): Promise<GuestConfigs>
+  /** Steward has just written to this guest. */
+  noteWritten(vmid: string): void
+}
+
+type Deps = {
+  api: PveApi
+  clock: Clock
+  budget: RequestBudget
+  signal: AbortSignal
+  clusterState: () => ClusterState
+  gathered: RoundResults
+}
+
+/** How long a result is cached, so that one reading serves all checks of a plan. */
+const lifeMs = 2000
+/** This many guests are read whatever the budget says, because a user is waiting. */
+const alwaysAsked = 20
+const atOnce = 6
+/** The clocks of nodes differ a little. */
+const skewSec = 10
+
+type Asked = { id: string; node: string; kind: 'qemu' | 'lxc' }
+
+/**
+ * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
+ * changed since their last reading come first, then those with the oldest reading, as far as the budget allows.
+ */
+export function createFreshConfigReader({
+  api,
+  clock,
+  budget,
+  signal,
+  clusterState,
+  gathered,
+}: Deps): FreshConfigReader {
+  const own = new Map<string, InputReading<GuestConfig>>()
+  const written = new Set<string>()
+  /**
+   * The number of the request that each guest's configuration came from: a slow response must not replace that of a
+   * later request.
+   */
+  const answered = new Map<string, number>()
+  let questions = 0
+  let held: { atMs: number; value: Promise<GuestConfigs> } | null = null
+
+  const lastOf = (id: string): InputReading<GuestConfig> | undefined => {
+    const [swept, asked] = [gathered.inputs.guestConfigs.read.get(id), own.get(id)]
+    return swept && asked ? (swept.readAt > asked.readAt ? swept : asked) : (swept ?? asked)
+  }
+
+  async function readAll(): Promise<GuestConfigs> {
+    const guests = await listGuests()
+    const changed = await changedAt()
+    const isOld = ({ id }: Asked) => {
+      const last = lastOf(id)
+      return !last || written.has(id) || (changed.get(id) ?? 0) >= last.readAt - skewSec
+    }
+    const readable = guests.filter(({ node }) => isNodeReadable(clusterState().nodes.get(node)))
+    const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
+    const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
+    // Use half of the budget, leaving the rest for readings that become due meanwhile.
+    const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.monotonic()) / 2)))
+    const ask = async () => {
+      for (let next = left.shift(); next; next = left.shift()) await readOne(next)
+    }
+    await Promise.all(Array.from({ length: atOnce }, ask))
+    const there = new Set(guests.map(({ id }) => id))
+    for (const id of own.keys()) if (!there.has(id)) own.delete(id)
+    for (const id of answered.keys()) if (!there.has(id)) answered.delete(id)
+    return new Map(
+      guests.flatMap(({ id }) => {
+        const last = lastOf(id)
+        return last ? [[id, last] as const] : []
+      }),
+    )
+  }
+
+  /** If the list cannot be read, the last known guests are used. */
+  async function listGuests(): Promise<Asked[]> {
+    const reply = await api.call('clusterResources', { type: 'vm' }, { signal }).catch(() => null)
+    if (!reply) return [...clusterState().guests.values()].map(({ id, node, kind }) => ({ id, node, kind }))
+    return reply.data.flatMap(({ vmid, node, type }) =>
+      vmid !== undefined && node !== undefined && (type === 'qemu' || type === 'lxc')
+        ? [{ id: String(vmid), node, kind: type }]
+        : [],
+    )
+  }
+
+  async function changedAt(): Promise<Map<string, number>> {
+    const reply = await api.call('clusterTasks', {}, { signal }).catch(() => null)
+    const ends = (reply?.data ?? []).filter(({ type }) => configChangingTaskPattern.test(type))
+    return new Map(
+      ends
+        .toSorted((a, b) => (a.endtime ?? 0) - (b.endtime ?? 0))
+        .map(({ id, endtime }) => [id ?? '', endtime ?? unixSeconds(clock)]),
+    )
+  }
+
+  async function readOne({ id, node, kind }: Asked) {
+    const readAt = unixSeconds(clock)
+    const question = (questions += 1)
+    written.delete(id)
+    try {
+      const at = { node, vmid: Number(id) }
+      const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })
+      if ((answered.get(id) ?? 0) > question) return
+      answered.set(id, question)
+      const value = parsePendingConfig(data)
+      own.set(id, { value, readAt, call: `GET /nodes/${node}/${kind}/${id}/pending` })
+      if (isIncompleteConfigLock(value.values['lock'])) written.add(id)
+    } catch {
+      written.add(id)
+    }
+  }
+
+  return {
+    read() {
+      if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
+      return held.value
+    },
+    noteWritten(vmid) {
+      written.add(vmid)
+      held = null
+    },
+  }
+}

@@ -1,0 +1,77 @@
+import type { Runs } from '../../changes/runs/area.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
+import type { Config } from '../../config.ts'
+import type { BoardStore } from '../../data/store/tables/boards.ts'
+import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { createBackupWatch } from './backups.ts'
+import type { BoardClusterState } from './cluster-state.ts'
+import type { BoardDeviceService } from './devices.ts'
+import { createBoardEmbedService } from './embeds.ts'
+import { createBoardService } from './service.ts'
+import { createTileActionService } from './tile-actions.ts'
+import type { BoardTokens } from './tokens.ts'
+import { createUrlChecks } from './url-checks.ts'
+
+type Deps = {
+  clock: Clock
+  log: Log
+  config: Config
+  /** Identifies this build to tablets that stay open during an upgrade. */
+  build: string
+  store: BoardStore
+  note: SettingsAuditor
+  registry: ClusterRegistry
+  runs: Runs
+  devices: BoardDeviceService
+  tokens: BoardTokens
+}
+
+/** Creates the services for household boards: their content, and the actions on their tiles. */
+export function createBoardServices(deps: Deps) {
+  const { clock, log, config, build, store, note, registry, runs, devices, tokens } = deps
+  const seen = (id: string): BoardClusterState | null => {
+    const cluster = registry.find(id)
+    const poller = cluster?.sharedPoller()
+    if (!cluster || !poller) return null
+    const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
+    return { ...poller.clusterState(), readAt: poller.readAt(), isSuspect }
+  }
+  const embeds = createBoardEmbedService({ clock, note, store })
+  const boards = createBoardService({
+    clock,
+    note,
+    build,
+    seen,
+    store,
+    devices,
+    embeds,
+    tokens,
+    guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
+    urls: createUrlChecks({ clock, proxy: config.playedOutside }),
+    backups: createBackupWatch({
+      clock,
+      log,
+      seen,
+      reader: (id) => registry.find(id)?.reader() ?? null,
+      renumbered: (id) => readRenumberedGuests(runs.store, id),
+    }),
+    presses: createTileActionService({
+      clock,
+      log,
+      seen,
+      runs: runs.store,
+      tokens,
+      service: runs.service,
+      live: (id) => runs.executor.live(id),
+    }),
+    isStopping: (cluster, node) => runs.executor.stoppingNodes(cluster).value.some((one) => one.node === node),
+    async downtimeOf({ cluster, kind, id }) {
+      const run = await runs.store.busy(cluster, [{ kind, id }])
+      return run === null ? null : ((await runs.store.find(cluster, run))?.plan.impact.downtime ?? null)
+    },
+  })
+  return { boards, embeds }
+}

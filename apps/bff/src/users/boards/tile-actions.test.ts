@@ -1,0 +1,41 @@
+import type { GuestRow, TileAction } from '@steward/contracts'
+import { expect, test, vi } from 'vitest'
+import { testBoardId, testTile } from './testing/helpers.ts'
+import { createTileActionService } from './tile-actions.ts'
+
+/** The actions that a tile with these permissions offers while its guest is in this state. */
+function offered(state: GuestRow['state'], actions: TileAction[]) {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
+  const row = { id: '101', state, unknown: null, template: false } as GuestRow
+  const seen = () => ({ guests: new Map([['101', row]]), nodes: new Map(), storages: new Map(), readAt: 1 })
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- nothing is pressed
+  const presses = createTileActionService({ seen, tokens: { has: () => true } } as never)
+  return presses.possible(testBoardId, testTile('1', 'Films', '101', { actions }))
+}
+
+test('the permission to restart includes starting a guest that is off', () => {
+  expect(offered('running', ['restart'])).toEqual(['restart'])
+  expect(offered('stopped', ['restart'])).toEqual(['start'])
+  expect(offered('stopped', ['start', 'restart', 'shutdown'])).toEqual(['start'])
+  expect(offered('stopped', ['shutdown'])).toEqual([])
+})
+
+test('a tile neither offers nor accepts turning off the guest in which Steward runs', async () => {
+  const row = { id: '101', vmid: 101, state: 'running', unknown: null, template: false, runsSteward: true }
+  const seen = () => ({ guests: new Map([['101', row]]) })
+  const start = vi.fn(async () => ({ id: 1 }))
+  const service = { start, plan: async () => ({ impact: { data: 'none' } }) }
+  const tokens = { has: () => true, actorOf: async () => ({}) }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
+  const presses = createTileActionService({ clock: { now: () => 0 }, seen, tokens, service } as never)
+  const asked = {
+    board: testBoardId,
+    tile: testTile('1', 'Steward', '101', { actions: ['restart', 'shutdown'] }),
+    key: '',
+    address: '',
+  }
+  expect(presses.possible(testBoardId, asked.tile)).toEqual(['restart'])
+  expect(await presses.press({ ...asked, action: 'shutdown' })).toEqual({ result: 'not-now', runs: [] })
+  expect(await presses.press({ ...asked, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
+  expect(start).toHaveBeenCalledOnce()
+})

@@ -1,0 +1,30 @@
+import type { UseQueryResult } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import type { PassThroughReply } from '@steward/contracts'
+import { toApiError } from '../api/index.ts'
+import { useT } from '../messages/index.ts'
+import { Loading } from '../ui/index.ts'
+import { ErrorNotice } from './ClusterFrame.tsx'
+import { MissingPermission, type RequiredPermission } from './MissingPermission.tsx'
+
+type Props<Data> = {
+  query: UseQueryResult<PassThroughReply<Data>>
+  right: RequiredPermission
+  children: (data: Data) => ReactNode
+}
+
+/** Renders a query to PVE, including its loading, error and forbidden states. */
+export function PveQueryBoundary<Data>({ query, right, children }: Props<Data>) {
+  const t = useT()
+  if (query.data) return children(query.data.data)
+  if (!query.error) return <Loading />
+  const error = toApiError(query.error)
+  if (error.code !== 'forbidden' && error.code !== 'pve-refused')
+    return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
+  return <MissingPermission right={right}>{t('guest:right', right)}</MissingPermission>
+}
+
+export const guestAuditPermission = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })
+
+/** The permission that PVE requires for calls about the whole cluster. */
+export const clusterAuditPermission = { privilege: 'Sys.Audit', path: '/' } as const

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { parseJoinInformation } from './join-information.ts'
+
+const fingerprint = Array<string>(32).fill('a1').join(':')
+const textOf = (told: unknown) => btoa(JSON.stringify(told))
+const told = { fingerprint, peerLinks: { 0: '10.0.0.1' }, ring_addr: ['10.0.0.1'], totem: { version: '2' } }
+
+test('the join information of PVE names an address and its certificate, also where a mail has broken its lines', () => {
+  const text = textOf({ ipAddress: '10.0.0.1', ...told })
+  const expected = { address: '10.0.0.1', fingerprint: fingerprint.toUpperCase() }
+  expect(parseJoinInformation(text)).toEqual(expected)
+  expect(parseJoinInformation(`${text.slice(0, 76)}\n${text.slice(76)}\n`)).toEqual(expected)
+  expect(parseJoinInformation(textOf({ ipAddress: 'fd00::1', ...told }))?.address).toBe('[fd00::1]')
+})
+
+test.each([
+  '192.168.1.10',
+  'pve1.home.arpa:8006',
+  '',
+  'a'.repeat(200),
+  textOf({ ...told, ipAddress: 7 }),
+  textOf(null),
+])('%j is not accepted as join information', (text) => expect(parseJoinInformation(text)).toBeNull())

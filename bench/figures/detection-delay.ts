@@ -1,0 +1,147 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Page } from '@playwright/test'
+import type { PveApi } from '@steward/pve-client'
+import type { Simulator } from '@steward/testing/start-simulator'
+import { resultWithMaximum, type Benchmark } from '../result.ts'
+import { scrapeMetrics } from '../scrape.ts'
+import { startSteward, type RunningSteward } from '../steward-process.ts'
+import { waitForInitialScan } from '../wait-for-initial-scan.ts'
+import { signInAsRoot, withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
+
+/** Each round begins at a different point in Steward's polling cycle. */
+const offsetsMs = [0, 700, 1400, 2100, 2800]
+
+type Lab = { simulator: Simulator; steward: RunningSteward; api: PveApi }
+
+const withLab = <T>(work: (lab: Lab) => Promise<T>): Promise<T> =>
+  withSimulator('home-lab', async (simulator) => {
+    const steward = await startSteward(simulator, { stored: ['cluster'] })
+    const { api, transport } = await signInAsRoot(simulator)
+    try {
+      await waitForInitialScan(steward)
+      return await work({ simulator, steward, api })
+    } finally {
+      await transport.close()
+      await steward.stop()
+    }
+  })
+
+async function withPage<T>({ steward }: Lab, work: (page: Page) => Promise<T>): Promise<T> {
+  const browser = await launchBrowser()
+  try {
+    const page = await openSignedInContext(browser, steward.url, await steward.cookie())
+    page.setDefaultTimeout(120_000)
+    await page.goto(`${steward.url}/c/cluster`)
+    await page.getByRole('heading', { level: 1 }).waitFor()
+    return await work(page)
+  } finally {
+    await browser.close()
+  }
+}
+
+/** The moment at which the condition is first seen to hold. */
+async function momentOf(holds: () => Promise<boolean>, everyMs = 100): Promise<number> {
+  const endAt = performance.now() + 120_000
+  while (!(await holds())) {
+    if (performance.now() > endAt) throw new Error(`not within two minutes: ${String(holds)}`)
+    await wait(everyMs)
+  }
+  return performance.now()
+}
+
+const secondsBetween = (from: number, to: number) => Math.max(0, to - from) / 1000
+const hasButton = (page: Page, name: string) => () =>
+  page.getByRole('button', { name, exact: true, disabled: false }).first().isVisible()
+
+/** Switches a node off, and returns the moment at which PVE's API shows that. */
+async function loseNode({ simulator, api }: Lab, afterMs: number): Promise<number> {
+  await wait(10_000 + afterMs)
+  await simulator.event('node-power-off', { node: 'cedar' })
+  return momentOf(async () =>
+    (await api.call('clusterStatus', {})).data.some(({ name, online }) => name === 'cedar' && !online),
+  )
+}
+
+/**
+ * Measures the worst of five outages, each in a new cluster. `measure` returns when PVE shows the outage and when
+ * Steward does.
+ */
+const outage = (figure: string, measure: (lab: Lab, afterMs: number) => Promise<[number, number]>): Benchmark => ({
+  figures: [figure],
+  async run() {
+    const seconds: number[] = []
+    for (const afterMs of offsetsMs) seconds.push(secondsBetween(...(await withLab((lab) => measure(lab, afterMs)))))
+    return [resultWithMaximum(figure, Math.max(...seconds), 3, 's')]
+  },
+})
+
+const nodeOnPage = outage('notice.node-seconds', (lab, afterMs) =>
+  withPage(lab, async (page) => [
+    await loseNode(lab, afterMs),
+    await momentOf(() => page.getByText('cedar is offline').first().isVisible()),
+  ]),
+)
+
+const nodeInMetrics = outage('notice.scrape-seconds', (lab, afterMs) =>
+  Promise.all([
+    loseNode(lab, afterMs),
+    momentOf(async () => (await scrapeMetrics(lab)).includes('pve_up{id="node/cedar"} 0'), 1000),
+  ]),
+)
+
+const pihole = { node: 'alder', vmid: 102 }
+
+/**
+ * Measures how soon an open page shows that a container was stopped or started in PVE. Reports the worst of ten tasks.
+ */
+const guestState: Benchmark = {
+  figures: ['notice.guest-seconds'],
+  run: () =>
+    withLab((lab) =>
+      withPage(lab, async (page) => {
+        const { api, steward } = lab
+        await page.goto(`${steward.url}/c/cluster/guests/${pihole.vmid}`)
+        await momentOf(hasButton(page, 'Shutdown'))
+        const seconds: number[] = []
+        for (const afterMs of offsetsMs)
+          for (const [call, button] of [
+            ['lxcStop', 'Start'],
+            ['lxcStart', 'Shutdown'],
+          ] as const) {
+            await wait(12_000 + afterMs)
+            if (await hasButton(page, button)()) throw new Error(`${button} is enabled before the task`)
+            const upid = (await api.call(call, pihole)).data
+            const endedAt = await momentOf(
+              async () => (await api.call('taskStatus', { node: pihole.node, upid })).data.status === 'stopped',
+            )
+            seconds.push(secondsBetween(endedAt, await momentOf(hasButton(page, button))))
+          }
+        return [resultWithMaximum('notice.guest-seconds', Math.max(...seconds), 4, 's')]
+      }),
+    ),
+}
+
+const containers = [pihole, { node: 'cedar', vmid: 106 }, { node: 'alder', vmid: 107 }, { node: 'birch', vmid: 109 }]
+
+/** Measures the time from an ignored shutdown until the button to force it appears. Reports the worst of four. */
+const hangingShutdown: Benchmark = {
+  figures: ['notice.hang-seconds'],
+  run: () =>
+    withLab((lab) =>
+      withPage(lab, async (page) => {
+        const seconds: number[] = []
+        for (const guest of containers) {
+          await lab.simulator.event('guest-set', { vmid: guest.vmid, behaviour: 'ignores-acpi' })
+          await page.goto(`${lab.steward.url}/c/cluster/guests/${guest.vmid}`)
+          await momentOf(hasButton(page, 'Shutdown'))
+          const from = performance.now()
+          await lab.api.call('lxcShutdown', guest)
+          seconds.push(secondsBetween(from, await momentOf(hasButton(page, 'Force stop'))))
+        }
+        return [resultWithMaximum('notice.hang-seconds', Math.max(...seconds), 15, 's')]
+      }),
+    ),
+}
+
+export const detectionDelayBenchmarks: readonly Benchmark[] = [nodeOnPage, nodeInMetrics, guestState, hangingShutdown]

@@ -1,0 +1,177 @@
+import type { GuestAddress } from '@steward/contracts'
+import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
+import { applyNewStorageGrace } from './new-storages.ts'
+import { buildNodeRows } from './nodes.ts'
+import { reuseUnchangedRows } from './patch.ts'
+import { updateNodePresence, type NodePresence, dropStaleNodeView } from './presence.ts'
+import { debounceLoweredVotes, deriveQuorumStatus, type NodeClusterView } from './quorum.ts'
+import { withSelfReportedRows } from './self-reported-rows.ts'
+import type {
+  PveConfigNode,
+  PveHaRow,
+  PveNodeStatus,
+  PveQdevice,
+  PveResource,
+  PveStatusRow,
+  PveTask,
+} from '@steward/pve-format'
+import type { ClusterState } from './cluster-state.ts'
+import { buildStorageRows } from './storages.ts'
+import { guestsWithFailedStart, trackUserStoppedGuests, buildTaskRows, withOlderFailedTasks } from './tasks.ts'
+
+/** The latest results of all readers; null for a section that was never read. */
+export type ClusterReadings = {
+  /** Unix seconds at which the resources were read. */
+  now: number
+  resources: readonly PveResource[] | null
+  status: readonly PveStatusRow[] | null
+  tasks: readonly PveTask[] | null
+  ha: readonly PveHaRow[] | null
+  configNodes: readonly PveConfigNode[] | null
+  qdevice: PveQdevice | null
+  answers: readonly NodeClusterView[]
+  nodeDetails: ReadonlyMap<string, PveNodeStatus>
+  guestConfigs: ReadonlyMap<string, GuestConfigSummary>
+  reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
+  extras?: GuestExtras
+  /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
+  reserved?: ReadonlyMap<string, number>
+  /**
+   * By node: the tasks that failed in the last day and those that followed them, which PVE's own list may have dropped.
+   */
+  failures?: ReadonlyMap<string, readonly PveTask[]>
+}
+export const emptyClusterState: ClusterState = {
+  guests: new Map(),
+  nodes: new Map(),
+  storages: new Map(),
+  tasks: new Map(),
+  quorum: deriveQuorumStatus({ answers: [], configNodes: null, qdevice: null }),
+  memory: {
+    guests: new Map(),
+    nodes: new Map(),
+    stoppedByPerson: new Set(),
+    presence: new Map(),
+    lostWithNode: new Set(),
+    viewer: null,
+    loweredAt: null,
+  },
+}
+
+/** The nodes whose state, as far as it affects their guests, is unchanged. */
+const steadyNodes = (before: ClusterState['nodes'], now: ClusterState['nodes']): Set<string> =>
+  new Set(
+    [...now].flatMap(([name, { state, unknown, stalledSince, ghost }]) => {
+      const held = before.get(name)
+      const isSame = held?.state === state && held.unknown === unknown && held.ghost === ghost
+      return isSame && Boolean(held.stalledSince) === Boolean(stalledSince) ? [name] : []
+    }),
+  )
+
+/**
+ * Whether a node accepts connections but cannot answer. One of its services has stopped or hangs, and its guests may
+ * still be running.
+ */
+const isMute = (notAsked: NodeClusterView['notAsked']) =>
+  notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
+
+/**
+ * Builds the next cluster state from the readings and the previous state, as a pure function. `rests` says whether only
+ * a guest's metrics have changed, so that its previous row can be reused.
+ */
+export function buildClusterState(
+  readings: ClusterReadings,
+  before: ClusterState,
+  { rests }: { rests?: ((row: PveResource) => boolean) | undefined } = {},
+): ClusterState {
+  const viewer = readings.status?.find((row) => row.type === 'node' && row.local)?.name ?? before.memory.viewer
+  // In a split, another node sees other members, so a difference does not mean that a node has left or returned.
+  const seenBefore = viewer === before.memory.viewer ? before.memory.presence : new Map<string, NodePresence>()
+  const answers = readings.answers.map(dropStaleNodeView(seenBefore))
+  const { resources, selfReported } = withSelfReportedRows(readings.resources ?? [], {
+    answers,
+    status: readings.status,
+  })
+  const nodesThat = (say: (notAsked: NodeClusterView['notAsked']) => boolean) =>
+    new Set(answers.flatMap(({ node, notAsked }) => (say(notAsked) ? [node] : [])))
+  const mute = nodesThat(isMute)
+  const nodes = buildNodeRows(resources, {
+    now: readings.now,
+    status: readings.status,
+    configNodes: readings.configNodes,
+    ha: readings.ha,
+    details: readings.nodeDetails,
+    before: before.nodes,
+    motion: before.memory.nodes,
+    presence: seenBefore,
+    selfReported,
+    mute,
+  })
+  const presence = updateNodePresence(seenBefore, nodes.rows, {
+    now: readings.now,
+    selfReported,
+    mute,
+    off: nodesThat((notAsked) => notAsked === 'offline'),
+  })
+  const listed = readings.tasks === null ? before.tasks : buildTaskRows(readings.tasks, nodes.rows)
+  const tasks =
+    readings.tasks === null
+      ? before.tasks
+      : withOlderFailedTasks(listed, { failures: readings.failures, nodes: nodes.rows })
+  const managed = new Set(
+    resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),
+  )
+  const stoppedByPerson = trackUserStoppedGuests(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
+    resources.some(({ vmid, status }) => status === 'stopped' && String(vmid) === guest),
+  )
+  const failedToStart = guestsWithFailedStart(tasks.values())
+  const steady = rests && steadyNodes(before.nodes, nodes.rows)
+  const guests = buildGuestRows(resources, {
+    now: readings.now,
+    nodes: nodes.rows,
+    before: before.guests,
+    motion: before.memory.guests,
+    configs: readings.guestConfigs,
+    reportedAddresses: readings.reportedAddresses,
+    extras: readings.extras,
+    stoppedByPerson,
+    failedToStart,
+    lostWithNode: before.memory.lostWithNode,
+    presence,
+    rests: (raw, { id, node }) =>
+      rests?.(raw) === true &&
+      steady?.has(node) === true &&
+      stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id) &&
+      failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),
+  })
+  const { quorum, firstAt: loweredAt } = debounceLoweredVotes(
+    deriveQuorumStatus({
+      answers: readings.answers.map(dropStaleNodeView(presence)),
+      configNodes: readings.configNodes,
+      qdevice: readings.qdevice,
+    }),
+    before.memory.loweredAt,
+  )
+  const storages = applyNewStorageGrace(
+    buildStorageRows(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),
+    { now: readings.now, before },
+  )
+  return {
+    guests: reuseUnchangedRows(before.guests, guests.rows),
+    nodes: reuseUnchangedRows(before.nodes, nodes.rows),
+    storages: reuseUnchangedRows(before.storages, storages.rows),
+    tasks: reuseUnchangedRows(before.tasks, tasks),
+    quorum,
+    memory: {
+      guests: guests.motion,
+      nodes: nodes.motion,
+      stoppedByPerson,
+      failedToStart,
+      presence,
+      lostWithNode: guests.lost,
+      viewer,
+      loweredAt,
+      newStorages: storages.newSince,
+    },
+  }
+}

@@ -1,0 +1,141 @@
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import * as z from 'zod'
+import { membershipLock } from '../cluster/create.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import type { ClusterPartition, NodeLiveness, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { nodesOffDeclaration, nodeName, nodeOffCheck, nodeBackReason } from './node-off.ts'
+
+const Input = z.object({
+  /** Any of the remaining nodes: corosync informs the others that it reaches. */
+  node: nodeName,
+})
+type Wanted = z.infer<typeof Input>
+type Readings = {
+  side: ClusterPartition | null
+  /** Members that this side cannot reach. */
+  missing: readonly { node: string; life: NodeLiveness }[]
+  /** The votes on this side, which become the expected number. */
+  votes: number
+  shared: readonly string[]
+  /** All remaining nodes are in HA's maintenance mode. */
+  inMaintenance: boolean | null
+}
+
+/**
+ * `pvecm expected`: gives quorum to the remaining nodes. If it is done on both sides of a split, every shared disk gets
+ * two writers, so each missing node must fail to answer in every possible way, and a user must confirm that it is off.
+ */
+export const clusterExpected = defineRunbook<Wanted, Readings>({
+  id: 'cluster-expected',
+  input: Input,
+  subject: () => membershipLock,
+  async read({ node }, pve) {
+    const side = await pve.node.side(node)
+    if (!side) return { side, missing: [], votes: 0, shared: [], inMaintenance: null }
+    const gone = missingFrom(side)
+    const [lives, device, storages, nodes] = await Promise.all([
+      Promise.all(gone.map((name) => pve.node.life(name))),
+      votesOfDevice(pve, node, side),
+      pve.storage.on(node),
+      pve.cluster.nodes(),
+    ])
+    return {
+      side: { ...side },
+      missing: gone.map((name, at) => ({ node: name, life: lives[at] ?? 'silent' })),
+      votes: votesOf(side) + device,
+      shared: storages.filter(({ shared }) => shared).map(({ storage }) => storage),
+      inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
+    }
+  },
+  stored: upgradeWithDefaults(2, { inMaintenance: null }),
+  title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
+  checks: (input, readings) =>
+    readings.side ? checksFor(readings, readings.side) : [block('node', say('expected.silent', { node: input.node }))],
+  steps: (input, readings) =>
+    readings.side ? [expectedStep(input, readings, readings.side), watchStep(input, readings.side)] : [],
+  impact: () => ({ downtime: 'none', data: 'if-alive', says: say('expected.costs') }),
+  confirm: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).text,
+  declaration: (_, { missing }) => nodesOffDeclaration(missing.map(({ node }) => node)).says,
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
+  next: ({ node }, { inMaintenance }) =>
+    inMaintenance
+      ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]
+      : [],
+})
+
+const missingFrom = ({ members, online }: ClusterPartition): string[] =>
+  members.map(({ node }) => node).filter((node) => !online.includes(node))
+const votesOf = ({ members, online }: ClusterPartition): number =>
+  members.reduce((sum, { node, votes }) => sum + (online.includes(node) ? votes : 0), 0)
+
+/**
+ * A QDevice that votes counts as present, and votequorum refuses a number below the votes that are present. With an odd
+ * number of nodes, the QDevice has one vote less than there are nodes (pve-cluster: src/PVE/CLI/pvecm.pm).
+ */
+async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterPartition): Promise<number> {
+  const device = await (await pve.at({ node })).cluster.qdevice()
+  if (device?.state !== 'Connected') return 0
+  return members.length % 2 === 0 ? 1 : members.length - 1
+}
+
+function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: ClusterPartition): RunCheck[] {
+  if (side.quorate) return [block('quorum', say('expected.quorate'))]
+  if (missing.length === 0) return [block('members', say('expected.complete'))]
+  const total = side.members.reduce((sum, one) => sum + one.votes, 0)
+  const gone = missing.map(({ node }) => node)
+  const recovered = side.ha.filter(({ node }) => gone.includes(node)).map(({ sid }) => sid)
+  const guarded = side.ha.filter(({ node }) => !gone.includes(node)).map(({ sid }) => sid)
+  return [
+    ok('side', say('expected.side', { nodes: side.online.join(', '), count: votes, total })),
+    ...missing.map(({ node, life }) => ({ ...nodeOffCheck(node, life), id: `off-${node}` })),
+    ...(shared.length > 0 ? [warn('shared', say('expected.shared', { storages: shared.join(', ') }))] : []),
+    ...(recovered.length > 0
+      ? [
+          warn(
+            'ha',
+            say(inMaintenance ? 'expected.ha-waits' : 'expected.ha', {
+              names: recovered.join(', '),
+              count: recovered.length,
+            }),
+          ),
+        ]
+      : []),
+    ...(guarded.length > 0 ? [warn('watchdog', say('expected.watchdog', { names: guarded.join(', ') }))] : []),
+  ]
+}
+
+function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: ClusterPartition): Step {
+  const gone = missing.map((one) => one.node)
+  const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
+  return {
+    id: 'expected',
+    title: say('expected.step', { count: votes }),
+    act: { kind: 'shell', node, command: { name: 'pvecm-expected', votes } },
+    isAlreadyDone: decides,
+    guard: async (pve) => (await nodeBackReason(pve, gone)) ?? (await sameSide(pve, node, planned)),
+    verify: async (pve) => ((await decides(pve)) ? null : say('expected.still-none')),
+    undo: { notPossible: say('expected.undo') },
+  }
+}
+
+/** Nodes that come back now count again; until then, one more failure loses quorum again. */
+function watchStep({ node }: Wanted, { online }: ClusterPartition): Step {
+  return {
+    id: 'watch',
+    title: say('expected.watch'),
+    act: null,
+    verify: async (pve) => ((await pve.node.side(node))?.quorate ? null : say('expected.still-none')),
+    undo: 'nothing-to-undo',
+    remark: () => Promise.resolve(say('expected.after', { nodes: online.join(', ') })),
+  }
+}
+
+/** The expected votes depend on the nodes that are online, and are wrong if one has left or returned since. */
+async function sameSide(pve: PveReader, node: string, planned: ClusterPartition): Promise<TranslatableMessage | null> {
+  const now = await pve.node.side(node)
+  if (!now) return say('expected.silent', { node })
+  return now.online.toSorted().join() === planned.online.toSorted().join() ? null : say('expected.changed')
+}
