@@ -99,9 +99,8 @@ export function ruleInputsOf(
       clusterState.tasks,
     ]
     const held = memory.readings.get(name)
-    // Safe cast: a value cached under this name always comes from the same reading set.
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     if (held?.basis.every((one, index) => one === basis[index]))
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a name always caches the same reading set
       return held.value as KeyedReadings<Value> | MissingInput
     const value = eachOf(name, readingSet)
     memory.readings.set(name, { basis, value })

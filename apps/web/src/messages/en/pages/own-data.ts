@@ -82,7 +82,7 @@ export const ownData = {
   'key-wrong': 'Steward’s key file holds the wrong key',
   keyLead:
     'The stored tokens and passwords cannot be decrypted. Until this is fixed, Steward monitors nothing and sends no notifications.',
-  keyBack: 'Put the key back',
+  keyBack: 'Restore the key file',
   keyBackHow:
     'Copy the original key to this path and make it readable for Steward. Nothing has been changed, and Steward continues by itself within seconds.',
   keyInBackup:

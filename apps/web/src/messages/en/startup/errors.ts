@@ -5,7 +5,7 @@ export const errors = {
   'disk-full': 'Steward’s own disk is full. Free some space or enlarge the disk, then retry.',
   'data-unwritable': 'Steward cannot write to its data directory. Check the disk and the permissions.',
   'data-damaged': 'Steward’s database is damaged. Restore a backup of Steward.',
-  'key-missing': 'Steward’s key file is missing or wrong. Put the right key back.',
+  'key-missing': 'Steward’s key file is missing or wrong. Restore the correct one.',
   'bad-input': 'Some values are invalid',
   'not-found': 'Not found or no permission',
   'signed-out': 'You are signed out. Sign in again.',
