@@ -35,4 +35,6 @@ const run = (script: string, ...args: string[]) =>
   execFileSync(script, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
 run(process.execPath, join(root, 'tools/generate.ts'))
 run(join(root, 'node_modules/.bin/oxfmt'), ...written)
-console.log(`Written:\n${written.map((file) => `  ${file}`).join('\n')}\nEdit them, then run: npx -y pnpm@12 check`)
+console.log(
+  `Written:\n${written.map((file) => `  ${file}`).join('\n')}\nThe generated lists are updated too.\nEdit these files, then run: npx -y pnpm@12 check`,
+)

@@ -10,7 +10,7 @@ import { createBackupDownloads } from './data/store/backup/backup-downloads.ts'
 import type { Database } from './data/store/database.ts'
 import type { SecretCipher } from './data/store/secret-cipher.ts'
 import { auditLog } from './data/store/tables/audit.ts'
-import { boardStore } from './data/store/tables/boards.ts'
+import { householdBoardStore } from './data/store/tables/boards.ts'
 import { clusterStore } from './data/store/tables/clusters.ts'
 import { connectionStore } from './data/store/tables/connections.ts'
 import { draftStore } from './data/store/tables/drafts.ts'
@@ -109,7 +109,7 @@ export async function createServices(deps: AppDeps) {
     store: releaseStore(database),
     proxy: config.playedOutside,
   })
-  const storedBoards = boardStore(database, seal)
+  const storedBoards = householdBoardStore(database, seal)
   const devices: BoardDeviceService = createBoardDeviceService({
     clock,
     seal,

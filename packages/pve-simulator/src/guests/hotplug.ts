@@ -9,7 +9,7 @@ const drive = /^(?:scsi|virtio|sata|ide|efidisk|tpmstate)\d+$/
 const ofStart = ['aio', 'discard', 'iothread', 'queues', 'product', 'cache', 'ssd', 'vendor', 'ro']
 
 /**
- * Whether a change applies to a running VM at once and not at its next start (qemu-server: src/PVE/QemuServer.pm,
+ * Whether a change applies to a guest at once, rather than at its next start (qemu-server: src/PVE/QemuServer.pm,
  * vmconfig_hotplug_pending). A `value` of null removes the option.
  */
 export function canHotplugChange(guest: Guest, key: string, value: Config[string] | null): boolean {

@@ -18,7 +18,7 @@ import { formatPropertyLine, onOrAbsent, withProperties } from './lines.ts'
  * An absolute path with no comma or semicolon, which would end the value in its line, and no "." or "..", which PVE
  * refuses.
  */
-export const absolutePath = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
+export const absolutePathPattern = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
 
 /** The mount point that the form edits; null for a new one. */
 function mountIn(about: FormContext) {
@@ -37,14 +37,14 @@ const Input = z.object({
   key: text({ form: /^mp\d{1,3}$/, label: 'setting.mount-point', given: true, rare: true }).optional(),
   folder: text({
     max: 400,
-    form: absolutePath,
+    form: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder',
     suggest: (about) => mountIn(about)?.volume ?? null,
   }),
   path: text({
     max: 400,
-    form: absolutePath,
+    form: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder-inside',
     suggest: (about) =>

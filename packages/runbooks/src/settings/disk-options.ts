@@ -16,7 +16,7 @@ import { unprotectedChecks } from '../guest/shared/checks.ts'
 import { requireGuest, guestTitleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { absolutePath } from './bind-mount.ts'
+import { absolutePathPattern } from './bind-mount.ts'
 import { configChangeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
 
 const optionIn = (about: FormContext, name: string) =>
@@ -28,7 +28,7 @@ const Input = z.object({
   disk: diskField({ refused: (disk) => (disk === 'rootfs' ? say('setting.not-for-root') : null) }),
   path: text({
     max: 400,
-    form: absolutePath,
+    form: absolutePathPattern,
     rule: say('setting.path-rule'),
     label: 'setting.folder-inside',
     shown: isContainer,

@@ -146,8 +146,11 @@ export async function createRuns(deps: Deps) {
       roots.keepAlive((run) => findCluster((executor.live(run) ?? scheduler.ofRun(run))?.cluster ?? '')),
     /** Removes the tokens of scripts that have no run or schedule left. */
     async sweepTokens() {
+      // In this order, a run that ends meanwhile is either unfinished or has its clean-up pending or scheduled.
+      const needed = await unfinished()
+      cleanUps.note()
       await cleanUps.check()
-      await tokens.sweep([...(await unfinished()), ...cleanUps.pending()])
+      await tokens.sweep([...needed, ...cleanUps.pending(), ...scheduler.all()])
     },
     /** Removes the credentials that runs would send to a cluster, after its address was changed. */
     async forgetCredentials(cluster: string) {

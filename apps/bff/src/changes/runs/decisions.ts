@@ -12,6 +12,7 @@ import {
   type RunRecord,
 } from '@steward/runbooks'
 import { hasPrivilege, toRunActor, type Actor, type Viewer } from './actor.ts'
+import { needsNewPlan } from './schedule/obstacles.ts'
 
 /** The field of `RunReply.may` that allows each decision. */
 const allowedBy = {
@@ -73,6 +74,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
   const stuck = record.state === 'needs-attention'
   const able = own || permissionsToContinue(record).every((need) => hasPrivilege(viewer, need))
   const ahead = isScheduled(record) && !over && !record.cancelling
+  const mayStart = ahead && own && !needsNewPlan(record.problem)
   return {
     confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
     cancel: !over && !stuck && !record.cancelling && able,
@@ -86,8 +88,8 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
     giveUp: stuck && able,
     takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
     signInAsRoot: record.pausedFor === 'root-sign-in' && own,
-    startNow: ahead && own,
-    keepTime: ahead && own && stuck,
+    startNow: mayStart,
+    keepTime: mayStart && stuck,
   }
 }
 

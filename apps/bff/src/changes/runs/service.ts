@@ -24,6 +24,7 @@ import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
 import { recordFromPlan } from './plan/from-plan.ts'
 import { hasPermissionsNow } from './plan/missing-permissions.ts'
+import { assertMayOverride } from './plan/override.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { previewRunOf } from './schedule/next-run.ts'
@@ -65,7 +66,7 @@ type Deps = {
   executor: RunExecutor
   roots: Pick<RootTickets, 'put'>
   tokens: Pick<ActorTokens, 'keep'>
-  scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'wake'>
+  scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'runByKey' | 'wake'>
   scheduled: ScheduledChanges
   makePlan: Planner
 }
@@ -91,12 +92,17 @@ export function createRunService(deps: Deps): RunService {
     if (created.kind === 'touched') throw changedSince()
     if (created.kind === 'busy') throw busy(created.id)
     if (created.kind === 'created') {
-      await endReplaced(actor, created.id, made)
       if (root) roots.put(created.id, actor.user, root)
       const run = { ...record, id: created.id }
-      // A cancel of the parent during the save did not find this child run yet.
-      if (from.parent !== null && executor.live(from.parent)?.cancelling) transition(run, { kind: 'parent-cancelled' })
-      executor.go(run, plan)
+      try {
+        await endReplaced(actor, created.id, made)
+      } finally {
+        // A cancel of the parent during the save did not find this child run yet.
+        if (from.parent !== null && executor.live(from.parent)?.cancelling)
+          transition(run, { kind: 'parent-cancelled' })
+        // The run holds its locks from now on, so it must start whatever happened to the replaced one.
+        executor.go(run, plan)
+      }
     }
     return { id: created.id }
   }
@@ -152,6 +158,8 @@ export function createRunService(deps: Deps): RunService {
   /** Deciding about another actor's run needs the run's permissions. PVE is asked, because stored ones may be old. */
   async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
     if (!mayDecide(record, actor, what)) throw tooLate()
+    // The new actor would inherit the run's overrides.
+    if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
     if (record.user !== actor.user && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
       throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
         reason: { key: 'run-permissions' },
@@ -195,9 +203,7 @@ export function createRunService(deps: Deps): RunService {
     find,
     plan: async (actor, wanted) => (await planNow(actor, wanted)).plan,
     async start(actor, { hash, key, confirm, root, planned, ...wanted }) {
-      const cluster = actor.cluster.record.id
-      const same = scheduler.all().find((one) => one.cluster === cluster && one.user === actor.user && one.key === key)
-      const known = same?.run ?? (await store.byKey(cluster, actor.user, key))
+      const known = await scheduler.runByKey(actor.cluster.record.id, actor.user, key)
       if (known !== null) return { id: known }
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)

@@ -13,7 +13,7 @@ import { keyPath } from '../store/files.ts'
 import { lostSecrets } from '../store/lost-secrets.ts'
 import { formatKeyFile, generateEncryptionKey, loadSecretCipher, type SecretCipher } from '../store/secret-cipher.ts'
 import { actorTokenStore } from '../store/tables/actor-tokens.ts'
-import { boardStore } from '../store/tables/boards.ts'
+import { householdBoardStore } from '../store/tables/boards.ts'
 import { connectionStore } from '../store/tables/connections.ts'
 import { notificationStore } from '../store/tables/notifications.ts'
 import { pushKeyStore } from '../store/tables/push-keys.ts'
@@ -36,7 +36,12 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
   const seal: SecretCipher = loadSecretCipher(config.dataDir, config.keyFile)
   const owner = { cluster: 'home', user: 'root@pam' }
   await database.insertInto('boards').values({ id: 'b', created_at: 0, board: '{"name":"Hall","tiles":[]}' }).execute()
-  await boardStore(database, seal).saveAccess({ board: 'b', cluster: 'home', identity: 'board', token: 'secret' })
+  await householdBoardStore(database, seal).saveAccess({
+    board: 'b',
+    cluster: 'home',
+    identity: 'board',
+    token: 'secret',
+  })
   const channels = sshAccessStore(database, seal)
   await channels.keepKey({ publicKey: 'public', privateKey: 'secret' })
   const server = { host: 'ash', port: 22, user: 'root', hostKey: 'key', seenHostKey: 'key', problem: null }

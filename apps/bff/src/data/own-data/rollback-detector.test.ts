@@ -9,7 +9,7 @@ import { writeBackup } from '../store/backup/write-backup.ts'
 import { openDatabase } from '../store/database.ts'
 import { loadSecretCipher } from '../store/secret-cipher.ts'
 import { auditLog } from '../store/tables/audit.ts'
-import { boardStore } from '../store/tables/boards.ts'
+import { householdBoardStore } from '../store/tables/boards.ts'
 import { runStore } from '../store/tables/runs.ts'
 import { createSettingsAuditor } from '../store/tables/settings-auditor.ts'
 import { createTestDirectory } from '../store/testing/data.ts'
@@ -26,7 +26,7 @@ async function start(dataDir: string, at: number) {
   const time = { at }
   const clock = { ...systemClock, now: () => time.at * 1000 }
   const seal = loadSecretCipher(dataDir, null)
-  const store = boardStore(database, seal)
+  const store = householdBoardStore(database, seal)
   const devices = createBoardDeviceService({ clock, seal, store, onRollback: (names) => rollbacks.noteNewerKey(names) })
   const note = createSettingsAuditor({ clock, audit: auditLog(database) })
   const log = createLog('silent')

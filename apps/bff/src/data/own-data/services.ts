@@ -11,7 +11,7 @@ import { backupFileName } from '../store/backup/write-backup.ts'
 import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { lostSecrets, lostSecretsKey } from '../store/lost-secrets.ts'
 import type { SecretCipher } from '../store/secret-cipher.ts'
-import { boardStore } from '../store/tables/boards.ts'
+import { householdBoardStore } from '../store/tables/boards.ts'
 import { jsonSetting } from '../store/tables/settings.ts'
 import type { SettingsAuditor } from '../store/tables/settings-auditor.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
@@ -76,7 +76,7 @@ export async function createOwnDataServices(deps: Deps) {
       const downloadName = backupFileName(clock.now())
       const [newest] = status.copies
       const rollback = rollbacks.current()
-      const devices = rollback ? await boardStore(database, deps.seal).devices() : []
+      const devices = rollback ? await householdBoardStore(database, deps.seal).devices() : []
       const paired = devices.flatMap(({ board, name }) => (board === null ? [] : [name]))
       return {
         nightly: status,

@@ -44,6 +44,7 @@ export type Tables = {
     /** `<kind>/<id>` */
     subject: string
     active: number
+    /** The user who requested the run, and whose `key` it has. A take-over only changes `record`. */
     user: string
     /** The idempotency key of the request that started the run. */
     key: string

@@ -27,9 +27,9 @@ export class DeliveryError extends Error {
   }
 }
 
-export type DeliveryAddress = { kind: TargetKind; typed: TargetFieldValues; isPrivate: boolean }
+export type DeliveryTarget = { kind: TargetKind; typed: TargetFieldValues; isPrivate: boolean }
 /** Sends a message to a target and returns the service's response. */
-export type MessageSender = (address: DeliveryAddress, message: NotificationMessage) => Promise<string>
+export type MessageSender = (address: DeliveryTarget, message: NotificationMessage) => Promise<string>
 
 const timeoutMs = 15_000
 
@@ -42,7 +42,7 @@ type Deps = {
 }
 
 export function createMessageSender({ proxy, pushKeys, now = Date.now }: Deps): MessageSender {
-  async function post(web: WebClient, { kind, typed }: DeliveryAddress, request: WebRequest): Promise<string> {
+  async function post(web: WebClient, { kind, typed }: DeliveryTarget, request: WebRequest): Promise<string> {
     const answer = await web.send(request)
     const responseText = `${answer.status} ${answer.text}`.trim()
     const refusal = parseDeliveryRefusal(kind, typed, answer, now())
@@ -84,7 +84,7 @@ export function createMessageSender({ proxy, pushKeys, now = Date.now }: Deps): 
  * it in a separate field.
  */
 function named(
-  { kind, typed: { format = 'json' } }: DeliveryAddress,
+  { kind, typed: { format = 'json' } }: DeliveryTarget,
   message: NotificationMessage,
 ): NotificationMessage {
   const isForScripts = kind === 'webhook' && format === 'json'

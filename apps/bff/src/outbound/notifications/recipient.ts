@@ -1,6 +1,6 @@
 import type { StoredTarget } from '../../data/store/tables/notifications.ts'
 import type { OwnAddresses } from '../../http/own-address.ts'
-import type { DeliveryAddress } from './deliver.ts'
+import type { DeliveryTarget } from './deliver.ts'
 import type { NotifiedProblem } from './due-notifications.ts'
 
 /** The progress of a target's monthly reports. */
@@ -66,7 +66,7 @@ export const createLinkBaseResolver =
 export const deliveryAddressOf = ({
   choices: { kind, settings, isPrivate },
   secrets,
-}: StoredTarget): DeliveryAddress => ({
+}: StoredTarget): DeliveryTarget => ({
   kind,
   typed: { ...settings, ...secrets },
   isPrivate,

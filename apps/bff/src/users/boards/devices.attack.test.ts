@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import { generateEncryptionKey, createSecretCipher } from '../../data/store/secret-cipher.ts'
-import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { testClock } from '../../testing/steward.ts'
 import { createBoardDeviceService } from './devices.ts'
 
 test('a stolen tablet that is removed during a PIN check stays removed', async () => {
   const held = new Map<string, StoredDevice>()
-  const store: Pick<BoardStore, 'devices' | 'saveDevice' | 'removeDevice'> = {
+  const store: Pick<HouseholdBoardStore, 'devices' | 'saveDevice' | 'removeDevice'> = {
     devices: async () => [...held.values()],
     saveDevice: async (device) => void held.set(device.id, device),
     removeDevice: async (id) => void held.delete(id),
   }
   const devices = createBoardDeviceService({
-    store: store as BoardStore,
+    store: store as HouseholdBoardStore,
     clock: testClock(),
     seal: createSecretCipher(generateEncryptionKey()),
     onRollback: async () => {},

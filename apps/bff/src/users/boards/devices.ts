@@ -5,7 +5,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isWriteFailure } from '../../data/store/deferred-writes.ts'
 import type { SecretCipher } from '../../data/store/secret-cipher.ts'
-import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
 import { deviceKeyGenerationOf, newDeviceKey } from './device-keys.ts'
 
 /** The alphabet of pairing codes, without characters that look alike from three metres away. */
@@ -45,7 +45,7 @@ const hash = (key: string) => createHash('sha256').update(key).digest('hex')
 const newCode = () => Array.from({ length: 6 }, () => signs[randomInt(signs.length)]).join('')
 
 type Deps = {
-  store: BoardStore
+  store: HouseholdBoardStore
   clock: Clock
   seal: SecretCipher
   /** A device has shown a key that is newer than the stored one, and all devices were unpaired. */

@@ -1,6 +1,6 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { BoardEmbed } from '@steward/contracts'
-import type { BoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Requester } from '../../pve/connections/service.ts'
@@ -33,7 +33,7 @@ const shown = ({ id, name, origins, createdAt, lastSeenAt }: StoredEmbed): Board
   lastSeenAt,
 })
 
-type Deps = { clock: Clock; note: SettingsAuditor; store: BoardStore }
+type Deps = { clock: Clock; note: SettingsAuditor; store: HouseholdBoardStore }
 
 export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbedService {
   const find = async (id: string) => (await store.embeds()).find((one) => one.id === id) ?? null

@@ -15,7 +15,7 @@ import type {
   TileSubject,
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { BoardStore, StoredBoard, StoredDevice } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore, StoredBoard, StoredDevice } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -63,7 +63,7 @@ export type BoardService = {
 type Deps = {
   clock: Clock
   note: SettingsAuditor
-  store: BoardStore
+  store: HouseholdBoardStore
   devices: BoardDeviceService
   build: string
   seen: (cluster: string) => BoardClusterState | null

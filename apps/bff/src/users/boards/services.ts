@@ -1,7 +1,7 @@
 import type { Runs } from '../../changes/runs/area.ts'
 import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
 import type { Config } from '../../config.ts'
-import type { BoardStore } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
@@ -21,7 +21,7 @@ type Deps = {
   config: Config
   /** Identifies this build to tablets that stay open during an upgrade. */
   build: string
-  store: BoardStore
+  store: HouseholdBoardStore
   note: SettingsAuditor
   registry: ClusterRegistry
   runs: Runs

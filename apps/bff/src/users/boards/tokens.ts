@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { BoardAccess, CreateBoardTokenReply } from '@steward/contracts'
 import { PveError, type PveApi, type PveAuth } from '@steward/pve-client'
 import { tokenActor, type Actor } from '../../changes/runs/actor.ts'
-import type { BoardStore, StoredBoardToken, StoredBoard } from '../../data/store/tables/boards.ts'
+import type { HouseholdBoardStore, StoredBoardToken, StoredBoard } from '../../data/store/tables/boards.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
@@ -29,7 +29,7 @@ export type BoardTokens = {
   forget(cluster: string): Promise<void>
 }
 
-type Deps = { clock: Clock; registry: ClusterRegistry; store: BoardStore }
+type Deps = { clock: Clock; registry: ClusterRegistry; store: HouseholdBoardStore }
 
 export async function createBoardTokens({ clock, registry, store }: Deps): Promise<BoardTokens> {
   let held = await store.access()

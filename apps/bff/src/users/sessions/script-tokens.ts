@@ -12,8 +12,8 @@ import { readUserAccess } from '../access/permission-refresher.ts'
 /** PVE's answer about a token is kept this long, also a refusal: a script in a loop must not cause a flood of 401s. */
 const answerLifeMs = 60_000
 const maxRemembered = 200
-/** New tokens a minute for each cluster, so that guessing does not load its PVE. */
-const maxNewPerMinute = 20
+/** Unknown tokens a minute, so that guessing neither loads PVE nor locks out scripts at other addresses. */
+const maxNewPerMinute = { address: 20, cluster: 100 }
 
 /**
  * Scripts authenticate with their own PVE token: `Authorization: PVEAPIToken=user@realm!name=secret`. PVE decides
@@ -32,12 +32,30 @@ type Remembered = { untilMs: number; access: UserAccess | null; count: number }
 export const apiTokenOf = ({ headers }: FastifyRequest): string | null =>
   /^PVEAPIToken[= ](\S{1,512})$/.exec(headers.authorization ?? '')?.[1] ?? null
 
+const keyOf = (cluster: Cluster, token: string) =>
+  createHash('sha256').update(`${cluster.record.id}\n${token}`).digest('hex')
+
 export function createScriptTokens(clock: Clock): ScriptTokens {
   const remembered = new Map<string, Remembered>()
-  const askedOf = new WeakMap<Cluster, number[]>()
+  const askedOf = new WeakMap<Cluster, { atMs: number; address: string }[]>()
 
-  async function accessFor(cluster: Cluster, token: string): Promise<UserAccess> {
-    const key = createHash('sha256').update(`${cluster.record.id}\n${token}`).digest('hex')
+  /** Asks PVE despite the cache: cancelling a run sends nothing to PVE, so a revoked token would not be noticed. */
+  async function assertStillValid(cluster: Cluster, token: string): Promise<void> {
+    try {
+      await cluster.api({ kind: 'token', token }).call('accessPermissions', { path: '/' })
+    } catch (error) {
+      rememberRefusal(cluster, token, error)
+    }
+  }
+
+  function rememberRefusal(cluster: Cluster, token: string, error: unknown): never {
+    if (!(error instanceof PveError) || error.kind !== 'unauthorized') throw error
+    remembered.set(keyOf(cluster, token), { untilMs: clock.monotonic() + answerLifeMs, access: null, count: 0 })
+    return refuse()
+  }
+
+  async function accessFor(cluster: Cluster, token: string, address: string): Promise<UserAccess> {
+    const key = keyOf(cluster, token)
     const held = remembered.get(key)
     const { count } = cluster.newObjects
     if (held && held.untilMs > clock.monotonic() && (held.access === null || held.count === count))
@@ -47,23 +65,24 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
-      const asked = (askedOf.get(cluster) ?? []).filter((at) => at > clock.monotonic() - 60_000)
-      if (asked.length >= maxNewPerMinute) throw new TooManyAttempts('Too many different tokens in the last minute.')
-      askedOf.set(cluster, [...asked, clock.monotonic()])
+      const asked = (askedOf.get(cluster) ?? []).filter(({ atMs }) => atMs > clock.monotonic() - 60_000)
+      const own = asked.filter((one) => one.address === address)
+      if (own.length >= maxNewPerMinute.address || asked.length >= maxNewPerMinute.cluster)
+        throw new TooManyAttempts('Too many different tokens in the last minute.')
+      askedOf.set(cluster, [...asked, { atMs: clock.monotonic(), address }])
     }
     if (remembered.size >= maxRemembered) {
       for (const [known, { access }] of remembered) if (access === null) remembered.delete(known)
       if (remembered.size >= maxRemembered) remembered.clear()
     }
     try {
-      const user = token.split('!')[0] ?? ''
+      // The token's id, not its owner's name: PVE does not show a token its owner's tasks.
+      const user = token.slice(0, token.lastIndexOf('='))
       const access = await readUserAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
       remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access, count })
       return access
     } catch (error) {
-      if (!(error instanceof PveError) || error.kind !== 'unauthorized') throw error
-      remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access: null, count })
-      return refuse()
+      return rememberRefusal(cluster, token, error)
     }
   }
 
@@ -80,7 +99,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
   return {
     async clusterView(request, cluster) {
       const token = apiTokenOf(request)
-      return token === null ? null : viewFor(cluster, await accessFor(cluster, token))
+      return token === null ? null : viewFor(cluster, await accessFor(cluster, token, request.ip))
     },
     async actor(request, cluster) {
       const token = apiTokenOf(request)
@@ -91,9 +110,10 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
         throw new AppError('signed-out', 'Write the token as user@realm!name=secret, unescaped.', {
           reason: { key: 'token-invalid' },
         })
-      const access = await accessFor(cluster, token)
+      const access = await accessFor(cluster, token, request.ip)
+      if (request.method !== 'GET') await assertStillValid(cluster, token)
       const clusterView = viewFor(cluster, access)
-      await cluster.setUserAccess({ ...access, user }, false)
+      await cluster.setUserAccess(access, false)
       return tokenActor({ user, token, scope: 'all', cluster, clusterView, address: request.ip })
     },
   }

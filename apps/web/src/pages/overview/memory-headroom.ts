@@ -10,7 +10,7 @@ export type MemoryHeadroom = {
   unknown: number
 } | null
 
-/** The cluster's memory usage and headroom. The values are null if no node's memory is known. */
+/** The cluster's memory usage and headroom; null if no node's memory is known. */
 export function memoryHeadroomOf(nodes: readonly NodeRow[]): MemoryHeadroom {
   const members = nodes.filter((node) => !node.ghost)
   const known = members.flatMap(({ memory, memoryMax }) =>

@@ -44,6 +44,8 @@ export const engine = {
   'planned.refused': 'Not started: {{words}}',
   'planned.missing': 'Not started: {{privilege}} on {{path}} is missing',
   'planned.needless': 'Not started: nothing is left to remove',
+  'planned.guest-replaced': 'Not started: another guest has the VMID {{vmid}} now. Plan the change again.',
+  'planned.confirm-again': 'Not started: the plan has changed, and it can destroy data. Plan the change again.',
   'planned.changed': 'Not started: the plan has changed',
   'planned.step-added': 'Not started: the plan now needs an additional step {{number}}',
   'planned.step-gone': 'Not started: step {{number}} is no longer in the plan',

@@ -39,6 +39,8 @@ export const engine = translationOf<typeof english>()({
   'planned.refused': '未开始：{{words}}',
   'planned.missing': '未开始：缺少 {{path}} 上的 {{privilege}}',
   'planned.needless': '未开始：已没有需要删除的内容',
+  'planned.guest-replaced': '未开始：VMID {{vmid}} 现在属于另一台客户机。请重新规划此操作。',
+  'planned.confirm-again': '未开始：执行计划已变化，且可能破坏数据。请重新规划此操作。',
   'planned.changed': '未开始：执行计划已变化',
   'planned.step-added': '未开始：执行计划现在需要新增第 {{number}} 步',
   'planned.step-gone': '未开始：第 {{number}} 步已不在执行计划中',

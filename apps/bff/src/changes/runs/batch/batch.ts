@@ -48,7 +48,7 @@ type Whole = { book: Runbook; own: RunPlan; input: Json; readings: Json; atOnce:
  */
 export function planBatch({ book, own, input, readings, atOnce }: Whole, children: readonly ChildPlan[]) {
   const isLoose = book.id === batchRunbookId
-  const able = children.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
+  const able = children.filter(canStart)
   // A wizard may have several child runs for one guest.
   const countOf = (some: readonly ChildPlan[]) =>
     isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
@@ -119,6 +119,9 @@ export function planBatch({ book, own, input, readings, atOnce }: Whole, childre
   }
   return { plan, kept }
 }
+
+/** An ad-hoc batch omits the child runs for which this is false. */
+export const canStart = ({ plan }: Pick<ChildPlan, 'plan'>): boolean => !plan.blocked && plan.busyWith === null
 
 const asRuns = (children: readonly ChildPlan[], perNode: number) => ({
   runs: children.map(({ child, plan }) => ({ runbook: child.runbook, input: toJson(plan.input) })),

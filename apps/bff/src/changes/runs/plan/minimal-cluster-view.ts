@@ -5,8 +5,8 @@ import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { ReaderView } from '../reader/reader-context.ts'
 
 /**
- * The guests, storages and nodes of a PVE, read in two calls. A run reads everything else when it needs it: the guests
- * of a joining node are off while its steps check the node again and again.
+ * Reads guests, storages and nodes in two calls, for a PVE that has no poller: a joining node, or a cluster before its
+ * first poll. A run reads everything else when it needs it.
  */
 export async function readMinimalClusterView(api: Pick<PveApi, 'call'>, clock: Clock): Promise<ReaderView['poller']> {
   const [resources, status] = await Promise.all([api.call('clusterResources', {}), api.call('clusterStatus', {})])

@@ -42,13 +42,16 @@ import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './overri
 
 /** `override`: keys of the blocks that the user overrides. */
 export type PlanRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
+export type PreparedChild = Pick<PreparedPlan, 'plan' | 'input' | 'readings'>
 /** A plan with the data that is stored when it is started. */
 export type PreparedPlan = {
   plan: RunPlan
   input: Json
   readings: Json
   locks: readonly RunLock[]
-  /** The user's user name in the other clusters that the run uses. */
+  /** For a batch: the plans of its child runs, in order. */
+  children?: readonly PreparedChild[]
+  /** The user's name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
   /** The moment before the first reading for the plan. */
   since: RunCheckpoint
@@ -183,23 +186,24 @@ export function createPlanner({
       shared,
       override,
     }: { siblings: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
-  ) {
+  ): Promise<PreparedChild> {
     const book = bookOf(child.runbook)
     if (book.batch)
       throw new AppError('bad-input', 'A batch cannot be a child run of another batch.', {
         reason: { key: 'nested-run' },
       })
     if (child.forecast === undefined)
-      return (await planOne(actor, { ...child, override }, { shared, hasSiblings: siblings.length > 1 })).plan
+      return planOne(actor, { ...child, override }, { shared, hasSiblings: siblings.length > 1 })
     const input = await secrets.seal(
       { cluster: actor.cluster.record.id, user: actor.user },
       parse(book.input, child.input),
     )
-    return finish(actor, book, {
+    const plan = await finish(actor, book, {
       input,
       made: planFromReadings(book, input, child.forecast, { wayOf: await waysFor(actor), siblings }),
       shared,
     })
+    return { plan, input, readings: child.forecast }
   }
 
   async function planAll(
@@ -214,14 +218,14 @@ export function createPlanner({
     const { input, readings, locks, elsewhere } = own
     const { runs, atOnce } = book.batch(input, readings)
     const all = createSharedGuests(() => actor.cluster.api(actor.auth), clock)
-    // PVE's list may show a guest's earlier state for up to ten seconds after a task.
+    // Small batches read each guest separately, because PVE's list can lag ten seconds behind a task.
     const together = runs.length > smallBatchSize ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
     const children = []
     for (const child of runs)
       children.push({
         child,
-        plan: await planChild(actor, child, { siblings: names, shared: together, override: wanted.override }),
+        ...(await planChild(actor, child, { siblings: names, shared: together, override: wanted.override })),
       })
     const { plan, kept } = planBatch({ book, own: own.plan, input, readings, atOnce }, children)
     return {
@@ -230,6 +234,7 @@ export function createPlanner({
         children.map((one) => one.plan),
       ),
       readings,
+      children,
       elsewhere,
       input: kept,
       locks: book.id === batchRunbookId ? [plan.subject] : locks,

@@ -116,3 +116,47 @@ test('a revoked token stops its scheduled change, although its owner is signed i
     await world.root.call('decideRun', { params: { ...params, run: String(id) }, body: { what } })
   await expectEventually(() => world.read(id)).toMatchObject({ state: 'succeeded', user: 'root@pam' })
 })
+
+test('a revoked token cannot cancel its change, although its permissions are cached', async () => {
+  const script = await openScript(world, { '/vms/101': 'PVEVMUser' })
+  const { id } = (await script.start('guest-power', start(101), inAnHour())).body
+  await script.revoke()
+  expect((await script.call(`/runs/${id}/decide`, { what: 'cancel' })).status).toBe(401)
+  expect((await script.call('/runs')).status).toBe(401)
+  expect(await world.read(id)).toMatchObject({ pausedFor: 'time' })
+})
+
+test('a token without Sys.Audit sees no tasks, as in PVE, although its owner has some', async () => {
+  const script = await openScript(world, { '/vms/101': 'PVEVMUser' })
+  await world.run('guest-power', start(101))
+  await world.settled((await script.start('guest-power', { vmid: 101, action: 'stop' })).body.id)
+  const typesIn = (rows: { type: string }[]) => rows.map(({ type }) => type).toSorted()
+  await expectEventually(async () => typesIn((await world.root.call('listTasks', { params })).rows)).toEqual(
+    expect.arrayContaining(['qmstart', 'qmstop']),
+  )
+  expect(typesIn((await script.call('/tasks')).body.rows)).toEqual([])
+})
+
+test('a repeated request returns the same run after a take-over, before and after the start', async () => {
+  const script = await openScript(world, { '/vms/101': 'PVEVMUser' })
+  const more = { ...inAnHour(), key: 'the-same-key' }
+  const { id } = (await script.start('guest-power', start(101), more)).body
+  for (const what of ['take-over', 'start-now'] as const) {
+    await world.root.call('decideRun', { params: { ...params, run: String(id) }, body: { what } })
+    if (what === 'start-now') await world.settled(id)
+    expect((await script.start('guest-power', start(101), more)).body).toEqual({ id })
+  }
+})
+
+test('guessed tokens from one address do not lock out a script at another', async () => {
+  const script = await openScript(world, { '/vms/101': 'PVEVMUser' })
+  const guess = (index: number) =>
+    world.steward.app.inject({
+      url: `/api/clusters/${cluster}/guests`,
+      remoteAddress: '192.0.2.7',
+      headers: { authorization: `PVEAPIToken=root@pam!guess=${index}` },
+    })
+  await Promise.all(Array.from({ length: 20 }, (_, index) => guess(index)))
+  expect((await guess(20)).statusCode).toBe(429)
+  expect((await script.call('/guests')).status).toBe(200)
+})

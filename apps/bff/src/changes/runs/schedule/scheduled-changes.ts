@@ -1,10 +1,12 @@
 import { scheduleLimits, type StartWindow } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
-import type { Schedule } from '../../../data/store/tables/schedules.ts'
+import { batchRunbookId, findRunbook, readingsVersionOf } from '@steward/runbooks'
+import type { ConfirmedPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
 import { toRunActor, type Actor } from '../actor.ts'
 import type { ActorTokens } from '../actor-tokens.ts'
+import { canStart } from '../batch/batch.ts'
 import type { Decision } from '../decisions.ts'
 import type { RootTickets } from '../execute/root-tickets.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
@@ -42,11 +44,13 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
     return sessions.keepFor(run, accounts, until * 1000)
   }
 
-  function editFor(actor: Actor, decision: Decision): ScheduleEdit {
+  function editFor(actor: Actor, { status, confirmed }: Schedule, decision: Decision): ScheduleEdit {
     if (decision === 'take-over') return { user: actor.user, actor: toRunActor(actor) }
     if (decision !== 'start-now') return { status: waitingForTime }
-    // The user has seen why the schedule stopped, so only a block can stop it again.
-    return { status: waitingForTime, window: { from: unixSeconds(clock), until: null }, mustMatch: false }
+    // The user accepts only the problem that they were shown. Any other one stops the schedule again.
+    const accepted = status.kind === 'stopped' ? [...confirmed.accepted, status.problem] : confirmed.accepted
+    const window = { from: unixSeconds(clock), until: null }
+    return { status: waitingForTime, window, confirmed: { ...confirmed, accepted } }
   }
 
   return {
@@ -66,7 +70,13 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
         createdAt: unixSeconds(clock),
         follows,
         key,
-        confirmed: { hash: made.plan.hash, ...recordFromPlan(made) },
+        confirmed: {
+          by: actor.user,
+          hash: made.plan.hash,
+          ...recordFromPlan(made),
+          children: childrenOf(made),
+          accepted: [],
+        },
       }
       return scheduler.add(schedule, async (run) => {
         await keepCredentials(actor, run, schedule)
@@ -78,8 +88,18 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
         const problem = schedule.status.kind === 'stopped' ? schedule.status.problem : null
         return scheduler.skip(schedule, { state: decision === 'cancel' ? 'cancelled' : 'given-up', problem })
       }
-      const edit = editFor(actor, decision)
+      const edit = editFor(actor, schedule, decision)
       return scheduler.edit(schedule, edit, () => keepCredentials(actor, schedule.run, { ...schedule, ...edit }))
     },
   }
+}
+
+function childrenOf({ plan, children = [] }: PreparedPlan): ConfirmedPlan['children'] {
+  if (plan.runbook !== batchRunbookId) return null
+  return children.filter(canStart).map(({ plan: { runbook }, input, readings }) => ({
+    runbook,
+    input,
+    facts: readings,
+    readingsVersion: readingsVersionOf(findRunbook(runbook)),
+  }))
 }

@@ -13,7 +13,7 @@ import type { StartCheck, StartDecision } from './start-check.ts'
 export type NewSchedule = Omit<Schedule, 'id' | 'run' | 'status'>
 
 /** The edits that a user can make to a schedule before it fires. */
-export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'mustMatch' | 'status'>>
+export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'confirmed' | 'status'>>
 
 /**
  * Fires schedules. They are kept in memory, because they are checked every few seconds. `edit` and `skip` return false
@@ -23,6 +23,8 @@ export type Scheduler = {
   all(): Schedule[]
   /** The schedule that will create the run with this id. */
   ofRun(run: number): Schedule | null
+  /** The id of the run, scheduled or started, that this user requested with this idempotency key. */
+  runByKey(cluster: string, user: string, key: string): Promise<number | null>
   /** Returns the id of the first run; for a repeated request, the same id. `prepare` runs before the schedule can fire. */
   add(schedule: NewSchedule, prepare: (run: number) => Promise<void>): Promise<number>
   edit(schedule: Schedule, edit: ScheduleEdit, prepare: () => Promise<void>): Promise<boolean>
@@ -91,7 +93,12 @@ export async function createScheduler({
     const window = recurrence && nextWindow(recurrence, Math.max(unixSeconds(clock), schedule.window.from))
     const next = window && (await moveTo(schedule, window))
     const also = (transaction: Transaction) => (next ? store.save(next, transaction) : store.remove(id, transaction))
-    const { kind } = await runs.create(run, { reserved: schedule.run, also, ...(since && { since }) })
+    const { kind } = await runs.create(run, {
+      reserved: schedule.run,
+      requester: schedule.confirmed.by,
+      also,
+      ...(since && { since }),
+    })
     if (kind !== 'created') return false
     if (next) schedules.set(id, next)
     else schedules.delete(id)
@@ -141,11 +148,16 @@ export async function createScheduler({
   const scheduler: Scheduler = {
     all: () => [...schedules.values()],
     ofRun: (run) => scheduler.all().find((schedule) => schedule.run === run) ?? null,
+    async runByKey(cluster, user, key) {
+      const same = scheduler
+        .all()
+        .find((one) => one.cluster === cluster && one.confirmed.by === user && one.key === key)
+      return same?.run ?? runs.byKey(cluster, user, key)
+    },
     async add(wanted, prepare) {
       const { cluster, user, key } = wanted
       const run = await writes.add(async () => {
-        const same = scheduler.all().find((one) => one.cluster === cluster && one.user === user && one.key === key)
-        const known = same?.run ?? (await runs.byKey(cluster, user, key))
+        const known = await scheduler.runByKey(cluster, user, key)
         if (known !== null) return known
         const reserved = await runs.reserveId()
         await prepare(reserved)

@@ -70,7 +70,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
       const mayWait = unixSeconds(clock) < schedule.window.from + lockedGuestsWaitSec
       if (mayWait && made.plan.checks.some(({ passes }) => passes)) return wait('busy')
     }
-    const obstacle = findObstacle(schedule, made, cluster)
+    const obstacle = findObstacle(schedule, made, actor)
     if (obstacle?.passes || made.plan.busyWith !== null) return wait('busy')
     return obstacle ? stop(obstacle.says) : { kind: 'start', made }
   }

@@ -68,6 +68,9 @@ test('a scheduled change becomes a one-time schedule with its id, key, log and c
       run: 1,
       key: 'key-0',
       confirmed: {
+        by: 'lena@pve',
+        children: null,
+        accepted: [],
         hash: 'abc',
         plan,
         record: {

@@ -19,7 +19,8 @@ export async function createSchedules(db: Kysely<unknown>): Promise<void> {
       select cluster, record ->> '$.runbook', record -> '$.input', record ->> '$.planned.from',
         record ->> '$.planned.until', record ->> '$.planned.until' is not null, user, json_object('kind', 'user'),
         record ->> '$.address', record ->> '$.planned.at', record ->> '$.planned.follows', id, key,
-        json_object('hash', record ->> '$.planned.hash', 'plan', json(plan), 'record', json_object(
+        json_object('by', user, 'children', null, 'accepted', json_array(),
+          'hash', record ->> '$.planned.hash', 'plan', json(plan), 'record', json_object(
           'runbook', record ->> '$.runbook',
           'input', record -> '$.input',
           'facts', record -> '$.facts',

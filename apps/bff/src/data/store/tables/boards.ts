@@ -32,7 +32,7 @@ export type StoredBoard = Omit<Board, 'hasPin'> & { pinHash: string | null }
 /** The token for a board's actions in one cluster. */
 export type StoredBoardToken = { board: string; cluster: string; identity: string; token: string }
 
-export type BoardStore = {
+export type HouseholdBoardStore = {
   list(): Promise<StoredBoard[]>
   /** Returns false if another user has saved the board since `version` was read. */
   save(board: StoredBoard): Promise<boolean>
@@ -54,7 +54,7 @@ const Stored = z.custom<Kept>((value) => typeof value === 'object' && value !== 
 const Origins = z.array(z.string())
 const purpose = ({ board, cluster }: Pick<StoredBoardToken, 'board' | 'cluster'>) => `board/${board}/${cluster}`
 
-export const boardStore = (database: Database, seal: SecretCipher): BoardStore => ({
+export const householdBoardStore = (database: Database, seal: SecretCipher): HouseholdBoardStore => ({
   async list() {
     const rows = await database.selectFrom('boards').select(['board', 'pin']).orderBy('created_at').execute()
     return rows.map(({ board, pin }) => ({ ...Stored.parse(JSON.parse(board)), pinHash: pin }))

@@ -44,6 +44,8 @@ type CreateOptions = {
   reserved?: number
   /** Refuse the run if another run has changed its objects after this checkpoint. */
   since?: RunCheckpoint
+  /** The owner of the idempotency key, if that is not the run's user. */
+  requester?: string
   /** Further writes that succeed or fail together with the insert. */
   also?: (transaction: Transaction) => Promise<void>
 }
@@ -265,8 +267,8 @@ export function runStore(database: Database): RunStore {
         await transaction.deleteFrom('runs').where('id', '=', id).execute()
         return id
       }),
-    async create({ record, plan }, { reserved, since, also } = {}) {
-      const { cluster, user, key, parent } = record
+    async create({ record, plan }, { reserved, since, also, requester: user = record.user } = {}) {
+      const { cluster, key, parent } = record
       const values = {
         ...(reserved === undefined ? {} : { id: reserved }),
         cluster,
@@ -301,7 +303,7 @@ export function runStore(database: Database): RunStore {
       const write = (active: number) =>
         database
           .updateTable('runs')
-          .set({ record: JSON.stringify(record), active, user: record.user })
+          .set({ record: JSON.stringify(record), active })
           .where('id', '=', record.id)
           .execute()
       const hold = holdOf(record)

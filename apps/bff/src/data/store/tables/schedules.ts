@@ -25,6 +25,21 @@ export type RecordFromPlan = Pick<
   'runbook' | 'input' | 'facts' | 'readingsVersion' | 'elsewhere' | 'viaSsh' | 'overrides' | 'steps'
 >
 
+type StoredReadings = Pick<RunRecord, 'runbook' | 'input' | 'facts' | 'readingsVersion'>
+
+/** The plan that was shown when the schedule was created. */
+export type ConfirmedPlan = {
+  /** The user or token that confirmed it. The idempotency key stays theirs when another one takes the schedule over. */
+  by: string
+  hash: string
+  plan: StoredPlan
+  record: RecordFromPlan
+  /** The child runs of an ad-hoc batch. null for other runbooks, and for batches that were scheduled before 0.4. */
+  children: readonly StoredReadings[] | null
+  /** Obstacles that the user has seen and chosen to start despite. */
+  accepted: readonly TranslatableMessage[]
+}
+
 /** A stopped schedule does not fire until its user decides. */
 export type ScheduleStatus = { kind: 'waiting'; reason: PausedFor } | { kind: 'stopped'; problem: TranslatableMessage }
 
@@ -52,8 +67,7 @@ export type Schedule = Readonly<{
   /** The id and idempotency key of the next run. The id is reserved, so it is valid in URLs before the run exists. */
   run: number
   key: string
-  /** The plan that the user was shown. */
-  confirmed: { hash: string; plan: StoredPlan; record: RecordFromPlan }
+  confirmed: ConfirmedPlan
   status: ScheduleStatus
 }>
 
@@ -125,18 +139,21 @@ function fromRow(row: Row): Schedule {
     follows: row.follows,
     run: row.run,
     key: row.key,
-    confirmed: { ...confirmed, record: upgrade(confirmed.record) },
+    confirmed: {
+      ...confirmed,
+      record: { ...upgrade(confirmed.record), steps: confirmed.record.steps.map(({ id }) => newStepRecord(id)) },
+      children: confirmed.children?.map(upgrade) ?? null,
+    },
     status: JSON.parse(row.status),
   }
 }
 
-function upgrade(record: RecordFromPlan): RecordFromPlan {
+function upgrade<Stored extends StoredReadings>(record: Stored): Stored {
   const book = findRunbook(record.runbook)
   const from = { version: record.readingsVersion, input: record.input }
   return {
     ...record,
     facts: book ? upgradeReadings(book, record.facts, from) : record.facts,
     readingsVersion: Math.max(from.version, readingsVersionOf(book)),
-    steps: record.steps.map(({ id }) => newStepRecord(id)),
   }
 }
