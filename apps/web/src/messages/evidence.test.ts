@@ -9,7 +9,7 @@ const rules = import.meta.glob<string>('../../../../packages/diagnostics/src/rul
 
 test('data that a rule has used is labelled in Chinese wherever its label is more than the name of a field', () => {
   const labels = Object.values(rules)
-    .flatMap((source) => [...source.matchAll(/\bseen\([^'`,]+, '([^']+ [^']+)'/g)])
+    .flatMap((source) => [...source.matchAll(/\bevidenceFrom\([^'`,]+, '([^']+ [^']+)'/g)])
     .map(([, label = '']) => label)
   expect(labels.length).toBeGreaterThan(20)
   expect(labels.filter((label) => evidenceInChinese(label) === label)).toEqual([])

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, params } from '../../changes/runs/testing/world.ts'
 import { testBoardId, openBoardWorld, testTile, type BoardWorld } from '../../users/boards/testing/helpers.ts'
 import { checkResponse, schemaProblems } from '../check-response.ts'
+import { eventually } from '../time.ts'
 
 // The test browser validates every response against the OpenAPI document. No other test sends these requests through it.
 let world: BoardWorld
@@ -61,6 +62,8 @@ test('the messages of the live stream are documented', async () => {
   let text = ''
   response.stream().on('data', (chunk: Buffer) => (text += chunk.toString()))
   await world.run('guest-power', { vmid: 101, action: 'shutdown' })
+  // News of runs is collected for a moment before it is sent.
+  await eventually(async () => text.includes('"type":"runs"'), 'the message about the run')
   const messages = [...text.matchAll(/^data: (.*)\n/gm)].map(([, data = '']): LiveMessage => JSON.parse(data))
   expect(messages.map(({ type }) => type)).toEqual(expect.arrayContaining(['hello', 'patch', 'runs']))
   const schema = { $ref: '#/components/schemas/LiveMessage' }

@@ -1,4 +1,4 @@
-import { findRunbook } from '@steward/runbooks'
+import { findRunbook, upgradeReadings } from '@steward/runbooks'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openWorld, type RunWorld } from '../testing/world.ts'
 
@@ -36,8 +36,8 @@ test('the checks of a plan have the size as `gib` too, as in earlier releases', 
 test("a run of an earlier release, which did not check the guest's file system, ends with its own steps", () => {
   const book = findRunbook('guest-disk-grow') ?? expect.fail()
   const guest = { vmid: 101, kind: 'qemu', name: 'web', node: 'alder', status: 'running', lock: null }
-  const readings = { guest, quorate: true, size: 32, storage: 'local-lvm', free: null, digest: 'x' }
-  expect(book.steps({ vmid: 101, disk: 'scsi0', gib: 64 }, readings, () => expect.fail()).map(({ id }) => id)).toEqual([
-    'grow',
-  ])
+  const stored = { guest, quorate: true, size: 32, storage: 'local-lvm', free: null, digest: 'x' }
+  const input = { vmid: 101, disk: 'scsi0', gib: 64 }
+  const readings = upgradeReadings(book, stored, { version: 1, input })
+  expect(book.steps(input, readings, () => expect.fail()).map(({ id }) => id)).toEqual(['grow'])
 })

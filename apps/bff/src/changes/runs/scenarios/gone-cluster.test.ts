@@ -17,7 +17,7 @@ async function startStopping(browser: TestBrowser, cluster: string) {
   return { id, read }
 }
 
-test('a change of several guests is paused while another scenario is shown, and continues with its own', async () => {
+test('choosing another scenario ends a running change, because its lab is reset', async () => {
   const simulator = await startSimulator(['--scenario', 'hung-shutdown'])
   const steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
   const root = steward.browser()
@@ -31,14 +31,9 @@ test('a change of several guests is paused while another scenario is shown, and 
   expect(await root.call('listRuns', { params: { cluster: 'healthy' } })).toEqual([])
 
   await root.call('chooseScenario', { body: { scenario: 'hung-shutdown' } })
-  const run = await eventually(async () => {
-    steward.clock.jump(1)
-    const found = await read()
-    return found.runs.every(({ state }) => state !== 'running' && state !== 'paused') && found
-  }, 'the change to be taken up again')
-  // In the restarted world PVE does not know the task: a user must check, and no step counts as done.
-  expect(run).toMatchObject({ id, state: 'partly' })
-  expect(run.runs.find(({ subject }) => subject.id === '103')?.state).toBe('needs-attention')
+  expect(await root.call('listRuns', { params: { cluster: 'hung-shutdown' } })).toEqual([])
+  const details = (await root.call('listAudit')).map(({ detail }) => detail)
+  expect(details).toContainEqual(expect.stringMatching(new RegExp(`^R-${id} .*given-up$`)))
   await steward.end()
   await simulator.stop()
 })
