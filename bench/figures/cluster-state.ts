@@ -10,7 +10,7 @@ const reply = pveCalls.clusterResources.reply
 
 /** Compares parsing, validating, normalizing and diffing a list of 5,000 guests with only parsing its JSON. */
 /** Findings are left empty, because this benchmark is about the guests. */
-const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, never>() })
+const shown = (clusterState: ClusterState) => ({ ...clusterState, findings: new Map<string, never>() })
 
 export const clusterStateBuildBenchmark: Benchmark = {
   figures: ['snapshot.build-ratio'],
@@ -37,11 +37,11 @@ export const patchSizeBenchmark: Benchmark = {
   run: () =>
     withSimulator('large', async (simulator) => {
       let now = 1000
-      let picture = emptyClusterState
+      let clusterState = emptyClusterState
       const read = async () => {
         now += 10
-        picture = build(await fetchResourcesJson(simulator), now, picture)
-        return picture
+        clusterState = build(await fetchResourcesJson(simulator), now, clusterState)
+        return clusterState
       }
       await read()
       await simulator.advance(10)
@@ -49,7 +49,7 @@ export const patchSizeBenchmark: Benchmark = {
       await read()
       await simulator.advance(10)
       await read()
-      const view = createFilteredCollections(fullAccess, shown(picture), now, 1)
+      const view = createFilteredCollections(fullAccess, shown(clusterState), now, 1)
       const whole = view.bytes('guests').length
       const bytesOf = (next: ClusterState) =>
         view
@@ -59,10 +59,10 @@ export const patchSizeBenchmark: Benchmark = {
           .reduce((sum, length) => sum + length, 0)
       await simulator.advance(10)
       const busy = bytesOf(await read())
-      const fifty = new Map(picture.guests)
+      const fifty = new Map(clusterState.guests)
       for (const [id, row] of [...fifty].slice(0, 50))
         fifty.set(id, { ...row, cpu: (row.cpu ?? 0) + 0.05, state: row.state === 'stopped' ? 'running' : 'stopped' })
-      const tick = bytesOf({ ...picture, guests: fifty })
+      const tick = bytesOf({ ...clusterState, guests: fifty })
       return [
         resultWithMaximum('live.tick-bytes-ratio', tick / whole, 0.03),
         resultWithMaximum('live.busy-tick-bytes-ratio', busy / whole, 0.15),

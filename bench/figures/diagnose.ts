@@ -72,15 +72,15 @@ const copied = <T>(part: T): T => {
 
 /** Reduces a world to a tenth of its nodes and what belongs to them, which is about 500 guests. */
 function tenthOf(source: ReadingsSource): ReadingsSource {
-  const picture = source.clusterState()
-  const names = new Set([...picture.nodes.keys()].toSorted().slice(0, Math.round(picture.nodes.size / 10)))
-  const guests = pick(picture.guests, (_, guest) => names.has(guest.node))
+  const clusterState = source.clusterState()
+  const names = new Set([...clusterState.nodes.keys()].toSorted().slice(0, Math.round(clusterState.nodes.size / 10)))
+  const guests = pick(clusterState.guests, (_, guest) => names.has(guest.node))
   const small = {
-    ...picture,
+    ...clusterState,
     guests,
-    nodes: pick(picture.nodes, (name) => names.has(name)),
-    storages: pick(picture.storages, (_, storage) => names.has(storage.node)),
-    tasks: pick(picture.tasks, (_, task) => names.has(task.node)),
+    nodes: pick(clusterState.nodes, (name) => names.has(name)),
+    storages: pick(clusterState.storages, (_, storage) => names.has(storage.node)),
+    tasks: pick(clusterState.tasks, (_, task) => names.has(task.node)),
   }
   const gathered = source.gathered()
   const facts = structuredClone(gathered.inputs)

@@ -69,14 +69,14 @@ describe('all recordings', () => {
   test('every guest state is recognized, and no rule crashes on any list', () => {
     let seen = 0
     for (const { name } of lists()) {
-      const { picture, outcomes } = createReplayObserver().look({
+      const { picture: clusterState, outcomes } = createReplayObserver().look({
         resources: name,
         series: new RegExp(`^${name}$`),
         node: '',
       })
-      seen += picture.guests.size
+      seen += clusterState.guests.size
       expect(
-        [...picture.guests.values()].filter(({ state }) => state === 'other'),
+        [...clusterState.guests.values()].filter(({ state }) => state === 'other'),
         name,
       ).toEqual([])
       expect(

@@ -45,13 +45,13 @@ describe('a cluster of three', () => {
   test('in the minority, the lost quorum is the only finding, with the absent nodes as its consequences', () => {
     const world = createReplayObserver()
     world.look(of('cl-minority-from-pve2', 'pve2'))
-    const { findings, picture } = world.look(of('cl-minority2-from-pve2', 'pve2'))
+    const { findings, picture: clusterState } = world.look(of('cl-minority2-from-pve2', 'pve2'))
     expect(confirmedFindings(findings).map(findingSummary)).toEqual([
       'critical quorum-lost cluster/quorum',
       'critical node-offline node/pve3, under quorum-lost',
       'critical node-offline node/pve4, under quorum-lost',
     ])
-    expect(picture.quorum).toMatchObject({ present: 1, needed: 2, expected: 3 })
+    expect(clusterState.quorum).toMatchObject({ present: 1, needed: 2, expected: 3 })
   })
 
   test('in the minority, a stopped guest cannot start without quorum, but a running one could be shut down', async () => {
@@ -78,12 +78,12 @@ describe('a cluster of three', () => {
 
   test('corosync stopped on one node: a split, and no wrong count where the queried node did not list its peers', () => {
     // Only the HA status of pve2 was recorded, so the present nodes are unknown.
-    const { findings, picture } = createReplayObserver().look(
+    const { findings, picture: clusterState } = createReplayObserver().look(
       of('cl-corosync-stopped-pve4-from-pve2', 'pve2', {
         others: [{ node: 'pve4', series: /^cl-corosync-stopped-pve4-from-pve4-/ }],
       }),
     )
-    expect(picture.quorum).toMatchObject({ state: 'split', present: null, expectedLowered: false })
+    expect(clusterState.quorum).toMatchObject({ state: 'split', present: null, expectedLowered: false })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('critical quorum-split cluster/quorum')
     // The node is up, because it answers.
@@ -92,8 +92,10 @@ describe('a cluster of three', () => {
   })
 
   test('corosync stopped, queried through that node: it reports all others as online, and is not trusted', () => {
-    const { findings, picture } = createReplayObserver().look(of('cl-corosync-stopped-pve4-from-pve4', 'pve4'))
-    expect(picture.quorum).toMatchObject({ state: 'lost', present: null, needed: 2 })
+    const { findings, picture: clusterState } = createReplayObserver().look(
+      of('cl-corosync-stopped-pve4-from-pve4', 'pve4'),
+    )
+    expect(clusterState.quorum).toMatchObject({ state: 'lost', present: null, needed: 2 })
     expect(findings.map(findingSummary)).toContain('critical quorum-lost cluster/quorum')
   })
 
@@ -112,12 +114,12 @@ describe('a cluster of three', () => {
   })
 
   test('a removed node whose guests are still listed is a ghost, not an absent node', () => {
-    const { findings, picture } = createReplayObserver().look(of('cl-after-delnode-from-pve2', 'pve2'))
+    const { findings, picture: clusterState } = createReplayObserver().look(of('cl-after-delnode-from-pve2', 'pve2'))
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-ghost node/pve4')
     expect(lines.join()).not.toContain('node-offline')
-    expect(picture.guests.get('220')).toMatchObject({ state: 'unknown', unknown: 'node-offline' })
-    expect(picture.quorum).toMatchObject({ state: 'quorate', expected: 2 })
+    expect(clusterState.guests.get('220')).toMatchObject({ state: 'unknown', unknown: 'node-offline' })
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', expected: 2 })
   })
 })
 
@@ -152,8 +154,8 @@ describe('a cluster of two, one of which dies', () => {
   test('with expected votes set to 1 the node is quorate, although the status call still says no', () => {
     const world = createReplayObserver()
     for (const step of ['before', 't360', 'expected1-t01']) world.look(dying(step))
-    const { findings, picture } = world.look(dying('expected1-t40'))
-    expect(picture.quorum).toMatchObject({ state: 'quorate', statusIsStale: true, expectedLowered: true })
+    const { findings, picture: clusterState } = world.look(dying('expected1-t40'))
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', statusIsStale: true, expectedLowered: true })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning expected-votes-lowered cluster/expected-votes')
     expect(lines).toContain('notice quorum-status-stale cluster/status')
@@ -163,19 +165,21 @@ describe('a cluster of two, one of which dies', () => {
   test('after delnode one node alone has its quorum, and the removed one is a ghost', () => {
     const world = createReplayObserver()
     world.look(dying('before'))
-    const { findings, picture } = world.look(dying('after-delnode-t08'))
-    expect(picture.quorum).toMatchObject({ state: 'quorate', present: 1, expected: 1 })
+    const { findings, picture: clusterState } = world.look(dying('after-delnode-t08'))
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 1, expected: 1 })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-ghost node/pve3')
     expect(lines.join()).not.toMatch(/quorum-lost|two-nodes|node-offline/)
     // PVE no longer knows the names of the node's guests, but Steward does.
-    expect([...picture.guests.values()].filter((guest) => guest.node === 'pve3').every(({ name }) => name)).toBe(true)
+    expect([...clusterState.guests.values()].filter((guest) => guest.node === 'pve3').every(({ name }) => name)).toBe(
+      true,
+    )
   })
 
   test('the removed node, powered on again, sees its old cluster without quorum', () => {
-    const { picture } = createReplayObserver().look(of('two-node-removed-back-from-pve3', 'pve3'))
-    expect(picture.quorum).toMatchObject({ state: 'lost', present: 1, expected: 2 })
-    expect(picture.nodes.get('pve2')?.state).toBe('offline')
+    const { picture: clusterState } = createReplayObserver().look(of('two-node-removed-back-from-pve3', 'pve3'))
+    expect(clusterState.quorum).toMatchObject({ state: 'lost', present: 1, expected: 2 })
+    expect(clusterState.nodes.get('pve2')?.state).toBe('offline')
   })
 })
 
@@ -204,22 +208,22 @@ const linesOf = (step: string, more: Partial<RecordedMoment> = {}) => createRepl
 
 describe('two nodes with a QDevice', () => {
   test('without it: reports that one failure stops the cluster', () => {
-    const { findings, picture } = linesOf('before')
-    expect(picture.quorum).toMatchObject({ state: 'quorate', present: 2, mayFail: 0, qdevice: null })
+    const { findings, picture: clusterState } = linesOf('before')
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, mayFail: 0, qdevice: null })
     expect(findings.map(findingSummary)).toContain('warning two-nodes-without-qdevice cluster/qdevice')
   })
 
   test('connected: three votes, one may fail, no finding', () => {
     for (const step of ['after-setup', 'all-back']) {
-      const { findings, picture } = linesOf(step)
-      expect(picture.quorum).toMatchObject({ state: 'quorate', present: 3, expected: 3, mayFail: 1 })
+      const { findings, picture: clusterState } = linesOf(step)
+      expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 3, expected: 3, mayFail: 1 })
       expect(findings.map(findingSummary)).toEqual([])
     }
   })
 
   test('one node down: still quorate, and the next failure stops the cluster', () => {
-    const { findings, picture } = linesOf('node-down-t12')
-    expect(picture.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
+    const { findings, picture: clusterState } = linesOf('node-down-t12')
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
     const lines = findings.map(findingSummary)
     expect(lines).toContain('warning node-offline node/pve11')
     expect(lines).toContain('warning votes-fragile cluster/votes, under node-offline')
@@ -229,10 +233,10 @@ describe('two nodes with a QDevice', () => {
   test('its server gone while both nodes are up: the device is the finding, and no further failure is tolerated', () => {
     // This moment was not recorded. It combines the earlier state of both nodes with the QDevice's state after its
     // server was lost.
-    const { findings, picture } = linesOf('all-back', {
+    const { findings, picture: clusterState } = linesOf('all-back', {
       instead: { clusterConfigQdevice: 'qdevice-node-and-qnetd-down-t30-qdevice' },
     })
-    expect(picture.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
     const found = findings.map(findingSummary)
     expect(found.filter((text) => text.startsWith('warning qdevice-disconnected'))).toHaveLength(1)
     expect(found).toContain('warning votes-fragile cluster/votes, under qdevice-disconnected')
@@ -240,14 +244,14 @@ describe('two nodes with a QDevice', () => {
   })
 
   test('its server and one node gone: no quorum, although the status call still says so', () => {
-    const { findings, picture } = linesOf('node-down-t12', {
+    const { findings, picture: clusterState } = linesOf('node-down-t12', {
       instead: {
         clusterStatus: 'qdevice-node-and-qnetd-down-t03-cluster-status',
         clusterHaStatus: 'qdevice-node-and-qnetd-down-t03-ha-status',
         clusterConfigQdevice: 'qdevice-node-and-qnetd-down-t03-qdevice',
       },
     })
-    expect(picture.quorum).toMatchObject({ state: 'lost', statusIsStale: true, present: 1, needed: 2 })
+    expect(clusterState.quorum).toMatchObject({ state: 'lost', statusIsStale: true, present: 1, needed: 2 })
     const found = findings.map(findingSummary)
     expect(found).toContain('critical quorum-lost cluster/quorum')
     expect(found).toContain('warning node-offline node/pve11, under quorum-lost')
@@ -257,13 +261,15 @@ describe('two nodes with a QDevice', () => {
 
   test('only the queried node’s daemon stopped: it reports no QDevice, and no other source knows better', () => {
     // PVE answers `{}`, as in a cluster without a QDevice.
-    const { picture } = linesOf('daemon-stopped', { instead: { clusterConfigQdevice: 'qdevice-removed-qdevice' } })
-    expect(picture.quorum).toMatchObject({ state: 'quorate', qdevice: null })
+    const { picture: clusterState } = linesOf('daemon-stopped', {
+      instead: { clusterConfigQdevice: 'qdevice-removed-qdevice' },
+    })
+    expect(clusterState.quorum).toMatchObject({ state: 'quorate', qdevice: null })
   })
 
   test('removed again: no missing QDevice is reported', () => {
-    const { findings, picture } = linesOf('removed')
-    expect(picture.quorum.qdevice).toBe(null)
+    const { findings, picture: clusterState } = linesOf('removed')
+    expect(clusterState.quorum.qdevice).toBe(null)
     expect(findings.map(findingSummary).join()).not.toContain('qdevice-disconnected')
   })
 })

@@ -113,8 +113,8 @@ describe('guests under HA', () => {
   })
 
   test('maintenance: the node is marked, and its guests move without alarm', () => {
-    const { picture, findings } = look('ha-maintenance-w0', 'ha-maintenance-on')
-    expect(picture.nodes.get('pve6')?.maintenance).toBe(true)
+    const { picture: clusterState, findings } = look('ha-maintenance-w0', 'ha-maintenance-on')
+    expect(clusterState.nodes.get('pve6')?.maintenance).toBe(true)
     expect(confirmedFindings(findings).filter(({ rule }) => rule !== 'guest-start-failed')).toEqual([])
   })
 

@@ -59,8 +59,8 @@ describe('a config lock', () => {
   })
 
   test('is not called ownerless where the tasks of others are hidden', async () => {
-    const rights = { '/vms/105': { 'VM.Audit': 1 } }
-    const plan = await on(stale(), 'guest-clear-lock', 105, 'lock-backup-vm-status', { rights })
+    const permissions = { '/vms/105': { 'VM.Audit': 1 } }
+    const plan = await on(stale(), 'guest-clear-lock', 105, 'lock-backup-vm-status', { rights: permissions })
     expect(plan.blockedBy).toEqual(['others-tasks'])
   })
 
@@ -158,11 +158,11 @@ describe('a running backup', () => {
       path: '/nodes/pve1/vzdump',
       parameters: { stop: '1' },
     })
-    const rights = { '/': { 'VM.Audit': 1, 'VM.Backup': 1 } }
-    const own = await plan('guest-end-task', { input: { vmid: 121, upid }, rights })
+    const permissions = { '/': { 'VM.Audit': 1, 'VM.Backup': 1 } }
+    const own = await plan('guest-end-task', { input: { vmid: 121, upid }, rights: permissions })
     expect(own.missing).toEqual([])
     expect(own.steps[0]?.act).toMatchObject({ method: 'DELETE' })
-    const others = await plan('guest-end-task', { input: { vmid: 121, upid }, rights, user: 'op@pve' })
+    const others = await plan('guest-end-task', { input: { vmid: 121, upid }, rights: permissions, user: 'op@pve' })
     expect(others.missing).toEqual(['/nodes/pve1 Sys.Modify'])
   })
 })

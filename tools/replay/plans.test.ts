@@ -183,7 +183,7 @@ describe('a guest under HA', () => {
     const input = { vmid: 513, action: 'start' }
     expect((await of(failed, 513, { answers, input })).blockedBy).toEqual(['ha'])
     const { 'Sys.Console': _, ...rest } = administratorPermissions['/']
-    const rights = { '/': rest }
+    const permissions = { '/': rest }
     const clear = { runbook: 'ha-clear-error', input: { vmid: 513, wanted: 'started' }, answers }
     const plan = await of(failed, 513, clear)
     expect(plan).toMatchObject({ blockedBy: [], missing: [] })
@@ -191,7 +191,7 @@ describe('a guest under HA', () => {
       ['disable', { method: 'PUT', path: '/cluster/ha/resources/vm%3A513', parameters: { state: 'disabled' } }],
       ['wanted', { method: 'PUT', parameters: { state: 'started' } }],
     ])
-    expect((await of(failed, 513, { ...clear, rights })).missing).toEqual(['/ Sys.Console'])
+    expect((await of(failed, 513, { ...clear, rights: permissions })).missing).toEqual(['/ Sys.Console'])
     // The recorded result, two seconds after the service was disabled.
     const hasError = (name: string) => JSON.stringify(recordingOf(name).body).includes('"hastate":"error"')
     expect(['ha-error-after-commands-w0-resources', 'ha-error-disabled-w1-resources'].map(hasError)).toEqual([

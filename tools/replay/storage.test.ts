@@ -29,16 +29,16 @@ describe('a storage that hangs', () => {
     expect(world.look(hanging('t060')).findings.map(findingSummary)).toContain(
       'warning node-statistics-stalled node/pve9/statistics',
     )
-    const { findings, picture } = world.look(hanging('t300'))
+    const { findings, picture: clusterState } = world.look(hanging('t300'))
     expect(findings.map(findingSummary)).toContain('warning node-statistics-stalled node/pve9/statistics')
-    expect([...picture.guests.values()].every((guest) => guest.unknown === 'statistics-stalled')).toBe(true)
+    expect([...clusterState.guests.values()].every((guest) => guest.unknown === 'statistics-stalled')).toBe(true)
     expect(findings.map(findingSummary).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
   })
 
   test('five minutes later PVE forgets everything: one finding, even if the cluster status was never read', () => {
-    const { findings, picture } = createReplayObserver().look(hanging('t345'))
+    const { findings, picture: clusterState } = createReplayObserver().look(hanging('t345'))
     expect(findings.map(findingSummary)).toEqual(['warning node-statistics-unknown node/pve9/statistics'])
-    expect(picture.nodes.get('pve9')).toMatchObject({ state: 'unknown', unknown: 'statistics-stalled' })
+    expect(clusterState.nodes.get('pve9')).toMatchObject({ state: 'unknown', unknown: 'statistics-stalled' })
   })
 
   test('a start that waits for it is reported with its task and storage; one on another storage is unaffected', async () => {

@@ -20,7 +20,7 @@ test('a new storage is not reported as dead before the statistics could include 
     const resources = [nodeResource('alder', { uptime: now }), storage('local', 'available'), ...added]
     return buildTestState({ resources, now }, before)
   }
-  const reason = (picture: ClusterState) => picture.storages.get('alder/keep')?.unknown
+  const reason = (clusterState: ClusterState) => clusterState.storages.get('alder/keep')?.unknown
   const first = look('unknown', 10_010, look(null, 10_000))
   expect(reason(first)).toBe('not-read-yet')
   const next = look('unknown', 10_030, first)
@@ -33,11 +33,11 @@ test('a new storage is not reported as dead before the statistics could include 
 
 describe('guests', () => {
   test('on a lost node are unknown although PVE still calls them running', () => {
-    const picture = buildTestState({
+    const clusterState = buildTestState({
       resources: [nodeResource('alder', { status: 'offline' }), guestResource(100)],
       status: [clusterStatusRow, memberStatusRow('alder', 0)],
     })
-    expect(picture.guests.get('100')).toMatchObject({
+    expect(clusterState.guests.get('100')).toMatchObject({
       state: 'unknown',
       rawState: 'running',
       unknown: 'node-offline',
@@ -213,12 +213,12 @@ describe('guests', () => {
 
 test('a running task of an offline node is unconfirmed', () => {
   const task: PveTask = { upid: 'UPID:y', node: 'alder', type: 'qmshutdown', id: '100', user: 'root@pam', starttime: 1 }
-  const picture = buildTestState({
+  const clusterState = buildTestState({
     resources: [nodeResource('alder', { status: 'offline' })],
     status: [clusterStatusRow, memberStatusRow('alder', 0)],
     tasks: [task],
   })
-  expect(picture.tasks.get('UPID:y')).toMatchObject({ state: 'running', unconfirmed: true })
+  expect(clusterState.tasks.get('UPID:y')).toMatchObject({ state: 'running', unconfirmed: true })
 })
 
 test('failures of the last day are kept when newer tasks push them out of the list, together with later successes', () => {

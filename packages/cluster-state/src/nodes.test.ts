@@ -16,19 +16,19 @@ describe('nodes', () => {
   })
 
   test('that only guests still refer to are ghosts', () => {
-    const picture = buildTestState({
+    const clusterState = buildTestState({
       resources: [nodeResource('alder'), guestResource(100, { node: 'cedar', status: 'unknown', name: undefined })],
     })
-    expect(picture.nodes.get('cedar')).toMatchObject({ ghost: true, state: 'offline' })
-    expect(picture.guests.get('100')?.unknown).toBe('node-offline')
+    expect(clusterState.nodes.get('cedar')).toMatchObject({ ghost: true, state: 'offline' })
+    expect(clusterState.guests.get('100')?.unknown).toBe('node-offline')
   })
 
   test('have a state but no usage data without permissions', () => {
-    const picture = buildTestState({
+    const clusterState = buildTestState({
       resources: [{ id: 'node/alder', type: 'node', node: 'alder', status: 'online' }],
       status: null,
     })
-    expect(picture.nodes.get('alder')).toMatchObject({ state: 'online', unknown: 'no-right', cpu: null })
+    expect(clusterState.nodes.get('alder')).toMatchObject({ state: 'online', unknown: 'no-right', cpu: null })
   })
 })
 
@@ -70,22 +70,28 @@ describe('a node that has lost the others and answers Steward', () => {
     }))
     const alone = [{ ...clusterStatusRow, quorate: 0 }, memberStatusRow('alder', 1), memberStatusRow('birch', 0)]
     const main = { node: 'alder', status: alone, ha: null, readAt: 10_200, notAsked: null }
-    const picture = buildTestState({ now: 10_202, status: alone, resources: stale, answers: [main, ...answers] }, lost)
-    expect([...picture.nodes.values()].map(({ name, state }) => [name, state])).toEqual([
+    const clusterState = buildTestState(
+      { now: 10_202, status: alone, resources: stale, answers: [main, ...answers] },
+      lost,
+    )
+    expect([...clusterState.nodes.values()].map(({ name, state }) => [name, state])).toEqual([
       ['alder', 'cut-off'],
       ['birch', 'online'],
     ])
-    const next = buildTestState({ now: 10_205, status: alone, resources: stale, answers: [main, ...answers] }, picture)
+    const next = buildTestState(
+      { now: 10_205, status: alone, resources: stale, answers: [main, ...answers] },
+      clusterState,
+    )
     expect(next.nodes.get('birch')?.state).toBe('online')
-    expect(picture.guests.get('100')).toMatchObject({ state: 'running', unknown: null })
+    expect(clusterState.guests.get('100')).toMatchObject({ state: 'running', unknown: null })
   })
 
   test('has reported nothing about its storages before its first usage data', () => {
     const local = { id: 'storage/birch/local', type: 'storage', node: 'birch', storage: 'local', status: 'unknown' }
     const answers = own({ uptime: undefined }).map((answer) => ({ ...answer, resources: [...answer.resources, local] }))
     const blank = { ...before, memory: { ...before.memory, nodes: new Map() } }
-    const picture = buildTestState({ now: 10_200, status: split, resources: stale, answers }, blank)
-    expect(picture.storages.get('birch/local')?.unknown).toBe('starting')
+    const clusterState = buildTestState({ now: 10_200, status: split, resources: stale, answers }, blank)
+    expect(clusterState.storages.get('birch/local')?.unknown).toBe('starting')
   })
 
   test('is ignored for a guest that was recovered on another node', () => {
@@ -94,8 +100,8 @@ describe('a node that has lost the others and answers Steward', () => {
       nodeResource('birch', { status: 'offline' }),
       guestResource(100, { uptime: 5 }),
     ]
-    const picture = buildTestState({ now: 10_260, status: split, resources: recovered, answers: own() }, cutOff)
-    expect(picture.guests.get('100')).toMatchObject({ node: 'alder', state: 'running' })
+    const clusterState = buildTestState({ now: 10_260, status: split, resources: recovered, answers: own() }, cutOff)
+    expect(clusterState.guests.get('100')).toMatchObject({ node: 'alder', state: 'running' })
   })
 
   test('is not starting when it sees the others again', () => {

@@ -43,7 +43,7 @@ export async function planFromRecording(look: ClusterObservation, wanted: Wanted
   if (!book) throw new Error(`no runbook ${wanted.runbook}`)
   const clock = replayClock(look, wanted)
   const user = wanted.user ?? 'root@pam'
-  const rights = wanted.rights ?? administratorPermissions
+  const permissions = wanted.rights ?? administratorPermissions
   // A plan only reads, and the recordings answer all reads that it makes.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const api = replayApi(look, wanted, clock) as PveApi
@@ -54,7 +54,7 @@ export async function planFromRecording(look: ClusterObservation, wanted: Wanted
     outside: createWebClient(),
     api: () => api,
     cluster: {
-      userAccess: new Map([[user, createUserAccess(user, rights, [], clock.now())]]),
+      userAccess: new Map([[user, createUserAccess(user, permissions, [], clock.now())]]),
     },
     clusterView: () => ({ ...clusterView, poller: { ...clusterView.poller, gathered: emptyRoundResults } }),
   })
@@ -66,7 +66,7 @@ export async function planFromRecording(look: ClusterObservation, wanted: Wanted
     missing: planned.needs
       .filter(
         ({ path, privilege, or }) =>
-          !hasPrivilegeAt(rights, path, privilege) && (or === undefined || !hasPrivilegeAt(rights, path, or)),
+          !hasPrivilegeAt(permissions, path, privilege) && (or === undefined || !hasPrivilegeAt(permissions, path, or)),
       )
       .map(({ path, privilege }) => `${path} ${privilege}`),
   }

@@ -105,7 +105,7 @@ export type ClusterObservation = {
 
 /** Follows a cluster from recording to recording, with the memory of a running Steward. */
 export function createReplayObserver(profile: 'home' | 'production' = 'home') {
-  let picture: ClusterState = emptyClusterState
+  let clusterState: ClusterState = emptyClusterState
   let observed: ObservedSince = emptyObservations
   let readings: ClusterReadings | null = null
   const since = new Map<string, number>()
@@ -113,7 +113,7 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
     look(moment: RecordedMoment): ClusterObservation {
       const first = recordingOf(moment.resources)
       const now = moment.at ?? responseTimeOf(first)
-      const fresh = readingsOf(moment, first, picture)
+      const fresh = readingsOf(moment, first, clusterState)
       // If a section could not be read, the previous one is kept with its age.
       readings = {
         ...fresh,
@@ -122,12 +122,12 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
         tasks: fresh.tasks ?? readings?.tasks ?? null,
         configNodes: fresh.configNodes ?? readings?.configNodes ?? null,
       }
-      picture = buildClusterState(readings, picture)
+      clusterState = buildClusterState(readings, clusterState)
       // As in the running server, the other nodes are only known once the first cluster state has been built.
-      readings.answers = answersOf(moment, now, picture)
-      picture = buildClusterState(readings, picture)
-      observed = updateObservations(observed, picture, now)
-      const parts = ruleInputsOf(sourceOf(moment, { picture, readings, now }), observed, newInputCache())
+      readings.answers = answersOf(moment, now, clusterState)
+      clusterState = buildClusterState(readings, clusterState)
+      observed = updateObservations(observed, clusterState, now)
+      const parts = ruleInputsOf(sourceOf(moment, { picture: clusterState, readings, now }), observed, newInputCache())
       const outcomes = runRules(rules, parts, {
         profile,
         now,
@@ -137,9 +137,9 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
       })
       return {
         now,
-        picture,
+        picture: clusterState,
         readings,
-        cluster: clusterOf(picture, now),
+        cluster: clusterOf(clusterState, now),
         observed,
         parts,
         outcomes,
@@ -149,12 +149,12 @@ export function createReplayObserver(profile: 'home' | 'production' = 'home') {
   }
 }
 
-const clusterOf = (picture: ClusterState, now: number): ClusterStatus => ({
+const clusterOf = (clusterState: ClusterState, now: number): ClusterStatus => ({
   id: 'real',
   at: now,
   name: 'real',
-  singleNode: picture.quorum.state === 'single-node',
-  quorum: picture.quorum,
+  singleNode: clusterState.quorum.state === 'single-node',
+  quorum: clusterState.quorum,
   version: '9.2.11',
   parts: [{ part: 'resources', readAt: now, error: null }],
   connection: { state: 'connected', since: now },
@@ -221,7 +221,7 @@ function rowsOf(recording: Recording): PveResource[] {
   return dataOf(call, recording) as PveResource[]
 }
 
-function answersOf(moment: RecordedMoment, now: number, picture: ClusterState): NodeClusterView[] {
+function answersOf(moment: RecordedMoment, now: number, clusterState: ClusterState): NodeClusterView[] {
   const answer = (from: Pick<RecordedMoment, 'node' | 'series'>): NodeClusterView => {
     const until = untilOf(moment, now)
     const recording = newestRecording('clusterStatus', { series: from.series, until })
@@ -242,15 +242,18 @@ function answersOf(moment: RecordedMoment, now: number, picture: ClusterState): 
   }
   const others = new Map((moment.others ?? []).map((other) => [other.node, answer(other)]))
   return collectNodeViews(answer(moment), {
-    clusterState: picture,
+    clusterState: clusterState,
     answers: others,
-    known: new Set(picture.nodes.keys()),
+    known: new Set(clusterState.nodes.keys()),
   })
 }
 
 type Seen = { picture: ClusterState; readings: ClusterReadings; now: number }
 
-function sourceOf(moment: RecordedMoment, { picture, readings, now }: Seen): Parameters<typeof ruleInputsOf>[0] {
+function sourceOf(
+  moment: RecordedMoment,
+  { picture: clusterState, readings, now }: Seen,
+): Parameters<typeof ruleInputsOf>[0] {
   const gathered = emptyRoundResults()
   const reads = recordedReads.filter(
     (recording) => moment.series.test(recording.name) && responseTimeOf(recording) <= untilOf(moment, now),
@@ -272,7 +275,7 @@ function sourceOf(moment: RecordedMoment, { picture, readings, now }: Seen): Par
     error: null,
   })
   return {
-    clusterState: () => picture,
+    clusterState: () => clusterState,
     readings: () => readings,
     readAt: () => now,
     gathered: () => gathered,

@@ -224,8 +224,8 @@ const fresh = (cluster: string, node: string, { host, port }: SshAddress): Store
 })
 
 function nodesOf(cluster: Cluster): string[] {
-  const picture = cluster.terminalView()?.poller.clusterState()
-  return [...(picture?.nodes.keys() ?? [])]
+  const clusterState = cluster.terminalView()?.poller.clusterState()
+  return [...(clusterState?.nodes.keys() ?? [])]
 }
 
 function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: StoredSshAccess): ChannelState {

@@ -84,12 +84,12 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
       const now = new Map<string, Removed['guest'][]>()
       const seenBack: string[] = []
       for (const { cluster, at, guest } of removed) {
-        const picture = pictureOf(cluster)
-        if (!picture || back.has(keyOf(guest))) continue
-        const row = picture.guests.get(String(guest.vmid))
+        const clusterState = pictureOf(cluster)
+        if (!clusterState || back.has(keyOf(guest))) continue
+        const row = clusterState.guests.get(String(guest.vmid))
         const isThere = row !== undefined && row.name === guest.name && row.lock !== 'create'
         const isListed = unixSeconds(clock) - at > certainSec
-        const isHere = picture.nodes.has(guest.node) || (guest.isHere && !isListed)
+        const isHere = clusterState.nodes.has(guest.node) || (guest.isHere && !isListed)
         if (!isThere) now.set(cluster, [...(now.get(cluster) ?? []), { ...guest, isHere }])
         else if (isListed) seenBack.push(keyOf(guest))
       }

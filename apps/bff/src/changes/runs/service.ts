@@ -10,7 +10,8 @@ import {
   type Json,
   type RunRecord,
 } from '@steward/runbooks'
-import { locksOf, type RunStore, type StoredRun } from '../../data/store/tables/runs.ts'
+import { locksOf } from '../../data/store/tables/run-locks.ts'
+import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'

@@ -88,8 +88,8 @@ export function createRequestAuth({
 }: RequestAuthDeps): RequestAuth {
   const holds = (session: LiveSession, cluster: Cluster | null, privilege: string) => {
     const holder = cluster ? session.holders.get(cluster.record.id) : undefined
-    const rights = holder?.auth && cluster ? cluster.userAccess.get(holder.user)?.permissions : undefined
-    return rights !== undefined && hasPrivilegeAt(rights, '/', privilege)
+    const permissions = holder?.auth && cluster ? cluster.userAccess.get(holder.user)?.permissions : undefined
+    return permissions !== undefined && hasPrivilegeAt(permissions, '/', privilege)
   }
   const userOf = (session: LiveSession) => [...session.holders.values()][0]?.user ?? 'terminal'
   /**
@@ -107,14 +107,14 @@ export function createRequestAuth({
           `This needs the permission Sys.Modify on / of ${cluster?.record.name ?? 'the first cluster'}.`,
         )
   const hasOwnGuests = (session: LiveSession, { record, userAccess }: Cluster) => {
-    const rights = userAccess.get(session.holders.get(record.id)?.user ?? '')?.permissions
-    return rights !== undefined && !Object.values(rights).some((held) => 'Sys.Audit' in held)
+    const permissions = userAccess.get(session.holders.get(record.id)?.user ?? '')?.permissions
+    return permissions !== undefined && !Object.values(permissions).some((held) => 'Sys.Audit' in held)
   }
   /** Whether the user has a privilege anywhere in the cluster. PVE checks the exact path when the console is opened. */
   const holdsAnywhere = (session: LiveSession, { record, userAccess }: Cluster, privilege: string) => {
     const holder = session.holders.get(record.id)
-    const rights = holder?.auth ? userAccess.get(holder.user)?.permissions : undefined
-    return rights !== undefined && Object.values(rights).some((held) => privilege in held)
+    const permissions = holder?.auth ? userAccess.get(holder.user)?.permissions : undefined
+    return permissions !== undefined && Object.values(permissions).some((held) => privilege in held)
   }
   const clustersWith = (session: LiveSession, privilege: string) =>
     registry

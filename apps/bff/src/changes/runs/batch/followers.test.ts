@@ -9,9 +9,9 @@ const all = { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }
 const whole: PermissionMap = { '/': all, '/vms': all, '/nodes': all, '/storage': all }
 
 /** A cluster whose reading account has these permissions. */
-function clusterWith(rights: PermissionMap, token: string | null = 'one') {
+function clusterWith(permissions: PermissionMap, token: string | null = 'one') {
   const call = async (name: string) => {
-    if (name === 'accessPermissions') return { data: rights, via: 'alder' }
+    if (name === 'accessPermissions') return { data: permissions, via: 'alder' }
     throw new PveError({ kind: 'forbidden', reason: 'Permission check failed', call: name, path: '/' })
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -22,8 +22,8 @@ const runAt = (state: 'doing' | 'waiting') => ({ cluster: 'home', steps: [{ stat
 const clock = { now: () => 0, monotonic: () => 0, sleep: async () => {} }
 
 test('the reading account follows only sent calls, and only where nothing is hidden from it', async () => {
-  const follows = async (rights: PermissionMap, state: 'doing' | 'waiting' = 'doing') =>
-    (await createReadOnlyFollowers(clock)(runAt(state), clusterWith(rights))) !== null
+  const follows = async (permissions: PermissionMap, state: 'doing' | 'waiting' = 'doing') =>
+    (await createReadOnlyFollowers(clock)(runAt(state), clusterWith(permissions))) !== null
   expect(await follows(whole)).toBe(true)
   expect(await follows(whole, 'waiting')).toBe(false)
   expect(await follows({ ...whole, '/vms/101': { 'VM.PowerMgmt': 1 } })).toBe(false)

@@ -19,8 +19,8 @@ export function createReadOnlyFollowers(clock: Clock) {
   async function seesAll({ id, token }: { id: string; token: string }, api: PveApi): Promise<boolean> {
     const last = known.get(id)
     if (last?.token === token && last.until > clock.monotonic()) return last.sees
-    const rights = (await api.call('accessPermissions', {})).data
-    const sees = accessFilterOf('', rights, new Set()) === fullAccess
+    const permissions = (await api.call('accessPermissions', {})).data
+    const sees = accessFilterOf('', permissions, new Set()) === fullAccess
     known.set(id, { token, sees, until: clock.monotonic() + lifeMs })
     return sees
   }

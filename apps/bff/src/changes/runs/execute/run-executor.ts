@@ -12,7 +12,8 @@ import {
   type RunRecord,
 } from '@steward/runbooks'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
-import { runsConflict, type RunStore, type StoredPlan, type StoredRun } from '../../../data/store/tables/runs.ts'
+import { runsConflict } from '../../../data/store/tables/run-locks.ts'
+import type { RunStore, StoredPlan, StoredRun } from '../../../data/store/tables/runs.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'

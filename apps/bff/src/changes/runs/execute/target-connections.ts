@@ -125,12 +125,12 @@ export function createDirectConnections(clock: Clock): DirectConnections {
   async function look(one: Held, user: string): Promise<PveConnection> {
     const { api } = one
     try {
-      const rights = (one.rights ??= (await api.call('accessPermissions', {})).data)
+      const permissions = (one.rights ??= (await api.call('accessPermissions', {})).data)
       const poller = await readMinimalClusterView(api, clock)
       return {
         user,
         api: () => api,
-        cluster: { userAccess: new Map([[user, createUserAccess(user, rights, [], clock.now())]]) },
+        cluster: { userAccess: new Map([[user, createUserAccess(user, permissions, [], clock.now())]]) },
         clusterView: () => ({
           poller,
           view: { access: fullAccess },

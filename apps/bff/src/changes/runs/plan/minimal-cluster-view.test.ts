@@ -25,10 +25,10 @@ test('reading a joining node takes two calls, which show its guests, its storage
     return { data: answers[name], via: 'solo' }
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the calls of this test exist
-  const picture = (await readMinimalClusterView({ call } as unknown as PveApi, systemClock)).clusterState()
+  const clusterState = (await readMinimalClusterView({ call } as unknown as PveApi, systemClock)).clusterState()
   expect(asked).toEqual(['clusterResources', 'clusterStatus'])
-  expect([...picture.guests.values()].map(({ name, node }) => [name, node])).toEqual([['paper', 'solo']])
-  expect([...picture.storages.values()].map(({ storage }) => storage)).toEqual(['vault'])
-  expect([...picture.nodes.values()].map(({ name, state }) => [name, state])).toEqual([['solo', 'online']])
-  expect(picture.quorum.state).toBe('single-node')
+  expect([...clusterState.guests.values()].map(({ name, node }) => [name, node])).toEqual([['paper', 'solo']])
+  expect([...clusterState.storages.values()].map(({ storage }) => storage)).toEqual(['vault'])
+  expect([...clusterState.nodes.values()].map(({ name, state }) => [name, state])).toEqual([['solo', 'online']])
+  expect(clusterState.quorum.state).toBe('single-node')
 })

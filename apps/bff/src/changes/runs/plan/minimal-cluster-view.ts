@@ -26,6 +26,6 @@ export async function readMinimalClusterView(api: Pick<PveApi, 'call'>, clock: C
     guestConfigs: gathered.guestConfigs,
     reportedAddresses: gathered.reportedAddresses,
   }
-  const picture = buildClusterState(readings, emptyClusterState)
-  return { clusterState: () => picture, readings: () => readings, gathered: () => gathered }
+  const clusterState = buildClusterState(readings, emptyClusterState)
+  return { clusterState: () => clusterState, readings: () => readings, gathered: () => gathered }
 }

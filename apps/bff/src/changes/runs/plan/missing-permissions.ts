@@ -24,8 +24,8 @@ export async function findMissingPermissions(
     const found = await Promise.all(
       missing.map(async ({ path, privilege, or }) => {
         // Permissions through a pool are visible only if PVE is asked about this exact path.
-        const rights = shared ? null : (await api.call('accessPermissions', { path })).data[path]
-        const held = rights ? new Set(Object.keys(rights)) : privilegesAtPath(known, path)
+        const permissions = shared ? null : (await api.call('accessPermissions', { path })).data[path]
+        const held = permissions ? new Set(Object.keys(permissions)) : privilegesAtPath(known, path)
         // The permission was granted since the last reading, probably with the commands shown here.
         if (held.has(privilege) || (or !== undefined && held.has(or))) return []
         const lines = grantCommands({ identity: actor.user, path, privilege, held, roles })
@@ -44,8 +44,8 @@ export async function hasPermissionsNow(actor: Actor, needs: readonly Permission
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
   const held = await Promise.all(
     inZones(actor, needs).map(async ({ path, privilege, or, orOn }) => {
-      const rights = await rightsOn(path)
-      if (privilege in rights || (or !== undefined && or in rights)) return true
+      const permissions = await rightsOn(path)
+      if (privilege in permissions || (or !== undefined && or in permissions)) return true
       return orOn !== undefined && privilege in (await rightsOn(orOn))
     }),
   )

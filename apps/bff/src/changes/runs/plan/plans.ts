@@ -92,8 +92,8 @@ export function createPlanner({
 
   /** Users who may not change the cluster do not get the key, not even encrypted. */
   async function withOwnKey({ cluster, user }: Actor, { ownKey }: Runbook, input: unknown): Promise<unknown> {
-    const rights = cluster.userAccess.get(user)?.permissions ?? {}
-    if (ownKey === undefined || !hasPrivilegeAt(rights, '/', 'Sys.Modify')) return input
+    const permissions = cluster.userAccess.get(user)?.permissions ?? {}
+    if (ownKey === undefined || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
   }
 

@@ -21,7 +21,7 @@ const mostKnown = 500
 const mostCompared = 10
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
-  const picture = () => clusterView().poller.clusterState()
+  const clusterState = () => clusterView().poller.clusterState()
 
   /** The configuration in a backup; null if PVE cannot or may not show it. */
   async function config({ node, volid }: { node: string; volid: string }): Promise<ConfigValues | null> {
@@ -44,7 +44,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
 
   /** A guest's backups, the newest first and damaged ones last. */
   async function listed(vmid: number, node: string | undefined): Promise<BackupNow[]> {
-    const stores = [...picture().storages.values()].filter(
+    const stores = [...clusterState().storages.values()].filter(
       (storage) => storage.node === node && storage.content.includes('backup') && storage.state === 'available',
     )
     const found = await Promise.all(
@@ -75,7 +75,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
      * before it joined.
      */
     async newestOf(vmid: number, from?: string): Promise<BackupNow | null> {
-      const node = from ?? picture().guests.get(String(vmid))?.node
+      const node = from ?? clusterState().guests.get(String(vmid))?.node
       const own = clusterView().poller.gathered().inputs.guestConfigs.read.get(String(vmid))?.value.values
       for (const backup of (await listed(vmid, node)).slice(0, mostCompared)) {
         const held = own && node !== undefined ? await config({ node, volid: backup.volid }) : null

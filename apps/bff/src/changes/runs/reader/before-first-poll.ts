@@ -13,11 +13,11 @@ export function readStateBeforeFirstPoll({
   api,
   asked,
   clock,
-  picture,
+  picture: clusterState,
 }: Pick<ReaderContext, 'api' | 'asked' | 'clock' | 'picture'>) {
   let last: { atMs: number; picture: Promise<Picture> } | null = null
   return async (): Promise<Picture | null> => {
-    if (picture().nodes.size > 0) return null
+    if (clusterState().nodes.size > 0) return null
     if (!last || clock.monotonic() - last.atMs > keptMs)
       last = {
         atMs: clock.monotonic(),

@@ -11,11 +11,11 @@ export function cephReads({
   api,
   asked,
   clusterView,
-  picture,
+  picture: clusterState,
 }: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
   return {
     async ceph(node) {
-      const now = await asked(() => readCeph(api(), node, [...picture().nodes.keys()])).catch(nullIfUnreadable)
+      const now = await asked(() => readCeph(api(), node, [...clusterState().nodes.keys()])).catch(nullIfUnreadable)
       // The user may lack the permission to ask.
       const polled = clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)
       return now ?? (polled?.value === null ? 'none' : null)

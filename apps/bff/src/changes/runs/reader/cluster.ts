@@ -18,11 +18,11 @@ type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
 
 export const clusterReader = (
-  { api, asked, clusterView, picture, unread }: ReaderContext,
+  { api, asked, clusterView, picture: clusterState, unread }: ReaderContext,
   { entry, vmids, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   nodes: async () =>
-    [...((await unread()) ?? picture()).nodes.values()].map((node) => ({
+    [...((await unread()) ?? clusterState()).nodes.values()].map((node) => ({
       name: node.name,
       online: node.state === 'online',
       memoryFree: node.memory === null || node.memoryMax === null ? null : node.memoryMax - node.memory,

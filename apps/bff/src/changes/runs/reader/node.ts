@@ -21,7 +21,7 @@ import { readActiveTasks } from './tasks.ts'
 type Sources = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
 
 export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sources): NodeReader {
-  const { api, asked, clock, picture } = look
+  const { api, asked, clock, picture: clusterState } = look
   return {
     ...guestsOfNode(look, onGuest),
     ...networkReads(look),
@@ -29,7 +29,8 @@ export function nodeReader(look: ReaderContext, { onGuest, shell, starts }: Sour
     pciDevices: starts.pciDevices,
     hasMapping: starts.hasMapping,
     version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
-    life: (node) => asked(() => readNodeLiveness(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
+    life: (node) =>
+      asked(() => readNodeLiveness(api(), node, clusterState().quorum.views, look.cluster.record?.endpoints)),
     uptime: (node) => readUptime(api(), node),
     clock: (node) => asked(() => readClockOffset(api(), node, clock)),
     cpuFlags: (node) =>
@@ -64,9 +65,9 @@ const guestsOfNode = (
   look: ReaderContext,
   onGuest: Sources['onGuest'],
 ): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
-  const { api, asked, clusterView, picture } = look
+  const { api, asked, clusterView, picture: clusterState } = look
   const seenOn = (node: string) =>
-    [...picture().guests.values()].filter(
+    [...clusterState().guests.values()].filter(
       (row) => row.node === node && clusterView().view.access.row.guests(row) !== null,
     )
   return {
@@ -88,7 +89,7 @@ const networkReads = ({
   api,
   asked,
   clusterView,
-  picture,
+  picture: clusterState,
 }: ReaderContext): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
   network: (node) =>
     asked(async () => {
@@ -96,7 +97,7 @@ const networkReads = ({
       return {
         interfaces: data.map(parseNodeInterface),
         changes: changes ?? null,
-        address: picture().nodes.get(node)?.address ?? null,
+        address: clusterState().nodes.get(node)?.address ?? null,
         guests: Object.fromEntries(
           Object.entries(guestsByBridge(clusterView(), node)).map(([bridge, guests]) => [
             bridge,

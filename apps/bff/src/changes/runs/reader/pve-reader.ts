@@ -43,7 +43,7 @@ export function createPveReader({
       throw trouble
     }
   }
-  const picture = () => clusterView().poller.clusterState()
+  const clusterState = () => clusterView().poller.clusterState()
   const look: ReaderContext = {
     api,
     asked,
@@ -52,8 +52,8 @@ export function createPveReader({
     clusterView,
     shared,
     user,
-    picture,
-    unread: readStateBeforeFirstPoll({ api, asked, clock, picture }),
+    picture: clusterState,
+    unread: readStateBeforeFirstPoll({ api, asked, clock, picture: clusterState }),
     may: (path, privilege) => hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, path, privilege),
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })

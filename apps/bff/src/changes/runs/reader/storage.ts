@@ -10,13 +10,13 @@ import { readStoragesNow } from './storages-now.ts'
 type Sources = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 
 export const storageReader = (
-  { api, asked, clusterView, picture }: ReaderContext,
+  { api, asked, clusterView, picture: clusterState }: ReaderContext,
   { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => asked(() => readStorageSettings(api())),
   on: (node) => readStoragesNow(clusterView(), node, api()),
   kind: (node, storage) =>
-    [...picture().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
+    [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
   content: (storage) =>
     asked(async () => {
       const found = (await api().call('storageConfig', {})).data.find((one) => one.storage === storage)

@@ -76,12 +76,12 @@ async function readBegin(
   { api, transport, clock }: Pick<HarnessRig, 'api' | 'transport' | 'clock'>,
   simulator: Simulator,
 ) {
-  const [source, rights, text] = await Promise.all([
+  const [source, permissions, text] = await Promise.all([
     readClusterOnce({ api, transport, clock, guests: 0 }),
     api.call('accessPermissions', {}),
     worldText(simulator),
   ])
-  return { source, rights: rights.data, text }
+  return { source, rights: permissions.data, text }
 }
 
 /** Opening connections takes longer than using them, so the next trial in the same world reuses them. */
@@ -121,8 +121,8 @@ export async function openRig(simulator: Simulator, one: HarnessCase): Promise<H
   const entered = JSON.stringify([one.scenario, one.pve, one.prepare, one.joins])
   const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
   begins.set(entered, reading)
-  const { source, rights, text: worldBefore } = await reading
-  const own = connectionFor({ user: 'root@pam', api, nodes, clock, source, rights })
+  const { source, rights: permissions, text: worldBefore } = await reading
+  const own = connectionFor({ user: 'root@pam', api, nodes, clock, source, rights: permissions })
   return { simulator, transport, api, own, clock, worldBefore, hasRun: false }
 }
 
@@ -140,8 +140,15 @@ type WayFor = {
   source: ReadingsSource
   rights: PermissionMap
 }
-export function connectionFor({ user, api, nodes: [first], clock, source, rights }: WayFor): PveConnection {
-  const signedIn = createUserAccess(user, rights, [], clock.now())
+export function connectionFor({
+  user,
+  api,
+  nodes: [first],
+  clock,
+  source,
+  rights: permissions,
+}: WayFor): PveConnection {
+  const signedIn = createUserAccess(user, permissions, [], clock.now())
   return {
     entry: first ? { address: first.host, port: first.port, fingerprint: first.fingerprint } : null,
     user,

@@ -8,10 +8,21 @@ import type {
   RunSubject,
   TranslatableMessage,
 } from '@steward/contracts'
-import { isActive, hasRunEnded, upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
+import { upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
+import {
+  assertNoInterveningRun,
+  findInterveningRun,
+  findLockingRun,
+  insertLocks,
+  InterveningRunError,
+  lockKey,
+  locksOf,
+  lockState,
+  lockStateOf,
+} from './run-locks.ts'
 
 /** The plan that was shown before the start. */
 export type StoredPlan = {
@@ -55,7 +66,7 @@ export type RunStore = {
   create(run: NewRun, options?: CreateOptions): Promise<{ kind: 'created'; id: number } | RunConflict>
   moment(): Promise<RunCheckpoint>
   /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
-  touchedBy(cluster: string, holds: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
+  touchedBy(cluster: string, locks: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
   /** Runs from schedules that are unfinished or began after this time. */
   fromSchedules(since: number): Promise<StoredRun[]>
@@ -78,7 +89,7 @@ export type RunStore = {
   /** Runs of all clusters that were active when the process ended. */
   unfinished(): Promise<StoredRun[]>
   /** The id of a run that has locked one of these objects. */
-  busy(cluster: string, holds: readonly RunLock[]): Promise<number | null>
+  busy(cluster: string, locks: readonly RunLock[]): Promise<number | null>
   /**
    * The VMIDs in the plans of unfinished runs and of schedules, including those of guests that they have yet to create.
    */
@@ -99,38 +110,6 @@ export const parseRunRecord = (row: { id: number; record: string }): RunRecord =
   upgradeRun({ ...Record.parse(JSON.parse(row.record)), id: row.id })
 const listed = 300
 const listedChildRuns = 50
-
-/**
- * The values of `runs.active`: how a run locks its objects. Only one run may change an object at a time, which the
- * database enforces (`run_conflicts`).
- */
-const holds = { nothing: 0, subject: 1, waits: 2 } as const
-const holdOf = (record: Omit<RunRecord, 'id'>) =>
-  hasRunEnded(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
-
-const subjectText = ({ kind, id }: Pick<RunLock, 'kind' | 'id'>) => `${kind}/${id}`
-export const locksOf = ({ holds, subject }: StoredPlan): readonly RunLock[] => holds ?? [subject]
-
-/** Whether two runs conflict: the in-memory equivalent of the `run_conflicts` view. */
-export function runsConflict(one: StoredRun, other: StoredRun): boolean {
-  const [a, b] = [one.record, other.record]
-  if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
-  const keyIn = (cluster: string, hold: RunLock) => `${hold.cluster ?? cluster} ${subjectText(hold)}`
-  const theirs = new Map(locksOf(other.plan).map((hold) => [keyIn(b.cluster, hold), hold]))
-  return locksOf(one.plan).some((hold) => {
-    const same = theirs.get(keyIn(a.cluster, hold))
-    return same !== undefined && !(same.shared && hold.shared)
-  })
-}
-
-/** Rolls back the transaction of a run whose plan is based on objects that another run has changed since. */
-class Touched extends Error {
-  readonly by: number
-  constructor(by: number) {
-    super(`R-${by}`)
-    this.by = by
-  }
-}
 
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
@@ -154,91 +133,20 @@ export function runStore(database: Database): RunStore {
         .where('key', '=', key)
         .executeTakeFirst(),
     )
-  async function busy(cluster: string, requested: readonly RunLock[]): Promise<number | null> {
-    for (const hold of requested) {
-      const other = await idOf(
-        database
-          .selectFrom('run_holds')
-          .innerJoin('runs', 'runs.id', 'run_holds.run')
-          .select('runs.id')
-          .where('run_holds.cluster', '=', hold.cluster ?? cluster)
-          .where('run_holds.subject', '=', subjectText(hold))
-          .where('run_holds.shared', '<=', hold.shared ? 0 : 1)
-          .where('runs.active', '=', holds.subject)
-          .executeTakeFirst(),
-      )
-      if (other !== null) return other
-    }
-    return null
-  }
-
-  type Touch = { cluster: string; holds: readonly RunLock[]; since: RunCheckpoint; own?: number }
-  async function findTouch(
-    from: Pick<Database, 'selectFrom'>,
-    { cluster, holds: requested, since, own = 0 }: Touch,
-  ): Promise<number | null> {
-    const oldest = Math.min(since.last + 1, ...since.active.keys())
-    for (const hold of requested) {
-      const others = await from
-        .selectFrom('run_holds')
-        .innerJoin('runs', 'runs.id', 'run_holds.run')
-        .select(['runs.id', 'runs.active'])
-        .where('run_holds.cluster', '=', hold.cluster ?? cluster)
-        .where('run_holds.subject', '=', subjectText(hold))
-        .where('run_holds.shared', '<=', hold.shared ? 0 : 1)
-        // Active runs are excluded: their locks already block other runs.
-        .where('runs.active', '!=', holds.subject)
-        .where('runs.id', '>=', oldest)
-        .where('runs.id', '!=', own)
-        .execute()
-      const other = others.find(
-        ({ id, active }) => id > since.last || active !== (since.active.get(id) ?? holds.nothing),
-      )
-      if (other) return other.id
-    }
-    return null
-  }
-
-  /**
-   * Throws if another run has changed the objects. Checked after they are locked, so that no run can slip in
-   * afterwards.
-   */
-  async function refuseTouched(transaction: Pick<Database, 'selectFrom'>, touch: Touch & { own: number }) {
-    const other = await findTouch(transaction, touch)
-    if (other !== null) throw new Touched(other)
-  }
-
-  async function takeHolds(
-    transaction: Pick<Database, 'insertInto'>,
-    { id, cluster, plan }: { id: number; cluster: string; plan: StoredPlan },
-  ) {
-    for (const hold of locksOf(plan))
-      await transaction
-        .insertInto('run_holds')
-        .values({
-          run: id,
-          cluster: hold.cluster ?? cluster,
-          subject: subjectText(hold),
-          shared: hold.shared ? 1 : 0,
-        })
-        .onConflict((same) => same.doNothing())
-        .execute()
-  }
-
   return {
-    busy,
+    busy: (cluster, locks) => findLockingRun(database, cluster, locks),
     byKey,
     async moment() {
       // Schedules are read first: one that fires in between is then found as a run.
       const scheduled = await database.selectFrom('schedules').select('run').execute()
       const [newest, active] = await Promise.all([
         database.selectFrom('runs').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst(),
-        database.selectFrom('runs').select(['id', 'active']).where('active', '!=', holds.nothing).execute(),
+        database.selectFrom('runs').select(['id', 'active']).where('active', '!=', lockState.ended).execute(),
       ])
-      const waiting = scheduled.map(({ run }) => ({ id: run, active: holds.waits }))
+      const waiting = scheduled.map(({ run }) => ({ id: run, active: lockState.waiting }))
       return { last: newest?.id ?? 0, active: new Map([...waiting, ...active].map((run) => [run.id, run.active])) }
     },
-    touchedBy: (cluster, requested, since) => findTouch(database, { cluster, holds: requested, since }),
+    touchedBy: (cluster, requested, since) => findInterveningRun(database, { cluster, locks: requested, since }),
     async heldGuests(cluster) {
       const rows = await database
         .selectFrom('run_holds')
@@ -246,7 +154,7 @@ export function runStore(database: Database): RunStore {
         .select('run_holds.subject')
         .where('run_holds.cluster', '=', cluster)
         .where('run_holds.subject', 'like', 'guest/%')
-        .where('runs.active', '!=', holds.nothing)
+        .where('runs.active', '!=', lockState.ended)
         .execute()
       const scheduled = (await scheduledPlans()).flatMap((schedule) =>
         locksOf(schedule.plan).filter(
@@ -275,8 +183,8 @@ export function runStore(database: Database): RunStore {
         user,
         key,
         parent,
-        subject: subjectText(plan.subject),
-        active: holdOf(record),
+        subject: lockKey(plan.subject),
+        active: lockStateOf(record),
         started_at: record.startedAt,
         record: JSON.stringify(record),
         plan: JSON.stringify(plan),
@@ -285,16 +193,16 @@ export function runStore(database: Database): RunStore {
         // The database decides, because two requests may arrive at the same time.
         return await database.transaction().execute(async (transaction) => {
           const { id } = await transaction.insertInto('runs').values(values).returning('id').executeTakeFirstOrThrow()
-          await takeHolds(transaction, { id, cluster, plan })
-          if (since) await refuseTouched(transaction, { cluster, holds: locksOf(plan), since, own: id })
+          await insertLocks(transaction, { id, cluster, plan })
+          if (since) await assertNoInterveningRun(transaction, { cluster, locks: locksOf(plan), since, own: id })
           await also?.(transaction)
           return { kind: 'created', id }
         })
       } catch (error) {
-        if (error instanceof Touched) return { kind: 'touched', id: error.by }
+        if (error instanceof InterveningRunError) return { kind: 'touched', id: error.by }
         const same = await byKey(cluster, user, key)
         if (same !== null) return { kind: 'same', id: same }
-        const other = await busy(cluster, locksOf(plan))
+        const other = await findLockingRun(database, cluster, locksOf(plan))
         if (other !== null) return { kind: 'busy', id: other }
         throw error
       }
@@ -306,20 +214,20 @@ export function runStore(database: Database): RunStore {
           .set({ record: JSON.stringify(record), active })
           .where('id', '=', record.id)
           .execute()
-      const hold = holdOf(record)
+      const lock = lockStateOf(record)
       try {
-        await write(hold)
+        await write(lock)
       } catch (error) {
         // While another run has locked the subject, this run only follows its own task. The lock is checked again
         // before each write.
-        if (hold !== holds.subject) throw error
-        await write(holds.waits)
+        if (lock !== lockState.locked) throw error
+        await write(lockState.waiting)
       }
     },
     async fromSchedules(since) {
       const rows = await select()
         .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
-        .where((where) => where.or([where('active', '!=', holds.nothing), where('started_at', '>', since)]))
+        .where((where) => where.or([where('active', '!=', lockState.ended), where('started_at', '>', since)]))
         .execute()
       return rows.map(read)
     },
@@ -328,7 +236,7 @@ export function runStore(database: Database): RunStore {
         .selectFrom('runs')
         .select('id')
         .where('cluster', '=', record.cluster)
-        .where('subject', '=', subjectText(plan.subject))
+        .where('subject', '=', lockKey(plan.subject))
         .where('id', '>', record.id)
         .where(sql<boolean>`record ->> '$.runbook' = ${record.runbook} and record ->> '$.state' = 'succeeded'`)
       return (await later.executeTakeFirst()) !== undefined
@@ -354,15 +262,15 @@ export function runStore(database: Database): RunStore {
       const newest = () => select().where('cluster', '=', cluster).orderBy('active', 'desc').orderBy('id', 'desc')
       const rows = await newest().where('parent', 'is', null).limit(listed).execute()
       // Waiting child runs are queried separately, so that they cannot crowd other runs out of the list.
-      const waiting = newest().where('parent', 'is not', null).where('active', '=', holds.waits)
+      const waiting = newest().where('parent', 'is not', null).where('active', '=', lockState.waiting)
       const childRuns = await waiting.limit(listedChildRuns).execute()
       return [...rows, ...childRuns].toSorted((a, b) => b.id - a.id).map(read)
     },
     async waitingOn(cluster, subject) {
       const rows = await select()
         .where('cluster', '=', cluster)
-        .where('subject', '=', subjectText(subject))
-        .where('active', '=', holds.waits)
+        .where('subject', '=', lockKey(subject))
+        .where('active', '=', lockState.waiting)
         .execute()
       return rows.map(read)
     },
@@ -385,7 +293,7 @@ export function runStore(database: Database): RunStore {
       await database.deleteFrom('runs').where('cluster', '=', cluster).execute()
     },
     async unfinished() {
-      return (await select().where('active', '!=', holds.nothing).orderBy('id').execute()).map(read)
+      return (await select().where('active', '!=', lockState.ended).orderBy('id').execute()).map(read)
     },
   }
 }

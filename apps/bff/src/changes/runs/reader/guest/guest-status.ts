@@ -16,13 +16,13 @@ export const guestStatusReader =
 
 /** Finds a guest on the node where it was last seen, or else wherever PVE lists it now. */
 export async function findGuest(
-  { api, picture }: ReaderContext,
+  { api, picture: clusterState }: ReaderContext,
   readAt: GuestAt,
   vmid: number,
 ): Promise<GuestNow | null> {
-  const row = picture().guests.get(String(vmid))
+  const row = clusterState().guests.get(String(vmid))
   // The guest may have been moved away from a node that cannot be queried.
-  const isAsked = row !== undefined && picture().nodes.get(row.node)?.state !== 'offline'
+  const isAsked = row !== undefined && clusterState().nodes.get(row.node)?.state !== 'offline'
   const first = isAsked ? await readAt(row).catch(nullIfNotOnNode) : null
   if (first) return first
   const { data } = await api().call('clusterResources', { type: 'vm' })

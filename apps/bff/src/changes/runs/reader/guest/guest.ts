@@ -64,11 +64,11 @@ export function guestReader(look: ReaderContext, { onGuest, backups, shell, star
     stuck: (vmid) =>
       asked(async () => {
         await waitUntilPolled(look, String(vmid))
-        const rights = cluster.userAccess.get(user)?.permissions ?? {}
+        const permissions = cluster.userAccess.get(user)?.permissions ?? {}
         const stuck = await readStuckDiagnosis({
           clusterView: clusterView(),
           api: api(),
-          permissions: rights,
+          permissions: permissions,
           vmid: String(vmid),
           clock,
         })

@@ -51,8 +51,8 @@ test('a guest that was stopped seconds before its node was lost was off, althoug
     state: 'ok',
   })
   const ran = (...tasks: object[]) => {
-    const picture = { guests: new Map([['101', { ...row, lostWithNode: true }]]), tasks: new Map(tasks.entries()) }
-    const poller = { clusterState: () => picture, gathered: () => ({ guestConfigs: new Map() }) }
+    const clusterState = { guests: new Map([['101', { ...row, lostWithNode: true }]]), tasks: new Map(tasks.entries()) }
+    const poller = { clusterState: () => clusterState, gathered: () => ({ guestConfigs: new Map() }) }
     return createWasRunningLookup(poller as unknown as ReaderView['poller'])('101')
   }
   expect(ran(task('qmstart', 10), task('qmstop', 20))).toBe(false)

@@ -23,8 +23,10 @@ function reads({ range, guests, promised = [], made = [] }: World) {
     },
   }
   const api = { call: async (name: string) => ({ data: answers[name]?.() }) } as unknown as PveApi
-  const picture = () => ({ guests: new Map(guests.map((vmid) => [String(vmid), { id: String(vmid), name: 'web' }])) })
-  const view = { poller: { clusterState: picture }, view: { access: { row: { guests: (row: unknown) => row } } } }
+  const clusterState = () => ({
+    guests: new Map(guests.map((vmid) => [String(vmid), { id: String(vmid), name: 'web' }])),
+  })
+  const view = { poller: { clusterState: clusterState }, view: { access: { row: { guests: (row: unknown) => row } } } }
   return vmidReads({
     api: () => api,
     clusterView: () => view as unknown as ReaderView,

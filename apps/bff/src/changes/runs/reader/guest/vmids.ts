@@ -15,7 +15,7 @@ const usual = { lower: 100, upper: 1_000_000 }
 
 /** Finds VMIDs for new guests. */
 export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
-  const picture = () => clusterView().poller.clusterState()
+  const clusterState = () => clusterView().poller.clusterState()
 
   async function vmidRange() {
     const { data } = await api().call('clusterOptions', {})
@@ -38,7 +38,7 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
       // The order matters: a run that ends in between has created its guests.
       const taken = await promised()
       const made = await guestsNow()
-      const { guests } = picture()
+      const { guests } = clusterState()
       const isTaken = (vmid: number) => [guests, taken, made].some((known) => known.has(String(vmid)))
       let from = first ?? Number((await api().call('clusterNextId', {})).data)
       const begun = from
@@ -53,7 +53,7 @@ export function vmidReads({ api, clusterView, promised }: Deps): VmidReads {
       throw new ReadRefused(`unable to get any free VMID in range [${lower}, ${upper}]`)
     },
     async ownerOf(vmid) {
-      const row = picture().guests.get(String(vmid))
+      const row = clusterState().guests.get(String(vmid))
       if (row) return { name: clusterView().view.access.row.guests(row) === null ? null : (row.name ?? row.id) }
       try {
         await api().call('clusterNextId', { vmid })

@@ -34,12 +34,12 @@ export async function signInToWorld(simulator: Simulator, user: string): Promise
   const signedIn = await signInto(open(), user)
   return {
     async look() {
-      const [source, rights, worldBefore] = await Promise.all([
+      const [source, permissions, worldBefore] = await Promise.all([
         readClusterOnce({ ...reader, clock, guests: 20 }),
         signedIn.api.call('accessPermissions', {}),
         worldText(simulator),
       ])
-      const own = connectionFor({ user, api: signedIn.api, nodes, clock, source, rights: rights.data })
+      const own = connectionFor({ user, api: signedIn.api, nodes, clock, source, rights: permissions.data })
       const { access } = own.clusterView().view
       const { guests, nodes: hosts, storages } = source.clusterState()
       const seen = <Row, Shown>(rows: Iterable<Row>, show: (row: Row) => Shown | null) =>
