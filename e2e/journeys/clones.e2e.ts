@@ -16,7 +16,7 @@ test('a template becomes three running guests, each with a name and an address o
   await page.getByLabel('Boot disk').fill('8')
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
-  await expect(page.getByText('too few addresses')).toBeVisible()
+  await expect(page.getByText('does not have enough addresses')).toBeVisible()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
   const result = page.getByRole('complementary', { name: 'Result' })
   await expect(result.getByRole('listitem').filter({ hasText: 'web-3' })).toContainText('192.168.1.152')

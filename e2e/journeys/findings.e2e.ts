@@ -9,7 +9,7 @@ test.describe('a shutdown that the guest ignores', () => {
   }) => {
     await signIn(page)
     // The shutdown of web is the first to hang, and may be the headline.
-    const mail = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
+    const mail = page.getByRole('article').filter({ hasText: 'mail: reboot hangs' })
     await expect(mail).toBeVisible({ timeout: 90_000 })
     await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
     for (const name of ['mail', 'dns'])
@@ -40,7 +40,7 @@ test.describe('a shutdown that the guest ignores', () => {
   test('is ended on a phone with two presses', async ({ page, signIn }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await signIn(page)
-    const row = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
+    const row = page.getByRole('article').filter({ hasText: 'mail: reboot hangs' })
     await row.getByRole('button', { name: 'Force stop mail' }).click({ timeout: 90_000 })
     await page.getByRole('dialog').getByRole('button', { name: 'Force stop mail' }).click()
     await expect(

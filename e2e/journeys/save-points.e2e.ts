@@ -27,7 +27,7 @@ test('a save point is created and rolled back with one press each', async ({ pag
   const back = list.getByRole('link', { name: 'Bring back: before the new router' })
   await back.focus()
   await page.keyboard.press('Enter')
-  await expect(page.getByText('Changed since then, and will be set back: memory')).toBeVisible()
+  await expect(page.getByText('Changed since then, and will be reverted: memory')).toBeVisible()
   await page.getByLabel('Type “before the new router” to confirm').fill('before the new router')
   await page.getByRole('button', { name: 'Bring back “before the new router”' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Bring back “before the new router”: done')

@@ -15,7 +15,7 @@ test('two guests are edited as one document, and submitting it again changes not
 
   await document.fill(exported.replace('size: 64G', 'size: 32G'))
   await differences.click()
-  await expect(page.getByText('scsi0 has 64G. PVE cannot shrink disks.')).toBeVisible()
+  await expect(page.getByText('scsi0 is 64G. PVE cannot shrink disks.')).toBeVisible()
   await document.fill(exported.replace('tags: [media]', 'tags: [media'))
   await expect(page.getByRole('button', { name: /^Line \d+, column \d+:$/ }).first()).toBeVisible()
 
