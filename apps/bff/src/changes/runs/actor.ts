@@ -1,7 +1,7 @@
 import type { PveAuth } from '@steward/pve-client'
 import type { Permission, RunActor } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
-import type { StoredRun } from '../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'

@@ -1,6 +1,6 @@
 import type { GuestRow, RunReply, TaskRow } from '@steward/contracts'
 import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
-import type { StoredRun } from '../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import type { Viewer } from './actor.ts'
 
 type RunGuest = NonNullable<RunReply['guests']>[number]

@@ -11,8 +11,9 @@ import {
   type RunRecord,
 } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
-import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
+import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { canSeeRun, toRunActor, type Actor, type Viewer } from './actor.ts'

@@ -21,7 +21,8 @@ import {
   type StepRecord,
   type ShellModeOf,
 } from '@steward/runbooks'
-import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { type Viewer } from './actor.ts'
 import { childIndexOf } from './batch/batch.ts'
 import { decisionsFor } from './decisions.ts'

@@ -1,6 +1,6 @@
 import type { RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import type { StoredRun } from '../../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { inEnglish } from '../english-messages.ts'
 import type { BatchDeps } from './batch-deps.ts'
 import { finishBatch } from './batch-end.ts'

@@ -1,5 +1,5 @@
 import { findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
-import type { StoredRun } from '../../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
 

@@ -17,7 +17,8 @@ import {
   type Runbook,
   type RunRecord,
 } from '@steward/runbooks'
-import type { RunStore, StoredRun } from '../../../data/store/tables/runs.ts'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { AppError } from '../../../http/app-error.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'

@@ -17,7 +17,8 @@ import {
   type ShellAct,
   type CallTarget,
 } from '@steward/runbooks'
-import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { mayBoardSend } from '../../../users/boards/account.ts'

@@ -7,7 +7,8 @@ import {
   type ShellAct,
 } from '@steward/runbooks'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
-import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 
 const shellMethod = 'SHELL'

@@ -1,7 +1,7 @@
 import type { RunPlan } from '@steward/contracts'
 import { findRunbook, newStepRecord, readingsVersionOf } from '@steward/runbooks'
-import type { StoredPlan } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan } from '../../../data/store/tables/schedules.ts'
+import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import { overridesIn } from './override.ts'
 import type { PreparedPlan } from './plans.ts'
 

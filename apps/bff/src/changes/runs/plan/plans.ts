@@ -19,7 +19,8 @@ import {
   type Runbook,
   type ShellModeOf,
 } from '@steward/runbooks'
-import type { RunCheckpoint, RunStore } from '../../../data/store/tables/runs.ts'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { RunCheckpoint } from '../../../data/store/tables/stored-run.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { AppError } from '../../../http/app-error.ts'
 import { reasonForIssue } from '../../../http/invalid-field.ts'

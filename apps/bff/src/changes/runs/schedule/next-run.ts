@@ -1,7 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { initialStatus, transition, type RunRecord } from '@steward/runbooks'
-import type { StoredRun } from '../../../data/store/tables/runs.ts'
 import type { RecordFromPlan, Schedule } from '../../../data/store/tables/schedules.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 

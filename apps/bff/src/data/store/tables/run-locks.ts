@@ -1,7 +1,7 @@
 import type { RunLock } from '@steward/contracts'
 import { hasRunEnded, isActive, type RunRecord } from '@steward/runbooks'
 import type { Database } from '../database.ts'
-import type { RunCheckpoint, StoredPlan, StoredRun } from './runs.ts'
+import type { RunCheckpoint, StoredPlan, StoredRun } from './stored-run.ts'
 
 /**
  * The values of `runs.active`: how a run locks its objects. Only one run may change an object at a time, which the

@@ -1,13 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type {
-  RunbookId,
-  RunCheck,
-  RunLock,
-  RunImpact,
-  RunLogEntry,
-  RunSubject,
-  TranslatableMessage,
-} from '@steward/contracts'
+import type { RunbookId, RunLock, RunLogEntry, RunSubject, TranslatableMessage } from '@steward/contracts'
 import { upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
@@ -23,17 +15,8 @@ import {
   lockState,
   lockStateOf,
 } from './run-locks.ts'
+import type { RunCheckpoint, StoredPlan, StoredRun } from './stored-run.ts'
 
-/** The plan that was shown before the start. */
-export type StoredPlan = {
-  title: TranslatableMessage
-  subject: RunSubject
-  /** All objects that the run locks. Missing in older plans, which lock only their subject. */
-  holds?: readonly RunLock[]
-  checks: RunCheck[]
-  impact: RunImpact
-}
-export type StoredRun = { record: RunRecord; plan: StoredPlan }
 export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
 
 /**
@@ -41,12 +24,6 @@ export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
  * or another run has changed it since planning began.
  */
 export type RunConflict = { kind: 'same'; id: number } | { kind: 'busy'; id: number } | { kind: 'touched'; id: number }
-
-/**
- * A checkpoint: the id of the newest run, and the runs that were active or waiting then. It later shows which runs have
- * made changes since.
- */
-export type RunCheckpoint = { last: number; active: ReadonlyMap<number, number> }
 
 export type Transaction = Pick<Database, 'updateTable' | 'deleteFrom'>
 

@@ -11,7 +11,8 @@ import {
 import type { Selectable } from 'kysely'
 import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
-import type { StoredPlan, Transaction } from './runs.ts'
+import type { Transaction } from './runs.ts'
+import type { StoredPlan } from './stored-run.ts'
 
 /** The guests on which a schedule acts. A tag or a pool is resolved each time the schedule fires. */
 export type GuestSelector = { vmids: readonly number[] } | { tag: string } | { pool: string }
