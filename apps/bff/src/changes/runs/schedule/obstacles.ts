@@ -29,7 +29,7 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
   if (!mustMatch) return null
   const known = new Set(confirmed.plan.checks.map(keyOf))
   const changes = [...differencesFrom(confirmed, made), newCriticalProblems(viewer.cluster, createdAt)]
-  const obstacles = [
+  const obstacles: Obstacle[] = [
     ...replacedGuests(made, viewer, createdAt),
     ...checks.filter((check) => !known.has(keyOf(check))),
     ...changes.flatMap((says) => (says ? [{ says }] : [])),
@@ -41,7 +41,7 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
     )
   return (
     obstacles.find(({ says }) => needsNewPlan(says)) ??
-    lastingFirst(obstacles.filter((one) => !isAccepted(one)))[0] ??
+    lastingFirst(obstacles.filter((one) => one.passes || !isAccepted(one)))[0] ??
     null
   )
 }
