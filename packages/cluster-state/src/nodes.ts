@@ -92,8 +92,8 @@ function toNode(
       ? ({ state: 'online', unknown: 'starting' } as const)
       : here
   const online = seen.state === 'online'
-  const tells = online || here.state === 'cut-off'
-  const details = tells ? context.details.get(name) : undefined
+  const hasMetrics = online || here.state === 'cut-off'
+  const details = hasMetrics ? context.details.get(name) : undefined
   const stalled = online && !starts && moved !== undefined && context.now - moved.movedAt >= stalledAfterSec
   return {
     id: name,
@@ -102,18 +102,19 @@ function toNode(
     unknown:
       seen.state === 'offline' && context.mute.has(name)
         ? 'node-silent'
-        : (seen.unknown ?? (stalled ? 'statistics-stalled' : tells && raw.uptime === undefined ? 'no-right' : null)),
+        : (seen.unknown ??
+          (stalled ? 'statistics-stalled' : hasMetrics && raw.uptime === undefined ? 'no-right' : null)),
     ghost: false,
     nodeId: member?.nodeid ?? null,
     // A minority node that has just booted does not know the addresses of the others, so the known ones are kept.
     address: member?.ip ?? before?.address ?? config?.ring0_addr ?? null,
     votes: votesOf(config),
-    startedAt: tells ? (moved?.startedAt ?? null) : null,
-    cpu: tells ? stabilizeLoad(before?.cpu, raw.cpu) : null,
+    startedAt: hasMetrics ? (moved?.startedAt ?? null) : null,
+    cpu: hasMetrics ? stabilizeLoad(before?.cpu, raw.cpu) : null,
     cpuMax: raw.maxcpu ?? before?.cpuMax ?? null,
-    ...(tells ? memoryOf(raw, details, before) : { memory: null }),
+    ...(hasMetrics ? memoryOf(raw, details, before) : { memory: null }),
     memoryMax: raw.maxmem ?? before?.memoryMax ?? null,
-    rootUsed: tells ? stabilizeBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
+    rootUsed: hasMetrics ? stabilizeBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
     rootMax: raw.maxdisk ?? before?.rootMax ?? null,
     ...detailsOf(details, before),
     // PVE eventually drops stale metrics, but the stall is still the same one.

@@ -70,7 +70,7 @@ export function outlineOf(schema: JsonSchema, named: NamedSchemas): Outline {
 
 export const isEmptyOutline = ({ fields, variants }: Outline) => fields.length + variants.length === 0
 
-/** Tells a variant from the others by its name, by the field that selects it, or else by its first fields. */
+/** Labels a variant by its name, by the field that selects it, or else by its first fields. */
 function variantLabel(schema: JsonSchema, named: NamedSchemas): string {
   const { fields } = outlineOf(schema, named)
   const tag = fields.find((field) => literalsOf(field.schema))

@@ -163,7 +163,7 @@ export function ranBeforeNodeLoss(row: GuestRow | undefined, startsAtBoot: boole
 }
 
 /**
- * Tells whether guests were running, taking their tasks into account. PVE shows a guest as running for up to ten
+ * Determines whether guests were running, taking their tasks into account. PVE shows a guest as running for up to ten
  * seconds after its end, and permanently if its node is lost meanwhile.
  */
 export function createWasRunningLookup(poller: ReaderView['poller']): (id: string) => boolean | null {
