@@ -4,6 +4,7 @@ export { paths } from './paths.ts'
 export { currentNavItem } from './current-nav-item.ts'
 export { type NavItem, type NavItemKey, navItemGroupsOf } from './nav-items.ts'
 export {
+  type BackupTab,
   backupTabs,
   type ClusterTab,
   clusterTabs,

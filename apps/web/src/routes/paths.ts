@@ -1,6 +1,6 @@
 import type { VersionKind, RunbookId } from '@steward/contracts'
 import type { planSearch } from './search.ts'
-import type { GuestTab, NodeTab, StorageTab } from './tabs.ts'
+import type { BackupTab, GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
 type AskSearch = { runbook: RunbookId; vmid?: string; from?: string; given?: Readonly<Record<string, string>> }
@@ -36,7 +36,7 @@ export const paths = {
     }) as const,
   cluster: (cluster: string, tab?: 'ha' | 'pools' | 'options') =>
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
-  backups: (cluster: string, tab?: 'replication') =>
+  backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,

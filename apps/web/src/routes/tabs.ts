@@ -7,6 +7,7 @@ export const clusterTabs = ['quorum', 'health', 'ha', 'pools', 'options'] as con
 export const backupTabs = ['jobs', 'replication'] as const
 export const updateTabs = ['available', 'packages', 'repositories', 'history'] as const
 
+export type BackupTab = (typeof backupTabs)[number]
 export type ClusterTab = (typeof clusterTabs)[number]
 export type GuestTab = (typeof guestTabs)[number]
 export type NodeTab = (typeof nodeTabs)[number]

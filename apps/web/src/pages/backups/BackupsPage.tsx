@@ -1,15 +1,22 @@
+import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
+import { type BackupTab, backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
 import { useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink, PageHead, PageTabs } from '../../ui/index.ts'
 import { JobList } from './JobList.tsx'
 import { ReplicationList } from './ReplicationList.tsx'
 
+const tabContents: Readonly<Record<BackupTab, () => ReactNode>> = {
+  jobs: JobList,
+  replication: ReplicationList,
+}
+
 export function BackupsPage() {
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(backupTabs)
+  const Content = tabContents[tab]
   const mayCreate = useOfferedRunbooks().has('backup-job-create')
   return (
     <>
@@ -24,7 +31,7 @@ export function BackupsPage() {
         }
       />
       <PageTabs tabs={tabsOfBackups(t, cluster)} current={tab} />
-      {tab === 'jobs' ? <JobList /> : <ReplicationList />}
+      <Content />
     </>
   )
 }

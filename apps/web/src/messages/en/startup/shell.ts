@@ -118,7 +118,7 @@ export const shell = {
   'tab-health': 'Health',
   'tab-ha': 'HA',
   'tab-pools': 'Pools',
-  'tab-jobs': 'Backup jobs',
+  'tab-jobs': 'Guests and jobs',
   'tab-replication': 'Replication',
   'tab-available': 'Available',
   'tab-packages': 'Packages',

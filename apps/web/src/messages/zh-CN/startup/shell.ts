@@ -116,7 +116,7 @@ export const shell = translationOf<typeof english>()({
   'tab-health': '健康状况',
   'tab-ha': 'HA',
   'tab-pools': '资源池',
-  'tab-jobs': '备份作业',
+  'tab-jobs': '客户机与作业',
   'tab-replication': '复制',
   'tab-available': '可用更新',
   'tab-packages': '软件包',
