@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
-import { isAnotherGuest } from './guest-identities.ts'
+import { createGuestIdentities, isAnotherGuest } from './guest-identities.ts'
 
 const container = (name: string, mac: string | null) => ({
   kind: 'lxc',
@@ -45,4 +45,29 @@ test('a successor with the MAC address of the removed guest is another one', () 
   })
   expect(isAnotherGuest(vm(1), vm(2), 'unobserved')).toBe(true)
   expect(isAnotherGuest(dns, container('web', '01'), 'removed')).toBe(true)
+})
+
+test('a replacement is noticed although the new configuration was read before the task that removed the old guest', async () => {
+  const clock = { now: () => 1_000_000, monotonic: () => 0 }
+  const store = { list: async () => [], save: async () => 0 }
+  const identities = await createGuestIdentities({ cluster: 'home', clock, store, onReused() {} } as never)
+  const configs = { read: new Map(), version: 0 }
+  const state = { guests: new Map(), tasks: new Map(), nodes: new Map() }
+  const gathered = { inputs: { guestConfigs: configs }, outdatedAt: new Map(), reportedAddresses: new Map() }
+  const poller = { clusterState: () => state, readings: () => ({ resources: [] }), gathered: () => gathered } as never
+  const readConfig = (name: string) => {
+    configs.read.set('101', { value: { values: { name } }, readAt: 1000 })
+    configs.version += 1
+    identities.unconfirmed(poller)
+  }
+  for (const name of ['web', 'payroll']) {
+    state.guests = new Map([['101', { id: '101', kind: 'qemu', name, pool: null }]])
+    identities.unconfirmed(poller)
+    readConfig(name)
+  }
+  expect(identities.originOf('101').since).toBe(0)
+  state.tasks = new Map([['a', { type: 'qmdestroy', subject: '101', state: 'ok', endedAt: 990 }]])
+  identities.unconfirmed(poller)
+  readConfig('payroll')
+  expect(identities.originOf('101').since).toBe(1000)
 })

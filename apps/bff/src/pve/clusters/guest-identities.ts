@@ -67,12 +67,17 @@ type Deps<Source> = {
   onReused(vmid: string, foundBy: Source): void
 }
 
+/** Several times the longest interval at which the tasks are read. */
+const taskListLagMs = 120_000
+
 export async function createGuestIdentities<Source extends Poller>(
   deps: Deps<Source>,
 ): Promise<GuestIdentities<Source>> {
   const { cluster, clock, log, store } = deps
   const known = new Map((await store.list(cluster)).map((guest) => [guest.vmid, guest]))
   const unsaved = new Set<GuestIdentity>()
+  /** Identities before their latest edit. PVE's task list may show only afterwards that the edit was a replacement. */
+  const beforeEdit = new Map<string, { identity: GuestIdentity; atMs: number }>()
   const watches = new WeakMap<Source, Watch>()
   let reused = new Map([...known.values()].flatMap(({ vmid, since }) => (since > 0 ? [[vmid, since] as const] : [])))
   let saving: Promise<void> | null = null
@@ -151,7 +156,13 @@ export async function createGuestIdentities<Source extends Poller>(
     const text = config && serializeGuestIdentity(config.value.values)
     if (!doubt && text === last.config) return
     watch.doubts.delete(id)
-    const isNew = isAnotherGuest(last, { kind, name, config: text }, doubt?.cause ?? 'changed')
+    const edited = beforeEdit.get(id)
+    const recent = edited && clock.monotonic() - edited.atMs < taskListLagMs ? edited.identity : null
+    const former = doubt?.cause === 'removed' ? (recent ?? last) : last
+    const isNew = isAnotherGuest(former, { kind, name, config: text }, doubt?.cause ?? 'changed')
+    if (isNew || doubt?.cause === 'removed') beforeEdit.delete(id)
+    else if (!recent && (last.config === null ? last.name !== name : text !== last.config))
+      beforeEdit.set(id, { identity: last, atMs: clock.monotonic() })
     const since = isNew ? Math.min(doubt?.at ?? Infinity, config?.readAt ?? Infinity) : last.since
     const next = {
       ...last,

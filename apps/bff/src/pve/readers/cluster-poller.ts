@@ -64,6 +64,8 @@ export type ClusterPoller = {
   configsNow(): Promise<GuestConfigs>
   /** For a scrape: resolves when the cluster state shows which nodes are online now, or after a few seconds. */
   membersNow(): Promise<void>
+  /** Resolves when PVE's guests and tasks have been read again, or the attempt has failed. */
+  listsNow(): Promise<void>
   readNow: RoundSchedule['readNow']
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
@@ -177,6 +179,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   let membersShownAtMs: number | null = null
   /** Set if a refresh was requested while the lists were being read, so that the loop does not pause. */
   let isPollRequested = false
+  const waitingForLists: (() => void)[] = []
   const work: Promise<void>[] = []
   let loopedAtMs = clock.monotonic()
 
@@ -220,7 +223,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     const previousPollMs = everyMs(pollSec)
     const tasksBefore = lists.readings().tasks
     isPollRequested = false
-    await lists.readDue()
+    const waiting = waitingForLists.splice(0)
+    if (waiting.length > 0) for (const section of ['resources', 'tasks'] as const) sections.readBy(section, 0)
+    await lists.readDue().finally(() => waiting.forEach((resolve) => resolve()))
     loopedAtMs = clock.monotonic()
     if (stop.signal.aborted) return
     const { tasks } = lists.readings()
@@ -272,6 +277,12 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     },
     configsNow: () => configs.read(),
     membersNow: () => members.read(),
+    listsNow: () =>
+      new Promise((resolve) => {
+        if (stop.signal.aborted || !connection.isUp()) return resolve()
+        waitingForLists.push(resolve)
+        pollNow()
+      }),
     readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
@@ -289,6 +300,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     },
     async stop() {
       stop.abort()
+      for (const resolve of waitingForLists.splice(0)) resolve()
       await Promise.all([...work, powerTasks.idle()])
     },
   }

@@ -37,13 +37,13 @@ const configs = async () =>
     .toSorted((a, b) => a.vmid - b.vmid)
     .map(({ config }) => config)
 
-async function replaceGuest() {
+async function replaceGuest({ isNoticed = true } = {}) {
   await callAsRoot(world.simulator, { method: 'DELETE', path: '/nodes/pve/qemu/101', args: {} })
   await world.simulator.advance(60)
   const args = { vmid: 101, name: 'payroll', scsi0: 'local-lvm:8' }
   await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/pve/qemu', args })
   await world.simulator.advance(60)
-  await passTime(world, 30)
+  if (isNoticed) await passTime(world, 30)
 }
 
 test.each([
@@ -62,6 +62,13 @@ test.each([
     may: { startNow: false, keepTime: false, giveUp: true },
   })
   expect(await configs()).toEqual(before)
+})
+
+test('a scheduled start leaves a new guest alone that no poll has seen yet', async () => {
+  const id = await schedule('guest-power', { vmid: 101, action: 'start' })
+  await replaceGuest({ isNoticed: false })
+  world.steward.clock.jump(1900)
+  expect(await world.settled(id)).toMatchObject({ problem: { key: 'planned.guest-replaced' } })
 })
 
 test('"Start now" still compares the plan with the confirmed one', async () => {

@@ -7,8 +7,11 @@ import type { Viewer } from '../actor.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedChild, PreparedPlan } from '../plan/plans.ts'
 
-/** A reason why a schedule cannot start. `passes`: it goes away by itself, like the lock of a running backup. */
-type Obstacle = Pick<RunCheck, 'says' | 'passes'>
+/**
+ * A reason why a schedule cannot start. `passes`: it goes away by itself, like the lock of a running backup. `isBrief`:
+ * within seconds.
+ */
+type Obstacle = Pick<RunCheck, 'says' | 'passes'> & { isBrief?: true }
 
 const guestReplaced = 'planned.guest-replaced'
 const confirmAgain = 'planned.confirm-again'
@@ -57,7 +60,8 @@ function replacedGuests(made: PreparedPlan, { cluster, clusterView }: Viewer, si
     if (kind !== 'guest') return []
     if (cluster.identities.originOf(id).since > since) return [{ says: say(guestReplaced, { vmid: id }) }]
     // Its configuration is about to be read, which will decide.
-    return cluster.identities.isSuspect(clusterView.poller, id) ? [{ says: say('planned.changed'), passes: true }] : []
+    const isSuspect = cluster.identities.isSuspect(clusterView.poller, id)
+    return isSuspect ? [{ says: say('planned.changed'), passes: true, isBrief: true }] : []
   })
 }
 

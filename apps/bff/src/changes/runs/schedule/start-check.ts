@@ -61,6 +61,8 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     // The actor may have lost permissions since the change was scheduled.
     await refreshUserAccess(cluster, schedule.user, cluster.api(credentials.actorOf(record).auth), clock)
     const actor = credentials.actorOf(record)
+    // The last poll may be older than a guest's replacement, for example right after Steward's machine has slept.
+    if (schedule.mustMatch) await actor.clusterView.poller.listsNow()
     const request = requestForSchedule(schedule, actor.clusterView.view.rows('guests'))
     if (!request) return { kind: 'skip', problem: say('planned.no-guests') }
     const made = await makePlan(actor, request)
@@ -71,6 +73,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
       if (mayWait && made.plan.checks.some(({ passes }) => passes)) return wait('busy')
     }
     const obstacle = findObstacle(schedule, made, actor)
+    if (obstacle?.isBrief) plannedAtMs.delete(schedule.run)
     if (obstacle?.passes || made.plan.busyWith !== null) return wait('busy')
     return obstacle ? stop(obstacle.says) : { kind: 'start', made }
   }
