@@ -93,6 +93,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => versionKeeper.round() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.removedGuests.look() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => recorder.round() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.backupRecorder.round() },
     { everyMs: minute, work: () => runs.renewRootTickets() },
     { everyMs: minute, work: () => services.signIn.keepAlive() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },
@@ -106,6 +107,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 10 * minute, work: () => drafts.removeOlderThan(clockWatch.retentionNow() - draftsKeptSec) },
     { everyMs: 10 * minute, work: () => services.uploads.sweep() },
     { everyMs: 10 * minute, work: () => recorder.sweep(clockWatch.retentionNow()) },
+    { everyMs: 10 * minute, work: () => services.backupRecorder.sweep(clockWatch.retentionNow()) },
     { everyMs: 10 * minute, work: () => versionKeeper.sweep(clockWatch.retentionNow()) },
   ]
 }

@@ -10,6 +10,7 @@ import { createBackupDownloads } from './data/store/backup/backup-downloads.ts'
 import type { Database } from './data/store/database.ts'
 import type { SecretCipher } from './data/store/secret-cipher.ts'
 import { auditLog } from './data/store/tables/audit.ts'
+import { backupHistoryStore } from './data/store/tables/backup-history.ts'
 import { householdBoardStore } from './data/store/tables/boards.ts'
 import { clusterStore } from './data/store/tables/clusters.ts'
 import { connectionStore } from './data/store/tables/connections.ts'
@@ -31,6 +32,7 @@ import { createRequestAuth } from './http/routes/auth.ts'
 import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
 import { createWebClient } from './outbound/internet/web-client.ts'
 import { createNotificationServices, type NotificationServices } from './outbound/notifications/services.ts'
+import { createBackupRecorder } from './pve/backup-history/recorder.ts'
 import { createClusterRegistry, type ClusterRegistry } from './pve/clusters/registry.ts'
 import { createConnectionService } from './pve/connections/connections.ts'
 import { connectFromEnvironment } from './pve/connections/environment-connection.ts'
@@ -83,6 +85,7 @@ export async function createServices(deps: AppDeps) {
   const audit = auditLog(database)
   const note = createSettingsAuditor({ clock, audit })
   const history = historyStore(database)
+  const backupHistory = backupHistoryStore(database)
   const versions = versionStore(database)
   const outside = createWebClient({ hosts: config.privateHosts, proxy: config.playedOutside })
   const sessions = await createSessions({
@@ -173,6 +176,7 @@ export async function createServices(deps: AppDeps) {
       await sessions.forgetCluster(id, 'ending')
       for (const part of [runs, drafts, notifications, history, versions, identities, webPages, boardTokens])
         await part.forget(id)
+      await backupHistory.forget(id)
       await freezes.save(id, null)
       if (registry.first() === null) door.reopen()
     },
@@ -187,7 +191,7 @@ export async function createServices(deps: AppDeps) {
           sessions,
           clock,
           database,
-          forgetRuns: (id) => runs.forget(id),
+          forgetPast: async (id) => void (await Promise.all([runs.forget(id), backupHistory.forget(id)])),
           saveVersions: () => versionKeeper.round(),
         })
   await demo?.start()
@@ -216,6 +220,14 @@ export async function createServices(deps: AppDeps) {
     }),
     access: createPermissionRefresher({ clock, log, registry, hub, sessions }),
     audit,
+    backupHistory,
+    backupRecorder: createBackupRecorder({
+      clock,
+      log,
+      store: backupHistory,
+      clusters: () => registry.all(),
+      renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
+    }),
     backups: createBackupDownloads(config, database),
     channel,
     consoles,

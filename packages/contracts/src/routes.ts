@@ -39,6 +39,7 @@ export const routes = {
   listTasks: { method: 'GET', path: '/api/clusters/:cluster/tasks' },
   listFindings: { method: 'GET', path: '/api/clusters/:cluster/findings' },
   listBackups: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/backups' },
+  readBackupHistory: { method: 'GET', path: '/api/clusters/:cluster/backups' },
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },
   readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
   listClusterLines: { method: 'GET', path: '/api/clusters' },

@@ -69,6 +69,8 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/wakeonlan': 'pve-manager: PVE/API2/Nodes.pm, wakeonlan',
   'PUT /access/acl': 'pve-access-control: src/PVE/API2/ACL.pm, update_acl',
   'PUT /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, update_job',
+  'PUT /nodes/{node}/storage/{storage}/content/{volume}':
+    'pve-storage: src/PVE/API2/Storage/Content.pm, updateattributes',
   'PUT /cluster/ceph/flags/{flag}': 'pve-manager: PVE/API2/Cluster/Ceph.pm, update_flag',
   'PUT /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, update',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',

@@ -23,6 +23,9 @@ export {
   type BackupName,
   type RetentionRules,
 } from './backups.ts'
+export { backupJobSelection, guestsOfBackupJob, parseVmidList } from './backup-jobs.ts'
+export { parseBackupLog, type BackupLog, type GuestBackupResult } from './backup-log.ts'
+export { notInBackup } from './guest/not-in-backup.ts'
 export { bootDevices, parseBootOrder, printBootOrder, systemDisk } from './guest/boot-order.ts'
 export { type ChangelogExcerpt, changelogSince } from './changelog.ts'
 export type { ConfigValues } from './guest/config.ts'

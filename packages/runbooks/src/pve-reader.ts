@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { UnconnectedPve, CallTarget } from './acts.ts'
 import type { ExternalClient } from './external-client.ts'
+import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { NodeReader } from './reader/node.ts'
@@ -8,6 +9,7 @@ import type { SafetyReader } from './reader/safety.ts'
 import type { StorageReader } from './reader/storage.ts'
 import type { TaskReader } from './reader/task.ts'
 
+export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
 export type * from './reader/guest.ts'
 export type * from './reader/node.ts'
@@ -21,6 +23,7 @@ export type * from './reader/task.ts'
  * again.
  */
 export type PveReader = {
+  backup: BackupReader
   cluster: ClusterReader
   guest: GuestReader
   node: NodeReader

@@ -1,5 +1,13 @@
 import { adHocBatch } from './ad-hoc-batch.ts'
+import { backupNote, backupProtect } from './backup-file/attributes.ts'
+import { backupDelete } from './backup-file/delete.ts'
+import { backupPrune } from './backup-file/prune.ts'
+import { backupJobAddGuest } from './backup-job/add-guest.ts'
 import { backupJobCreate } from './backup-job/create.ts'
+import { backupJobEdit } from './backup-job/edit.ts'
+import { backupJobPause } from './backup-job/pause.ts'
+import { backupJobRemove } from './backup-job/remove.ts'
+import { backupJobRun } from './backup-job/run.ts'
 import { corosyncEdit } from './cluster/corosync.ts'
 import { clusterCreate, membershipLock } from './cluster/create.ts'
 import { clusterJoin } from './cluster/join.ts'
@@ -102,6 +110,15 @@ export const runbooks: readonly Runbook[] = [
   savePointRemove,
   guestBackup,
   backupJobCreate,
+  backupJobEdit,
+  backupJobPause,
+  backupJobAddGuest,
+  backupJobRun,
+  backupJobRemove,
+  backupProtect,
+  backupNote,
+  backupDelete,
+  backupPrune,
   pveNotifications,
   guestMigrate,
   withReboot(guestConfig),

@@ -75,15 +75,15 @@ type Deps = {
   sessions: Sessions
   clock: Clock
   database: Database
-  /** Ends and removes the runs of a lab that has been reset. */
-  forgetRuns: (cluster: string) => Promise<void>
+  /** Removes the runs and the backup history of a lab that has been reset. */
+  forgetPast: (cluster: string) => Promise<void>
   /** Stores the settings that have been read so far, to which the demo's past is attached. */
   saveVersions: () => Promise<void>
 }
 
 export function createDemo(
   controlUrl: string,
-  { registry, sessions, clock, database, forgetRuns, saveVersions }: Deps,
+  { registry, sessions, clock, database, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
 
@@ -134,7 +134,7 @@ export function createDemo(
     for (const cluster of left) {
       await sessions.forgetCluster(cluster.record.id)
       await registry.remove(cluster.record.id)
-      await forgetRuns(cluster.record.id)
+      await forgetPast(cluster.record.id)
     }
     const entered = { ...next, scenarios }
     world = entered
@@ -154,7 +154,7 @@ export function createDemo(
   async function connect(record: StoredConnection) {
     if (registry.find(record.id)) {
       await registry.remove(record.id)
-      await forgetRuns(record.id)
+      await forgetPast(record.id)
     }
     const cluster = await registry.add(record)
     for (const session of sessions.all()) {

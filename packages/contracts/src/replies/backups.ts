@@ -31,3 +31,81 @@ export const BackupsReply = z
       'that the user may not see.',
   )
 export type BackupsReply = z.infer<typeof BackupsReply>
+
+export const BackupAttempt = z
+  .object({
+    at: z.number().describe('When its task began, in Unix seconds.'),
+    state: z
+      .enum(['failed', 'pruned', 'succeeded'])
+      .describe('`pruned`: it succeeded, and has been deleted since. `succeeded`: it may or may not still exist.'),
+    storage: z.string().nullable().describe('null if it is not known, or the user may not see the storage.'),
+    upid: z.string().nullable().describe('Its task; null if the user may not read the log.'),
+    line: z.string().nullable().describe('The line of the log that explains a failure, if the user may read it.'),
+  })
+  .describe('A backup of the last 15 days that is not among the listed ones.')
+export type BackupAttempt = z.infer<typeof BackupAttempt>
+
+export const GuestBackupHistory = z.object({
+  vmid: z.int(),
+  backups: z.array(GuestBackup).describe('The backups that the user may see, newest first.'),
+  attempts: z.array(BackupAttempt).describe('Newest first.'),
+  known: z
+    .object({ from: z.number(), until: z.number().nullable() })
+    .nullable()
+    .describe("The period of which all backup tasks of the guest's node are known. `until` is null for the present."),
+  notInBackup: z
+    .array(
+      z.object({
+        key: z.string().describe("The key in the guest's configuration."),
+        source: z.string(),
+        reason: z.enum(['excluded', 'bind-mount', 'physical-disk', 'pci-device']),
+      }),
+    )
+    .nullable()
+    .describe('Data that backups of this guest lack; null if its configuration has not been read.'),
+})
+export type GuestBackupHistory = z.infer<typeof GuestBackupHistory>
+
+const retention = z.record(z.string(), z.int())
+
+export const BackupJobRow = z.object({
+  id: z.string(),
+  comment: z.string(),
+  isEnabled: z.boolean(),
+  schedule: z.string(),
+  nextRun: z.number().nullable().describe('Unix seconds.'),
+  storage: z.string().nullable().describe('null if the job writes to a directory.'),
+  mode: z.string().nullable(),
+  node: z.string().nullable().describe('The only node on which the job runs.'),
+  selection: z.enum(['all', 'some', 'pool']),
+  vmids: z.array(z.int()).describe('The VMIDs that the job lists: included for `some`, and excluded for `all`.'),
+  pool: z.string().nullable(),
+  guests: z.array(z.int()).describe('The selected guests that the user may see.'),
+  keep: retention.nullable().describe("Rules such as `keep-daily`; empty to keep all, null to follow the storage's."),
+  storageKeep: retention.nullable().describe("The storage's rules; null if they are not known."),
+})
+export type BackupJobRow = z.infer<typeof BackupJobRow>
+
+export const RemovedGuestBackups = z.object({
+  vmid: z.int(),
+  isReused: z.boolean().describe('Another guest has this VMID now.'),
+  backups: z.array(GuestBackup).describe('Newest first.'),
+})
+export type RemovedGuestBackups = z.infer<typeof RemovedGuestBackups>
+
+export const BackupHistory = z.object({
+  jobs: z.array(BackupJobRow).nullable().describe('null if they are not known, or the user may not see them.'),
+  guests: z.array(GuestBackupHistory),
+  removed: z.array(RemovedGuestBackups).describe('Backups of guests that no longer exist.'),
+  unlisted: z
+    .array(
+      z.object({
+        storage: z.string(),
+        node: z.string().nullable().describe('null for a shared storage.'),
+        reason: z.enum(['no-right', 'unavailable', 'not-read-yet']),
+        listedAt: z.number().nullable().describe('When the backups that are returned for it were listed.'),
+      }),
+    )
+    .describe('Visible backup storages whose content is not known, or could not be read again.'),
+})
+export type BackupHistory = z.infer<typeof BackupHistory>

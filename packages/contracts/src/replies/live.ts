@@ -51,7 +51,16 @@ export type Patch<Row> = Omit<z.infer<typeof ListPatch>, 'added' | 'changed'> & 
   changed: RowChange<Row>[]
 }
 
-export const ChangedTopic = z.enum(['clusters', 'session', 'history', 'permissions', 'rules', 'runs', 'versions'])
+export const ChangedTopic = z.enum([
+  'clusters',
+  'session',
+  'history',
+  'permissions',
+  'rules',
+  'runs',
+  'versions',
+  'backups',
+])
 export type ChangedTopic = z.infer<typeof ChangedTopic>
 
 export const LiveMessage = z

@@ -43,6 +43,13 @@ export const clusters = {
     params: guestParams,
     response: (r) => r.BackupsReply,
   },
+  readBackupHistory: {
+    summary: 'Read backup jobs, the backups of all guests and the results of the last 15 days',
+    access: 'session',
+    params: cluster,
+    query: z.object({ fresh: z.literal('1').optional().describe('`1` reads jobs and storages from PVE first.') }),
+    response: (r) => r.BackupHistory,
+  },
   readSummary: {
     summary: 'Read pending updates, backup jobs and the storage that will fill up first',
     access: 'session',

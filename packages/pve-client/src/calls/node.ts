@@ -225,6 +225,15 @@ export const nodeCalls = {
     // 250 bytes for each volume; a large backup storage has tens of thousands.
     maxBytes: 8 * 1024 * 1024,
   }),
+  /** Says which backups a prune would keep, without deleting any. */
+  prunePreview: defineCall({
+    method: 'GET',
+    path: '/nodes/{node}/storage/{storage}/prunebackups',
+    params: { 'prune-backups': 'string?', vmid: 'integer?' },
+    reply: tolerantList(node.PruneMark),
+    slow: true,
+    maxBytes: 8 * 1024 * 1024,
+  }),
   /** Returns the backup retention rules that the node would apply to a storage. */
   backupDefaults: defineCall({
     method: 'GET',

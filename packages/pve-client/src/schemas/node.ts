@@ -330,6 +330,9 @@ export const StorageConfig = z.looseObject({
   digest: optionalKey(text),
 })
 
+/** `mark` is keep, remove, protected or renamed. */
+export const PruneMark = z.looseObject({ volid: text, mark: text })
+
 export const BackupDefaults = z.looseObject({
   storage: optionalKey(text),
   'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),

@@ -145,6 +145,7 @@ function removeOld(guest: Guest, worker: TaskWorker, wish: BackupOptions): void 
   const gone = backupsToPrune(backupsOf(guest, wish), keep)
   for (const { name } of gone) worker.log(`INFO: removing backup '${storage.id}:${name}'`)
   storage.volumes = storage.volumes.filter((one) => !gone.includes(one))
+  for (const { size } of gone) addUsedBytes(storage, guest.node, -size)
   worker.log(`INFO: pruned ${gone.length} backup(s)${gone.length > 0 ? ' not covered by keep-retention policy' : ''}`)
 }
 
@@ -191,10 +192,16 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     vmid: guest.vmid,
     archived: { ...guest.config },
     ctime: Math.floor(Date.parse(started) / 1e3),
-    ...(wish.notes === undefined ? {} : { notes: wish.notes }),
+    ...(wish.notes === undefined ? {} : { notes: fillNotes(wish.notes, guest) }),
     ...(storage.shared ? {} : { node: guest.node }),
   })
 }
+
+const fillNotes = (template: string, guest: Guest): string =>
+  template
+    .replaceAll('{{guestname}}', nameOf(guest))
+    .replaceAll('{{vmid}}', String(guest.vmid))
+    .replaceAll('{{node}}', guest.node)
 
 const progress = (size: number, part: number, seconds: number, speed: number): string =>
   `INFO: ${String(Math.floor(part * 100)).padStart(3)}% (${((size * part) / 1024 ** 3).toFixed(1)} GiB of ${(size / 1024 ** 3).toFixed(1)} GiB) in ${Math.floor(seconds)}s, read: ${(speed / 1024 ** 2).toFixed(1)} MiB/s, write: 98.1 MiB/s`

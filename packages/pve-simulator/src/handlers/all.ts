@@ -1,6 +1,7 @@
 import type { Handlers } from '../protocol/context.ts'
 import { accessHandlers } from './access.ts'
 import { aptHandlers } from './apt.ts'
+import { backupFileHandlers } from './backup-files.ts'
 import { backupHandlers } from './backup.ts'
 import { cephHandlers } from './ceph.ts'
 import { clusterHandlers } from './cluster.ts'
@@ -43,6 +44,7 @@ export const handlers: Handlers = {
   ...accessHandlers,
   ...agentHandlers,
   ...aptHandlers,
+  ...backupFileHandlers,
   ...backupHandlers,
   ...bulkHandlers,
   ...cephHandlers,

@@ -5,7 +5,7 @@ import { backupLimitOf, parseRetentionRules } from '../guests/retention.ts'
 import { notifyAllTargets } from '../notifications/send.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
-import { nextRun } from '../sim/calendar.ts'
+import { findNextRun, nextRun } from '../sim/calendar.ts'
 import { hash, seededHex } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
@@ -130,6 +130,7 @@ const jobRow = (job: BackupJobDescription): Row => ({
   ...(job.exclude === undefined ? {} : { exclude: job.exclude }),
   ...(job.comment === undefined ? {} : { comment: job.comment }),
   ...job.more,
+  ...parsedOptions(job.more),
   ...(job.more?.['exclude-path'] !== undefined && { 'exclude-path': String(job.more['exclude-path']).split('\n') }),
 })
 
@@ -141,6 +142,26 @@ function nextRunOf({ schedule }: BackupJobDescription, now: number): Row {
     return {}
   }
 }
+
+function requireValidSchedule(call: ApiCall): void {
+  const schedule = call.text('schedule')
+  try {
+    if (schedule !== undefined) findNextRun(schedule, call.world.seconds())
+  } catch {
+    throw badParamsError({
+      schedule: `invalid format - invalid calendar event '${schedule}' - unable to parse calendar event\n\n`,
+    })
+  }
+}
+
+/** PVE returns these property strings as objects. */
+const parsedOptions = (more: BackupJobDescription['more']): Row =>
+  Object.fromEntries(
+    ['prune-backups', 'performance', 'fleecing'].flatMap((key) => {
+      const pairs = more?.[key] === undefined ? null : String(more[key]).split(',')
+      return pairs ? [[key, Object.fromEntries(pairs.map((pair) => pair.split('=')))]] : []
+    }),
+  )
 
 function jobOf(call: ApiCall): BackupJobDescription {
   const job = call.world.jobs.find((one) => one.id === call.text('id'))
@@ -165,13 +186,27 @@ const known = new Set([
 ])
 
 function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescription {
+  requireValidSchedule(call)
   rejectRootOnlyParams(call, ['tmpdir', 'dumpdir', 'script'])
+  for (const other of ['all', 'exclude', 'pool'])
+    if (call.text('vmid') && (other === 'all' ? call.flag('all') : call.text(other)))
+      throw badParamsError({ [other]: "option conflicts with option 'vmid'" })
+  const pool = call.text('pool')
+  if (pool !== undefined && !call.world.access.pools.has(pool)) throw serverError(`pool '${pool}' does not exist`)
   needLimitRights(call)
   // The storage deletes older backups by its own rules.
   for (const storage of new Set([call.text('storage') ?? before?.storage ?? 'local', before?.storage ?? []].flat()))
     call.need(`/storage/${storage}`, 'Datastore.Allocate')
   if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-jobs_cfg' error: no quorum!")
-  const removed = new Set(call.list('delete'))
+  // One way to select guests replaces the others.
+  const replaced = call.text('vmid')
+    ? ['all', 'exclude', 'pool']
+    : call.flag('all')
+      ? ['vmid', 'pool']
+      : pool
+        ? ['vmid', 'all', 'exclude']
+        : []
+  const removed = new Set([...call.list('delete'), ...replaced])
   const keep = (name: string, old: string | undefined): string | undefined =>
     removed.has(name) ? undefined : (call.text(name) ?? old)
   const more = Object.fromEntries(
@@ -197,7 +232,8 @@ function jobFrom(call: ApiCall, before?: BackupJobDescription): BackupJobDescrip
 }
 
 const replaceJob = (call: ApiCall, id: string, job?: BackupJobDescription): null => {
-  call.world.jobs = [...call.world.jobs.filter((one) => one.id !== id), ...(job ? [job] : [])]
+  const at = call.world.jobs.findIndex((one) => one.id === id)
+  call.world.jobs = call.world.jobs.toSpliced(at === -1 ? Infinity : at, 1, ...(job ? [job] : []))
   return null
 }
 
@@ -271,8 +307,12 @@ export const backupHandlers: Handlers = {
   'GET /cluster/jobs/schedule-analyze': (call) => {
     const runs: number[] = []
     const first = call.number('starttime') ?? Math.floor(call.world.now() / 1000)
-    for (let run = 0; run < (call.number('iterations') ?? 10); run += 1)
-      runs.push(nextRun(call.needed('schedule'), runs.at(-1) ?? first))
+    requireValidSchedule(call)
+    while (runs.length < (call.number('iterations') ?? 10)) {
+      const next = findNextRun(call.needed('schedule'), runs.at(-1) ?? first)
+      if (next === null) break
+      runs.push(next)
+    }
     return runs.map((timestamp) => ({ timestamp, utc: new Date(timestamp * 1000).toUTCString() }))
   },
   'GET /cluster/backup-info': () => [{ subdir: 'not-backed-up' }],

@@ -11,6 +11,8 @@ import { say } from '../say.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { pveshAct } from '../template/calls.ts'
 import { path } from '../text.ts'
+import { selectedGuests } from './job.ts'
+import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
 
 const Input = z
   .object({
@@ -70,6 +72,7 @@ type Readings = {
   same: string | null
   /** Guests whose backups will lack disks. */
   partial: readonly (ExcludedDisks & { vmid: number })[]
+  preview: { nextRuns: readonly number[] | null; retention: readonly GuestRetention[] | null } | null
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
@@ -94,9 +97,10 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       without: on === null ? [] : nodes.map(({ name }) => name).filter((name) => !on.includes(name)),
       same: jobs.find((job) => isSame(job, input))?.id ?? null,
       partial: partialOf(input, pve),
+      preview: content?.includes('backup') ? await previewOf(input, pve) : null,
     }
   },
-  stored: upgradeWithDefaults(2, { partial: [] }),
+  stored: upgradeWithDefaults(3, { partial: [], preview: null }),
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: checksOf,
   steps(input, { id }) {
@@ -185,11 +189,20 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
+async function previewOf(input: Input, pve: PveReader): Promise<Readings['preview']> {
+  const options = settingsOf(input)
+  const [nextRuns, all] = await Promise.all([pve.backup.nextRuns(scheduleOf(input), 3), pve.backup.guests()])
+  const job = { options, guests: selectedGuests(options, all), at: nextRuns?.[0] ?? pve.now() }
+  const [retention = null] = (await previewRetention(pve, [job])) ?? []
+  return { nextRuns, retention }
+}
+
 /** How many guests get their own warning. More would bury the rest of the plan. */
 const mostNamed = 30
 
-function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
-  const { content, without, same, partial } = readings
+function checksOf(input: Input, readings: Readings): RunCheck[] {
+  const { storage: name } = input
+  const { content, without, same, partial, preview } = readings
   return [
     quorateCheck(readings),
     content?.includes('backup')
@@ -199,6 +212,13 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
       ? [warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') }))]
       : []),
     ...(same === null ? [] : [warn('same', say('job.same', { id: same }))]),
+    ...(preview
+      ? [
+          ...scheduleChecks(scheduleOf(input), preview.nextRuns),
+          ...retentionChecks(preview.retention),
+          ...deletionChecks(preview.retention ?? []),
+        ]
+      : []),
     ...partial
       .slice(0, mostNamed)
       .flatMap((one) => excludedDiskChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),

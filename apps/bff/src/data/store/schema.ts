@@ -214,6 +214,20 @@ export type Tables = {
     state_at: number
     started_at: number | null
   }
+  /** `results` is JSON, with an entry for each guest. */
+  backup_tasks: {
+    cluster: string
+    upid: string
+    node: string
+    started_at: number
+    ended_at: number
+    storage: string | null
+    results: string
+  }
+  /** The period of which `backup_tasks` has all of a node's tasks. */
+  backup_task_periods: { cluster: string; node: string; known_from: number; read_at: number }
+  /** The last complete list of each storage's backups, as JSON. */
+  backup_listings: { cluster: string; storage: string; listed_at: number; backups: string }
   history_states: { subject: number; at: number; state: string; node: string | null }
   history_problems: {
     id: Generated<number>

@@ -7,6 +7,7 @@ import type { BackupDownloads } from '../../data/store/backup/backup-downloads.t
 import type { Database } from '../../data/store/database.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { DraftStore } from '../../data/store/tables/drafts.ts'
+import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Demo } from '../../demo/demo.ts'
@@ -34,6 +35,7 @@ import { baseUrlWithPath } from '../plugins/base-path.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import { aboutHandlers, installBackupRoute } from './about.ts'
 import type { RequestAuth } from './auth.ts'
+import { backupHandlers } from './backups.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
 import { certificateHandlers, installRootFiles } from './certificate.ts'
 import { channelHandlers, installSshScriptRoute } from './channel.ts'
@@ -79,6 +81,7 @@ type Parts = {
   channel: SshAccessService
   runs: Runs
   history: HistoryStore
+  backupHistory: BackupHistoryStore
   versionReads: VersionQueries
   drafts: DraftStore
   uploads: UploadService
@@ -105,6 +108,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...ownDataHandlers(parts),
     ...historyHandlers({ ...parts, store: history }),
+    ...backupHandlers(parts),
     ...summaryHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...findingHandlers(parts),

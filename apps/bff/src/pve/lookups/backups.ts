@@ -1,5 +1,5 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
-import { PveError, type PveApi } from '@steward/pve-client'
+import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import { currentVmidOfBackup, type RenumberedGuest } from '../../changes/runs/renumbered.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 
@@ -36,26 +36,7 @@ export async function readBackups(asked: Asked): Promise<BackupListing> {
         if (isHidden?.(storage)) unread.add('?')
         const replies = await Promise.all(filters.map((filter) => api.call('storageContent', { ...place, ...filter })))
         const files = replies.flatMap(({ data }) => data)
-        return files.flatMap(({ volid, vmid: filed, ctime, size, notes, encrypted, verification, ...more }) => {
-          if (filed === undefined || ctime === undefined) return []
-          const vmid = currentVmidOfBackup({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
-          if (of !== undefined && vmid !== of) return []
-          return [
-            {
-              vmid,
-              ...(vmid !== filed && { formerVmid: filed }),
-              volid,
-              node,
-              storage,
-              takenAt: ctime,
-              bytes: size ?? null,
-              notes: notes ?? '',
-              isProtected: more.protected === 1,
-              isEncrypted: encrypted !== undefined,
-              verified: verification?.state ?? null,
-            },
-          ]
-        })
+        return toGuestBackups(files, row, renumbered).filter(({ vmid }) => of === undefined || vmid === of)
       } catch (error) {
         if (!(error instanceof PveError) || error.kind === 'unauthorized') throw error
         // Everybody learns that a storage could not be read, but its name only with the permission to see it.
@@ -65,4 +46,30 @@ export async function readBackups(asked: Asked): Promise<BackupListing> {
     }),
   )
   return { rows: lists.flat().toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
+}
+
+export function toGuestBackups(
+  files: CallReply<'storageContent'>,
+  place: Pick<StorageRow, 'node' | 'storage' | 'shared'>,
+  renumbered: readonly RenumberedGuest[],
+): GuestBackup[] {
+  return files.flatMap(({ volid, vmid: filed, ctime, size, notes, encrypted, verification, ...more }) => {
+    if (filed === undefined || ctime === undefined) return []
+    const vmid = currentVmidOfBackup({ vmid: filed, volid, takenAt: ctime }, place, renumbered)
+    return [
+      {
+        vmid,
+        ...(vmid !== filed && { formerVmid: filed }),
+        volid,
+        node: place.node,
+        storage: place.storage,
+        takenAt: ctime,
+        bytes: size ?? null,
+        notes: notes ?? '',
+        isProtected: more.protected === 1,
+        isEncrypted: encrypted !== undefined,
+        verified: verification?.state ?? null,
+      },
+    ]
+  })
 }

@@ -1,6 +1,6 @@
-import type { GuestAddress } from '@steward/contracts'
+import type { GuestAddress, GuestBackup } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
-import type { PveNodeStatus, PveTask } from '@steward/pve-format'
+import type { BackupLog, PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
@@ -9,8 +9,17 @@ export type VersionedLists = {
   readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: ReadingSet<CallReply<Name>>
 }
 
-/** A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. */
-export type FinishedBackupTask = { upid: string; startedAt: number; at: number; results: ReadonlyMap<string, boolean> }
+/**
+ * A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. `log` is null
+ * if the log has not been read: a task for several guests then has no results.
+ */
+export type FinishedBackupTask = {
+  upid: string
+  startedAt: number
+  at: number
+  results: ReadonlyMap<string, boolean>
+  log: BackupLog | null
+}
 
 /** Readings that are made node by node or guest by guest. */
 export type RoundResults = {
@@ -43,6 +52,8 @@ export type RoundResults = {
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
   backupRuns: ReadingSet<readonly FinishedBackupTask[]>
+  /** Complete lists of backups by storage, until the backup history has stored them. */
+  backupListings: Map<string, { listedAt: number; backups: readonly GuestBackup[] }>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
@@ -78,6 +89,7 @@ export const emptyRoundResults = (): RoundResults => ({
   agentFailedAt: new Map(),
   agentRefusedAt: new Map(),
   backupRuns: emptyReadingSet(),
+  backupListings: new Map(),
   reserved: new Map(),
   failures: new Map(),
   answers: new Map(),

@@ -2,6 +2,7 @@ import { ReadRefused, type PveReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
 import { toEngineError } from '../execute/errors.ts'
+import { backupReader } from './backup-jobs.ts'
 import { backupReads } from './backups.ts'
 import { readStateBeforeFirstPoll } from './before-first-poll.ts'
 import { clusterReader } from './cluster.ts'
@@ -63,6 +64,7 @@ export function createPveReader({
   const clusterReads = clusterReader(look, { entry, vmids, savedWith, changesOf })
 
   return {
+    backup: backupReader(look),
     cluster: clusterReads,
     safety: safetyReader(look, clusterReads),
     guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),

@@ -220,8 +220,8 @@ async function inputOf(
   if (withBackup) {
     const { of = Object(input).vmid, ...place } = withBackup
     const { data } = await api.call('storageContent', { ...place, content: 'backup' })
-    const own = data.filter(({ vmid }) => vmid === of)
-    return { ...Object(input), archive: own.at(-1)?.volid ?? '', from: place.node }
+    const volid = data.findLast(({ vmid }) => vmid === of)?.volid ?? ''
+    return { ...Object(input), archive: volid, from: place.node, volid, node: place.node }
   }
   if (!withTask) return input
   const { data } = await api.call('nodeTasks', { node: withTask.node, source: 'active' })

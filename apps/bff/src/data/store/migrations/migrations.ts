@@ -225,4 +225,14 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0025-backup-history': {
+    async up(db) {
+      const changes = [
+        sql`create table backup_tasks (cluster text not null, upid text not null, node text not null, started_at integer not null, ended_at integer not null, storage text, results text not null, primary key (cluster, upid)) strict`,
+        sql`create table backup_task_periods (cluster text not null, node text not null, known_from integer not null, read_at integer not null, primary key (cluster, node)) strict`,
+        sql`create table backup_listings (cluster text not null, storage text not null, listed_at integer not null, backups text not null, primary key (cluster, storage)) strict`,
+      ]
+      for (const change of changes) await change.execute(db)
+    },
+  },
 }

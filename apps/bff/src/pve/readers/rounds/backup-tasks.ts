@@ -1,4 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
+import { parseBackupLog, type BackupLog } from '@steward/pve-format'
 import type { RenumberedGuest } from '../../../changes/runs/renumbered.ts'
 import { recordReading } from '../reading-store.ts'
 import type { FinishedBackupTask } from '../round-results.ts'
@@ -6,8 +7,9 @@ import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { isNodeReadable } from '../sources/node-views.ts'
 
-/** The most backup tasks to read per node. Older ones say nothing about the present. */
-const tasksAtMost = 40
+/** The most backup tasks to read per node: two weeks of a job for each of twenty guests. */
+export const backupTasksAtMost = 300
+/** The present state needs only the newest logs. The backup history reads the others when requests are to spare. */
 const logsAtMost = 4
 const linesAtOnce = 5000
 const pagesAtMost = 6
@@ -50,46 +52,46 @@ export async function readFinishedBackupTasks(
 ): Promise<FinishedBackupTask[]> {
   const { known, renumbered, signal } = options
   const call = signal ? { signal } : {}
-  const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: tasksAtMost }, call)
+  const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: backupTasksAtMost }, call)
   const runs: FinishedBackupTask[] = []
   let logs = 0
   for (const { upid, id, status, starttime: startedAt, endtime: at } of data) {
-    if (at === undefined || (!id && (logs += 1) > logsAtMost)) continue
-    const before = id ? undefined : known.find((run) => run.upid === upid)
-    if (before) {
-      runs.push(before)
+    if (at === undefined) continue
+    const task = { upid, startedAt, at }
+    if (id) {
+      const isOk = status === 'OK' || (status?.startsWith('WARNINGS') ?? false)
+      const vmid = presentVmid(Number(id), { node, at }, renumbered)
+      runs.push({ ...task, results: new Map([[String(vmid), isOk]]), log: null })
       continue
     }
-    const isOk = status === 'OK' || (status?.startsWith('WARNINGS') ?? false)
-    const results = id ? new Map([[id, isOk]]) : await readLog(api, { node, upid }, call)
-    runs.push({ upid, startedAt, at, results: byPresentVmid(results, { node, at }, renumbered) })
+    logs += 1
+    const log =
+      known.find((run) => run.upid === upid)?.log ??
+      (logs > logsAtMost ? null : await readBackupLog(api, { node, upid, at }, { renumbered, ...call }))
+    runs.push({ ...task, results: new Map(log?.results.map(({ vmid, isOk }) => [String(vmid), isOk])), log })
   }
   return runs
 }
 
-async function readLog(api: PveApi, task: { node: string; upid: string }, call: { signal?: AbortSignal }) {
-  const results = new Map<string, boolean>()
+export async function readBackupLog(
+  api: PveApi,
+  { at, ...task }: { node: string; upid: string; at: number },
+  { renumbered, ...call }: Omit<Options, 'known'>,
+): Promise<BackupLog> {
+  const lines: string[] = []
   for (let page = 0; page < pagesAtMost; page += 1) {
     const { data } = await api.call('taskLog', { ...task, start: page * linesAtOnce, limit: linesAtOnce }, call)
-    for (const { t } of data) {
-      const [, done, failed] = /^(?:INFO: Finished Backup of VM (\d+)|ERROR: Backup of VM (\d+) failed)/.exec(t) ?? []
-      const vmid = done ?? failed
-      if (vmid !== undefined) results.set(vmid, done !== undefined)
-    }
+    lines.push(...data.map(({ t }) => t))
     if (data.length < linesAtOnce) break
   }
-  return results
+  const { storage, results } = parseBackupLog(lines)
+  const place = { node: task.node, at }
+  return { storage, results: results.map((one) => ({ ...one, vmid: presentVmid(one.vmid, place, renumbered) })) }
 }
 
 /** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
-const byPresentVmid = (
-  results: FinishedBackupTask['results'],
+const presentVmid = (
+  vmid: number,
   { node, at }: { node: string; at: number },
   renumbered: readonly RenumberedGuest[],
-): FinishedBackupTask['results'] =>
-  new Map(
-    [...results].map(([vmid, isOk]) => {
-      const moved = renumbered.find((one) => one.node === node && String(one.from) === vmid && at <= one.at)
-      return [moved ? String(moved.to) : vmid, isOk]
-    }),
-  )
+): number => renumbered.find((one) => one.node === node && one.from === vmid && at <= one.at)?.to ?? vmid

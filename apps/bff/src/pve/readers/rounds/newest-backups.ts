@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
-import { currentVmidOfBackup } from '../../../changes/runs/renumbered.ts'
+import { toGuestBackups } from '../../lookups/backups.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'
 
@@ -28,11 +28,11 @@ export async function readNewestBackups(id: string, context: RoundContext): Prom
   const row = backupStorages(context.clusterState).get(id)
   if (!row) return []
   const renumbered = (await context.renumbered?.()) ?? []
+  const listedAt = context.nowSec()
+  const backups = toGuestBackups(await listAllBackups(row, context), row, renumbered)
+  context.gathered.backupListings.set(id, { listedAt, backups })
   const newest = new Map<number, number>()
-  for (const { vmid: filed, volid, ctime, verification } of await listAllBackups(row, context)) {
-    if (filed === undefined || ctime === undefined || verification?.state === 'failed') continue
-    const vmid = currentVmidOfBackup({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
-    newest.set(vmid, Math.max(ctime, newest.get(vmid) ?? 0))
-  }
+  for (const { vmid, takenAt, verified } of backups)
+    if (verified !== 'failed') newest.set(vmid, Math.max(takenAt, newest.get(vmid) ?? 0))
   return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))
 }

@@ -1,5 +1,7 @@
 import type { HarnessCase } from '../harness-rig.ts'
 
+const ofGuest101 = { node: 'ash', storage: 'nas', of: 101 }
+
 /** Snapshots, backups and clones. */
 export const copyCases: readonly HarnessCase[] = [
   { runbook: 'guest-snapshot', scenario: 'healthy', input: { vmid: 101, name: 'before-upgrade', memory: true } },
@@ -17,6 +19,25 @@ export const copyCases: readonly HarnessCase[] = [
     scenario: 'healthy',
     input: { which: 'some', guests: [101], storage: 'nas', time: '02:30' },
   },
+  {
+    runbook: 'backup-job-edit',
+    scenario: 'healthy',
+    input: {
+      id: 'backup-nightly',
+      guests: [101, 103],
+      schedule: 'sun 01:00',
+      keep: { 'keep-last': 3 },
+      comment: 'VMs',
+    },
+  },
+  { runbook: 'backup-job-pause', scenario: 'healthy', input: { id: 'backup-nightly' } },
+  { runbook: 'backup-job-add-guest', scenario: 'home-lab', input: { id: 'backup-5f1c2a90-3d1e', vmid: 111 } },
+  { runbook: 'backup-job-run', scenario: 'healthy', input: { id: 'backup-nightly' } },
+  { runbook: 'backup-job-remove', scenario: 'healthy', input: { id: 'backup-nightly' } },
+  { runbook: 'backup-protect', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
+  { runbook: 'backup-note', scenario: 'healthy', input: { notes: 'before the upgrade' }, withBackup: ofGuest101 },
+  { runbook: 'backup-delete', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
+  { runbook: 'backup-prune', scenario: 'healthy', input: { node: 'ash', storage: 'nas', guests: [101], last: 5 } },
   { runbook: 'guest-backup', scenario: 'healthy', input: { vmid: 101, storage: 'nas' } },
   {
     runbook: 'guest-restore',

@@ -76,6 +76,9 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     const volid = draw.one(world.files.filter((file) => /:(?:iso|vztmpl)\//.test(file)))
     return { node: draw.one(world.nodes).name, volid }
   },
+  'backup-protect': (draw, world) => ({ ...anyBackup(draw, world), protected: draw.chance(0.7) }),
+  'backup-note': (draw, world) => ({ ...anyBackup(draw, world), notes: 'before the upgrade' }),
+  'backup-delete': anyBackup,
   'guest-boot-order': (draw, world) => {
     const guest = draw.one(world.guests.filter(({ kind }) => kind === 'qemu'))
     const disks = parseDisks(world.configs.get(guest.id) ?? {}).filter(isDataDisk)
@@ -87,6 +90,10 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
 }
 
 const anyGuest = (draw: SeededRandom, { guests }: World): number => Number(draw.one(guests).id)
+
+function anyBackup(draw: SeededRandom, { files, nodes }: World) {
+  return { node: draw.one(nodes).name, volid: draw.one(files.filter((file) => /:backup\//.test(file))) }
+}
 
 function unusedDisk(draw: SeededRandom, { configs }: World): Json {
   const all = [...configs].flatMap(([vmid, config]) =>

@@ -1,0 +1,74 @@
+import { PveError } from '@steward/pve-client'
+import type { BackupReader, JobOptions } from '@steward/runbooks'
+import type { ReaderContext } from './reader-context.ts'
+
+export const backupReader = ({ api, asked }: ReaderContext): BackupReader => ({
+  job: (id) =>
+    asked(async () => {
+      const job = (await api().call('clusterBackup', {})).data.find((one) => one.id === id)
+      return job ? toJobOptions(job) : null
+    }),
+  guests: () =>
+    asked(async () =>
+      (await api().call('clusterResources', { type: 'vm' })).data
+        .flatMap(({ vmid, name, node, pool = null, status }) =>
+          vmid === undefined || node === undefined
+            ? []
+            : [{ vmid, name: name ?? String(vmid), node, pool, isRunning: status === 'running' }],
+        )
+        .toSorted((a, b) => a.vmid - b.vmid),
+    ),
+  nextRuns: (schedule, iterations) =>
+    asked(async () => {
+      try {
+        return (await api().call('scheduleAnalyze', { schedule, iterations })).data.map(({ timestamp }) => timestamp)
+      } catch (error) {
+        if (error instanceof PveError && error.status === 400) return null
+        throw error
+      }
+    }),
+  files: (place) =>
+    asked(async () =>
+      (await api().call('storageContent', { ...place, content: 'backup' })).data
+        .flatMap(({ volid, vmid, ctime: takenAt, size: bytes = null, notes = '', verification, ...file }) => {
+          if (vmid === undefined || takenAt === undefined) return []
+          const damaged = verification?.state === 'failed' && { damaged: true as const }
+          return [{ volid, vmid, takenAt, bytes, notes, protected: file.protected === 1, ...damaged }]
+        })
+        .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
+    ),
+  toPrune: (place, rules) =>
+    asked(async () =>
+      (await api().call('prunePreview', { ...place, 'prune-backups': rules })).data.flatMap(({ volid, mark }) =>
+        mark === 'remove' ? [volid] : [],
+      ),
+    ),
+})
+
+/** PVE lists these with a job, but they are no options. */
+const notOptions = new Set(['id', 'type', 'next-run', 'digest'])
+
+/** PVE returns property strings, such as the retention, as objects, but only accepts them as strings. */
+function toJobOptions(job: Readonly<Record<string, unknown>>): JobOptions {
+  const entries = Object.entries({ ...job, enabled: job['enabled'] ?? 1 }).filter(
+    ([key, value]: [string, unknown]) => value !== undefined && !notOptions.has(key) && !(key === 'all' && !value),
+  )
+  return {
+    options: Object.fromEntries(
+      entries.map(([key, value]) => [
+        key,
+        key === 'prune-backups' ? textOf(value).split(',').toSorted().join() : textOf(value),
+      ]),
+    ),
+    lists: entries.flatMap(([key, value]) => (Array.isArray(value) ? [key] : [])),
+  }
+}
+
+function textOf(value: unknown): string {
+  if (Array.isArray(value)) return value.join('\n')
+  if (typeof value !== 'object' || value === null) return String(value)
+  return Object.entries(value)
+    .map(([key, inner]) => `${key}=${textOf(inner)}`)
+    .toSorted()
+    .join()
+}

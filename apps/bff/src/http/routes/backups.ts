@@ -1,0 +1,35 @@
+import type { Runs } from '../../changes/runs/area.ts'
+import { readRenumberedGuests } from '../../changes/runs/renumbered.ts'
+import type { BackupHistoryStore } from '../../data/store/tables/backup-history.ts'
+import { readBackupHistory } from '../../pve/backup-history/read-history.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './register-handlers.ts'
+
+type Deps = { clock: Clock; requestAuth: RequestAuth; runs: Pick<Runs, 'store'>; backupHistory: BackupHistoryStore }
+
+export const backupHandlers = ({
+  clock,
+  requestAuth,
+  runs,
+  backupHistory,
+}: Deps): Pick<Handlers, 'readBackupHistory'> => ({
+  async readBackupHistory({ params, query }, { request }) {
+    const { session, cluster, clusterView } = requestAuth.clusterView(request, params.cluster)
+    const { id } = cluster.record
+    const { user = '', auth } = session.holders.get(id) ?? {}
+    const permissions = cluster.userAccess.get(user)?.permissions ?? {}
+    const api = query.fresh && auth ? cluster.api(auth) : null
+    return readBackupHistory({
+      clock,
+      store: backupHistory,
+      cluster: id,
+      clusterView,
+      user,
+      may: (path, privilege) => hasPrivilegeAt(permissions, path, privilege),
+      api,
+      renumbered: api ? await readRenumberedGuests(runs.store, id) : [],
+    })
+  },
+})

@@ -1,0 +1,73 @@
+import type { BackupHistory, StorageRow } from '@steward/contracts'
+import { storageId } from '@steward/diagnostics'
+import { PveError, type PveApi } from '@steward/pve-client'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { BackupHistoryStore, BackupListing } from '../../data/store/tables/backup-history.ts'
+import { AppError } from '../../http/app-error.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { ClusterView } from '../clusters/views.ts'
+import { toGuestBackups } from '../lookups/backups.ts'
+import { backupStorages } from '../readers/rounds/newest-backups.ts'
+
+export type ListingRequest = {
+  clock: Clock
+  store: BackupHistoryStore
+  cluster: string
+  clusterView: ClusterView
+  may: (path: string, privilege: string) => boolean
+  /** With the user's own ticket, to list the storages again; null to use the stored lists. */
+  api: PveApi | null
+  renumbered: readonly RenumberedGuest[]
+}
+
+export type ListedStorage = {
+  row: StorageRow
+  /** Only has the backups that the user may see. */
+  listing: BackupListing | null
+  mayList: (vmid: number) => boolean
+  problem: BackupHistory['unlisted'][number]['reason'] | null
+}
+
+/** The backups on each storage of the cluster, as far as PVE would show them to this user. */
+export async function listBackupStorages(request: ListingRequest): Promise<ListedStorage[]> {
+  const { store, cluster, clusterView, may, api } = request
+  const { poller, view } = clusterView
+  const { storages } = poller.clusterState()
+  const stored = await store.listings(cluster)
+  const usable = backupStorages({ storages })
+  const rows = [...storages.values()].filter(({ content }) => content.includes('backup'))
+  return Promise.all(
+    [...new Map(rows.map((row) => [storageId(row), row]))].map(async ([id, anyRow]): Promise<ListedStorage> => {
+      const row = usable.get(id) ?? anyRow
+      const has = (privilege: string) => may(`/storage/${row.storage}`, privilege)
+      // pve-storage: src/PVE/Storage.pm, check_volume_access
+      const listsAll = has('Datastore.Allocate')
+      if (!view.access.row.storages(row) || !(listsAll || has('Datastore.AllocateSpace')))
+        return { row, listing: null, mayList: () => false, problem: 'no-right' }
+      const mayList = (vmid: number) => listsAll || may(`/vms/${vmid}`, 'VM.Backup')
+      const fresh = api && usable.get(id) ? await readListing(row, api, request) : null
+      if (fresh && listsAll) await store.saveListing(cluster, id, fresh)
+      const known = fresh ?? stored.get(id)
+      const backups = known?.backups.filter(({ vmid, formerVmid = vmid }) => mayList(formerVmid)) ?? []
+      return {
+        row,
+        // The node that listed a shared storage may be off by now.
+        listing: known ? { ...known, backups: backups.map((backup) => ({ ...backup, node: row.node })) } : null,
+        mayList,
+        problem: !usable.get(id) || (api && !fresh) ? 'unavailable' : known ? null : 'not-read-yet',
+      }
+    }),
+  )
+}
+
+async function readListing(row: StorageRow, api: PveApi, { clock, renumbered }: ListingRequest) {
+  const listedAt = unixSeconds(clock)
+  try {
+    const { data } = await api.call('storageContent', { node: row.node, storage: row.storage, content: 'backup' })
+    return { listedAt, backups: toGuestBackups(data, row, renumbered) }
+  } catch (error) {
+    // Steward itself refuses the call while the node hangs or has too many waiting.
+    if (error instanceof AppError || (error instanceof PveError && error.kind !== 'unauthorized')) return null
+    throw error
+  }
+}

@@ -1,0 +1,97 @@
+import { PveError } from '@steward/pve-client'
+import type { RenumberedGuest } from '../../changes/runs/renumbered.ts'
+import type { BackupHistoryStore, BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import type { FinishedBackupTask, RoundResults } from '../readers/round-results.ts'
+import { readBackupLog } from '../readers/rounds/backup-tasks.ts'
+import { extendPeriod, knownSince, needsLog, shownHistorySec, toTaskRecord } from './task-records.ts'
+
+type Deps = {
+  clock: Clock
+  log: Log
+  store: BackupHistoryStore
+  clusters: () => readonly Cluster[]
+  renumbered: (cluster: string) => Promise<readonly RenumberedGuest[]>
+}
+type Reading = { value: readonly FinishedBackupTask[]; readAt: number }
+
+const logsPerRound = 15
+const keptSec = 60 * 86_400
+
+/** Stores the backup tasks and listings that the reading token's poller has read, and reads the logs that it skips. */
+export function createBackupRecorder({ clock, log, store, clusters, renumbered }: Deps) {
+  /** Readings that need no more work. A node is read again after each backup, and every few hours. */
+  const done = new WeakSet<Reading>()
+  const busy = new WeakSet<Cluster>()
+  // A removed cluster's data must not come back under an id that the next cluster may get.
+  const isConnected = (cluster: Cluster) => clusters().includes(cluster)
+
+  /** Returns how many logs it has requested. */
+  async function recordTasks(cluster: Cluster, node: string, reading: Reading, logsAtMost: number): Promise<number> {
+    const { id } = cluster.record
+    const stored = await store.taskIds(id, node)
+    const since = unixSeconds(clock) - shownHistorySec
+    const fresh = reading.value.filter(({ upid, startedAt }) => startedAt >= since && !stored.has(upid))
+    const unread = fresh.filter(needsLog)
+    const records = fresh.filter((task) => !needsLog(task)).map((task) => toTaskRecord(node, task))
+    const asked = unread.slice(0, logsAtMost)
+    const read = await readLogs(cluster, node, asked)
+    if (!isConnected(cluster)) return asked.length
+    await store.saveTasks(id, [...records, ...read])
+    for (const { upid } of read) stored.add(upid)
+    const from = knownSince(reading.value, (upid) => stored.has(upid))
+    const before = (await store.periods(id)).get(node)
+    await store.savePeriod(id, node, extendPeriod(before, { from, readAt: reading.readAt }))
+    // After a failure, the rest waits for the node's next reading.
+    if (asked.length === unread.length || read.length < asked.length) done.add(reading)
+    return asked.length
+  }
+
+  async function readLogs(cluster: Cluster, node: string, tasks: readonly FinishedBackupTask[]) {
+    const api = cluster.reader()
+    const records: BackupTaskRecord[] = []
+    if (!api || tasks.length === 0) return records
+    const moved = await renumbered(cluster.record.id)
+    try {
+      for (const task of tasks) {
+        const read = await readBackupLog(api, { node, upid: task.upid, at: task.at }, { renumbered: moved })
+        records.push(toTaskRecord(node, { ...task, log: read }))
+      }
+    } catch (error) {
+      if (!(error instanceof PveError)) throw error
+    }
+    return records
+  }
+
+  async function record(cluster: Cluster, { backupRuns, backupListings }: RoundResults) {
+    let hasNews = false
+    for (const [storage, listing] of backupListings) {
+      backupListings.delete(storage)
+      if (isConnected(cluster)) await store.saveListing(cluster.record.id, storage, listing)
+      hasNews = true
+    }
+    let logs = Math.min(logsPerRound, cluster.room())
+    for (const [node, reading] of backupRuns.read) {
+      if (done.has(reading) || logs <= 0) continue
+      logs -= await recordTasks(cluster, node, reading, logs)
+      hasNews = true
+    }
+    if (hasNews) cluster.publishChange('backups')
+  }
+
+  return {
+    async round(): Promise<void> {
+      for (const cluster of clusters()) {
+        const gathered = cluster.sharedPoller()?.gathered()
+        if (!gathered || busy.has(cluster)) continue
+        busy.add(cluster)
+        await record(cluster, gathered)
+          .catch((err: unknown) => log.error({ err, cluster: cluster.record.id }, 'backup history was not written'))
+          .finally(() => busy.delete(cluster))
+      }
+    },
+    sweep: (now: number): Promise<void> => store.removeOlderThan(now - keptSec),
+  }
+}

@@ -1,0 +1,50 @@
+/** One guest's result in a backup task. `line` is the line of the log that explains a failure. */
+export type GuestBackupResult = { vmid: number; isOk: boolean; line?: string }
+export type BackupLog = { storage: string | null; results: GuestBackupResult[] }
+
+const maxLineLength = 400
+/** A failed command is only reported with its exit code; the reason is in its own output, further up. */
+const lacksReason = /failed: (?:exit code \d+|got signal \d+)$|err -5 - Input\/output error$|Broken pipe$/
+const namesCause = /No space left|quota exceeded|Permission denied|Read-only file system|Input\/output error|Error: /i
+
+/** Reads the results of a vzdump task from its log (pve-manager: PVE/VZDump.pm, exec_backup). */
+export function parseBackupLog(lines: Iterable<string>): BackupLog {
+  const results = new Map<number, GuestBackupResult>()
+  let storage: string | null = null
+  let selected: number[] = []
+  let skipped: number[] = []
+  let cause: string | null = null
+  let abort: string | null = null
+  for (const line of lines) {
+    const [, listed, options] = /^INFO: starting new backup job: vzdump((?: \d+)*)(.*)/.exec(line) ?? []
+    const [, started] = /^INFO: Starting Backup of VM (\d+)/.exec(line) ?? []
+    const [, done] = /^INFO: Finished Backup of VM (\d+)/.exec(line) ?? []
+    const [, failed, reason = ''] = /^ERROR: Backup of VM (\d+) failed(?: - (.*))?/.exec(line) ?? []
+    if (options !== undefined) {
+      selected = numbersIn(listed ?? '')
+      storage = / --storage ([A-Za-z][\w.-]*)/.exec(options.replaceAll(/'[^']*'/g, ''))?.[1] ?? null
+    } else if (line.startsWith('INFO: skip external VMs:')) skipped = numbersIn(line)
+    else if (started !== undefined) {
+      cause = null
+      selected.push(Number(started))
+    } else if (done !== undefined) results.set(Number(done), { vmid: Number(done), isOk: true })
+    else if (failed !== undefined) {
+      const best = cause !== null && lacksReason.test(reason) ? cause : reason || line
+      results.set(Number(failed), failure(Number(failed), best))
+    } else if (/^(?:ERROR: Backup job failed -|TASK ERROR:) /.test(line)) abort ??= line
+    else if (namesCause.test(line)) cause ??= line
+  }
+  // A task that is aborted, for example by its hook script, never reaches the remaining guests.
+  if (abort !== null)
+    for (const vmid of selected)
+      if (!results.has(vmid) && !skipped.includes(vmid)) results.set(vmid, failure(vmid, abort))
+  return { storage, results: [...results.values()] }
+}
+
+const failure = (vmid: number, line: string): GuestBackupResult => ({
+  vmid,
+  isOk: false,
+  line: line.replace(/^(?:INFO|ERROR|TASK ERROR): /, '').slice(0, maxLineLength),
+})
+
+const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number)

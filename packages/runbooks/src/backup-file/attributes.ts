@@ -1,0 +1,98 @@
+import * as z from 'zod'
+import { defineRunbook, type PermissionRule } from '../define-runbook.ts'
+import type { BackupFile, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { pveshAct } from '../template/calls.ts'
+import { path, type Json } from '../text.ts'
+import {
+  backupExistsChecks,
+  BackupPlace,
+  backupSubject,
+  backupTitleParams,
+  findBackup,
+  locate,
+  readBackup,
+  type BackupReadings,
+} from './backup-file.ts'
+
+const ProtectInput = BackupPlace.extend({ protected: z.boolean().default(true) })
+const NoteInput = BackupPlace.extend({ notes: z.string().trim().max(1024) })
+
+/** pve-storage: src/PVE/Storage.pm, check_volume_access */
+const permissions: readonly PermissionRule<BackupPlace, BackupReadings>[] = [
+  {
+    privilege: 'Datastore.AllocateSpace',
+    or: 'Datastore.Allocate',
+    on: (input) => `/storage/${locate(input).storage}`,
+  },
+]
+
+/** Protects a backup from being pruned or deleted, or ends the protection. */
+export const backupProtect = defineRunbook<z.infer<typeof ProtectInput>, BackupReadings>({
+  id: 'backup-protect',
+  input: ProtectInput,
+  subject: backupSubject,
+  read: readBackup,
+  title: (input, readings) =>
+    say(
+      input.protected ? 'backup-file.protect-title' : 'backup-file.unprotect-title',
+      backupTitleParams(input, readings),
+    ),
+  checks: backupExistsChecks,
+  steps: (input, { file }) => [attributeStep(input, file, 'protected', input.protected ? '1' : '0')],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions,
+})
+
+/** Replaces the notes of a backup. */
+export const backupNote = defineRunbook<z.infer<typeof NoteInput>, BackupReadings>({
+  id: 'backup-note',
+  input: NoteInput,
+  subject: backupSubject,
+  read: readBackup,
+  title: (input, readings) => say('backup-file.note-title', backupTitleParams(input, readings)),
+  checks: backupExistsChecks,
+  steps: (input, { file }) => [attributeStep(input, file, 'notes', input.notes)],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions,
+})
+
+function attributeStep(place: BackupPlace, file: BackupFile | null, what: 'notes' | 'protected', value: string): Step {
+  const { node, storage } = locate(place)
+  const valueIn = (one: BackupFile | null) => one && (what === 'notes' ? one.notes.trim() : one.protected ? '1' : '0')
+  const now = async (pve: PveReader) => valueIn(await findBackup(pve, place))
+  const former = (before: Json) => (typeof before === 'string' ? before : (valueIn(file) ?? ''))
+  const act = (to: string) =>
+    pveshAct('PUT', path`/nodes/${node}/storage/${storage}/content/${place.volid}`, {
+      node,
+      parameters: { [what]: to },
+    })
+  // A Backup Server only lists the first line of the notes.
+  const has = async (pve: PveReader, wanted: string) => {
+    const isServer = pve.storage.kind(node, storage) === 'pbs'
+    return (await now(pve)) === (isServer ? wanted.split('\n')[0]?.trim() : wanted)
+  }
+  const verify = async (pve: PveReader, wanted: string) =>
+    (await has(pve, wanted)) ? null : say('backup-file.differs')
+  return {
+    id: 'update',
+    title: say('backup-file.update-step'),
+    act: act(value),
+    change: [{ what, from: valueIn(file), to: value }],
+    isAlreadyDone: async (pve) => (await now(pve)) === value,
+    capture: now,
+    verify: (pve) => verify(pve, value),
+    atomic: true,
+    undo: {
+      says: say('backup-file.update-undo'),
+      act: (before) => act(former(before)),
+      verify: (pve, before) => verify(pve, former(before)),
+      overwrites: {
+        now: async (pve) => ({ [what]: await now(pve) }),
+        wrote: { [what]: value },
+        back: (before) => ({ [what]: former(before) }),
+      },
+    },
+  }
+}

@@ -1,0 +1,159 @@
+import type { RunCheck } from '@steward/contracts'
+import { formatDisplaySize } from '@steward/pve-format'
+import * as z from 'zod'
+import { deletionChecks, printRetention } from '../backup-job/preview.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { choice, guests, node, number, storage, type FormContext } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import { fieldValueOf } from '../form/suggest.ts'
+import type { BackupFile, PveReader } from '../pve-reader.ts'
+import { say, timeParameter, type RunMessageKey } from '../say.ts'
+import type { Step } from '../step.ts'
+import { backupPermissions, deleteBackupStep } from './backup-file.ts'
+
+/** Each backup is a step of its own. The oldest go first, and another run deletes the rest. */
+const deletedAtMost = 200
+
+const keep = (label: RunMessageKey, first = '0', rare = false) =>
+  number({ label, min: 0, max: 9999, first: () => first, rare }).default(0)
+const placesOf = ({ storages }: FormContext) =>
+  storages.filter(({ content, state }) => state === 'available' && content.includes('backup'))
+const chosenPlaces = (about: FormContext) =>
+  placesOf(about).filter((row) => row.storage === fieldValueOf(about, 'storage'))
+
+const Input = z
+  .object({
+    storage: storage({
+      label: 'job.storage',
+      fits: ({ content }) => content.includes('backup'),
+      suggest: (about) => placesOf(about).toSorted((a, b) => Number(b.shared) - Number(a.shared))[0]?.storage ?? null,
+    }),
+    node: node({
+      rare: (about) => chosenPlaces(about).length === 1 || chosenPlaces(about).some(({ shared }) => shared),
+      fits: ({ name }, about) => chosenPlaces(about).some((row) => row.node === name),
+      suggest: (about) => chosenPlaces(about)[0]?.node ?? null,
+    }),
+    which: choice(
+      [
+        { value: 'all', label: 'job.all', help: 'prune.all-why' },
+        { value: 'some', label: 'job.some' },
+      ],
+      { label: 'job.which' },
+    ).optional(),
+    guests: guests({
+      label: 'job.some',
+      max: 5000,
+      shown: (about) => fieldValueOf(about, 'which') === 'some',
+    }).optional(),
+    last: keep('prune.keep-last'),
+    hourly: keep('prune.keep-hourly', '0', true),
+    daily: keep('job.recent', '7'),
+    weekly: keep('job.keep-weekly', '4'),
+    monthly: keep('job.keep-monthly'),
+    yearly: keep('prune.keep-yearly', '0', true),
+  })
+  .refine(
+    (input) => input.which !== 'some' || input.guests !== undefined,
+    refinementError(say('rule.choose'), 'guests'),
+  )
+  .refine(
+    ({ last, hourly, daily, weekly, monthly, yearly }) => last + hourly + daily + weekly + monthly + yearly > 0,
+    refinementError(say('prune.no-rule'), 'last'),
+  )
+type Input = z.infer<typeof Input>
+
+type Pruned = {
+  vmid: number
+  name: string
+  /** Oldest first. */
+  deleted: readonly Pick<BackupFile, 'volid' | 'takenAt' | 'bytes'>[]
+  kept: readonly string[]
+  /** All backups that stay have failed verification, and a deleted one has not. */
+  keepsOnlyDamaged: boolean
+}
+type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; left: number }
+
+/**
+ * Deletes the backups that retention rules do not keep. PVE's own prune decides again when it runs, so this one asks
+ * for PVE's preview and deletes its backups one by one.
+ */
+export const backupPrune = defineRunbook<Input, Readings>({
+  id: 'backup-prune',
+  input: Input,
+  form: { title: 'prune.form' },
+  subject: ({ storage: id }) => ({ kind: 'storage', id }),
+  read,
+  title: ({ storage: name }) => say('prune.title', { storage: name }),
+  checks: checksOf,
+  confirm: ({ storage: name }) => name,
+  steps: (input, readings) => readings.guests.flatMap((guest) => stepsOf(input, guest)),
+  impact: () => ({ downtime: 'none', data: 'lost', says: say('backup-file.gone') }),
+  permissions: [
+    { privilege: 'Datastore.AllocateSpace', on: ({ storage: name }) => `/storage/${name}` },
+    { privilege: 'VM.Backup' },
+    (input, readings) => readings.guests.flatMap(({ vmid }) => backupPermissions({ ...input, vmid }).slice(1)),
+  ],
+})
+
+async function read(input: Input, pve: PveReader): Promise<Readings> {
+  const place = { node: input.node, storage: input.storage }
+  const found = (await pve.storage.on(input.node)).find((one) => one.storage === input.storage)
+  if (!found?.active || !found.content.includes('backup')) return { isUsable: false, guests: [], total: 0, left: 0 }
+  const spans = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
+  const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))
+  const marked = new Set(await pve.backup.toPrune(place, rules))
+  // PVE's preview names all backups, but its list only those that the user may see.
+  const files = (await pve.backup.files(place)).filter(({ vmid }) => input.guests?.includes(vmid) ?? true)
+  const prunable = files.filter((file) => marked.has(file.volid) && !file.protected)
+  const chosen = new Set(prunable.slice(-deletedAtMost))
+  const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))
+  const pruned = [...Map.groupBy(files, ({ vmid }) => vmid)].map(([vmid, own]): Pruned => {
+    const [deleted, kept] = [own.filter((file) => chosen.has(file)), own.filter((file) => !chosen.has(file))]
+    return {
+      vmid,
+      name: names.get(vmid) ?? String(vmid),
+      deleted: deleted.toReversed().map(({ volid, takenAt, bytes }) => ({ volid, takenAt, bytes })),
+      kept: kept.map(({ volid }) => volid),
+      keepsOnlyDamaged: kept.every(({ damaged }) => damaged) && deleted.some(({ damaged }) => !damaged),
+    }
+  })
+  return {
+    isUsable: true,
+    guests: pruned.filter(({ deleted }) => deleted.length > 0).toSorted((a, b) => a.vmid - b.vmid),
+    total: files.length,
+    left: prunable.length - chosen.size,
+  }
+}
+
+function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
+  if (!readings.isUsable) return [block('storage', say('backup.inactive', { storage: name }))]
+  const deleted = readings.guests.flatMap((guest) => guest.deleted)
+  if (deleted.length === 0) return [block('nothing', say('prune.nothing'))]
+  const size = formatDisplaySize(deleted.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))
+  return [
+    ok('sum', say('prune.sum', { count: deleted.length, size, kept: readings.total - deleted.length })),
+    ...(readings.left > 0 ? [warn('left', say('prune.left', { count: readings.left }))] : []),
+    ...readings.guests
+      .filter(({ keepsOnlyDamaged }) => keepsOnlyDamaged)
+      .map((guest) => block(`damaged-${guest.vmid}`, say('prune.only-damaged', { name: guest.name }))),
+    ...deletionChecks(
+      readings.guests.map((guest) => ({
+        ...guest,
+        kept: guest.kept.length,
+        deleted: guest.deleted.map(({ volid }) => volid),
+      })),
+    ),
+  ]
+}
+
+const stepsOf = ({ node: at, storage: name }: Input, guest: Pruned): Step[] =>
+  guest.deleted.map(({ volid, takenAt }, index) => ({
+    id: `delete-${guest.vmid}-${index + 1}`,
+    ...deleteBackupStep({ node: at, volid }, { name: guest.name, time: timeParameter(takenAt) }),
+    // The user has agreed to lose this backup because others stay.
+    async guard(pve) {
+      const now = await pve.backup.files({ node: at, storage: name, vmid: guest.vmid })
+      const isAsPlanned = guest.kept.every((kept) => now.some((file) => file.volid === kept))
+      return isAsPlanned ? null : say('prune.kept-gone', { name: guest.name })
+    },
+  }))

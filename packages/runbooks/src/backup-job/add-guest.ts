@@ -1,0 +1,91 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseVmidList } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { Vmid } from '../form/fields.ts'
+import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../guest/backup/excluded-volumes.ts'
+import type { ListedGuest } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import {
+  JobId,
+  jobChecks,
+  jobName,
+  jobSubject,
+  optionsOf,
+  readJob,
+  selectionOf,
+  storageOf,
+  updateJobStep,
+  updatePermissions,
+  type JobReadings,
+  type OptionChanges,
+} from './job.ts'
+import { deletionChecks, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+
+const Input = z.object({ id: JobId, vmid: Vmid })
+type Input = z.infer<typeof Input>
+type Readings = JobReadings & {
+  added: ListedGuest | null
+  /** The guest's node may use the job's storage. */
+  reachesStorage: boolean
+  excluded: ExcludedDisks | null
+  retention: readonly GuestRetention[] | null
+}
+
+/** Adds a guest to a job's list, or takes it off the list of exceptions. */
+export const backupJobAddGuest = defineRunbook<Input, Readings>({
+  id: 'backup-job-add-guest',
+  input: Input,
+  subject: jobSubject,
+  async read({ id, vmid }, pve) {
+    const [readings, guests, storages] = await Promise.all([
+      readJob(id, pve),
+      pve.backup.guests(),
+      pve.storage.settings(),
+    ])
+    const options = optionsOf(readings)
+    const added = guests.find((one) => one.vmid === vmid) ?? null
+    const config = pve.safety.knownConfigs().find((one) => one.vmid === vmid)
+    const nodes = storages.find(({ storage }) => storage === storageOf(options))?.nodes
+    const [at = pve.now()] = (options['schedule'] && (await pve.backup.nextRuns(options['schedule'], 1))) || []
+    const [retention = null] = (added && (await previewRetention(pve, [{ options, guests: [added], at }]))) ?? []
+    return {
+      ...readings,
+      added,
+      reachesStorage: !added || !nodes || nodes.includes(added.node),
+      excluded: config ? excludedDisksIn(config, config.values) : null,
+      retention,
+    }
+  },
+  title: (input, readings) =>
+    say('job.add-title', { job: jobName(input, readings), name: readings.added?.name ?? String(input.vmid) }),
+  checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? guestChecks(input, readings) : [])],
+  steps: (input, readings) => [updateJobStep(input.id, optionsOf(readings), changesOf(input, readings))],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }, (_, readings) => updatePermissions(optionsOf(readings), {})],
+})
+
+function changesOf({ vmid }: Input, readings: Readings): OptionChanges {
+  const options = optionsOf(readings)
+  if (selectionOf(options) !== 'all') return { vmid: [...new Set([...parseVmidList(options['vmid']), vmid])].join() }
+  const others = parseVmidList(options['exclude']).filter((one) => one !== vmid)
+  return { all: '1', exclude: others.join() || null }
+}
+
+function guestChecks({ vmid }: Input, readings: Readings): RunCheck[] {
+  const { added, reachesStorage, excluded, retention } = readings
+  const options = optionsOf(readings)
+  const { pool, node, enabled } = options
+  if (!added) return [block('guest', say('job.no-guest', { vmid }))]
+  if (pool) return [block('guest', say('job.by-pool', { pool }))]
+  if (node && node !== added.node) return [block('guest', say('job.other-node', { node, name: added.name }))]
+  return [
+    ...(reachesStorage
+      ? []
+      : [block('storage', say('job.not-everywhere', { storage: storageOf(options) ?? '', nodes: added.node }))]),
+    ...(enabled === '0' ? [warn('paused', say('job.is-paused'))] : []),
+    ...(excluded ? excludedDiskChecks(excluded) : []),
+    ...retentionChecks(retention),
+    ...deletionChecks(retention ?? []),
+  ]
+}

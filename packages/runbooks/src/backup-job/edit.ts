@@ -1,0 +1,183 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseVmidList } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { pool, storage, Vmid } from '../form/fields.ts'
+import { refinementError } from '../form/form.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import {
+  JobId,
+  jobChecks,
+  jobName,
+  jobSubject,
+  optionsOf,
+  readJob,
+  selectedGuests,
+  storageOf,
+  updateJobStep,
+  updatePermissions,
+  withChanges,
+  type JobReadings,
+  type OptionChanges,
+} from './job.ts'
+import {
+  countDeleted,
+  previewRetention,
+  printRetention,
+  retentionChecks,
+  scheduleChecks,
+  type GuestRetention,
+} from './preview.ts'
+
+const Count = z.number().int().min(0).max(9999).optional()
+const Line = z
+  .string()
+  .trim()
+  .regex(/^\P{Cc}*$/u)
+
+/** Whatever is left out stays as it is. */
+const Input = z
+  .object({
+    id: JobId,
+    comment: Line.max(512).optional(),
+    schedule: Line.min(1).max(128).optional(),
+    storage: storage().optional(),
+    mode: z.enum(['snapshot', 'suspend', 'stop']).optional(),
+    guests: z.array(Vmid).min(1).max(5000).optional(),
+    allExcept: z.array(Vmid).max(5000).optional(),
+    pool: pool().optional(),
+    /** Without a rule, all backups are kept. null follows the rules of the storage. */
+    keep: z
+      .strictObject({
+        'keep-last': Count,
+        'keep-hourly': Count,
+        'keep-daily': Count,
+        'keep-weekly': Count,
+        'keep-monthly': Count,
+        'keep-yearly': Count,
+      })
+      .nullable()
+      .optional(),
+  })
+  .refine(
+    (input) => [input.guests, input.allExcept, input.pool].filter(Boolean).length <= 1,
+    refinementError(say('job.one-selection'), 'guests'),
+  )
+  .refine((input) => Object.keys(input).length > 1, refinementError(say('job.nothing-given')))
+type Input = z.infer<typeof Input>
+
+type Readings = JobReadings & {
+  nextRuns: readonly number[] | null
+  /** The content types of the new storage, and the nodes with selected guests that cannot use it. */
+  target: { content: readonly string[] | null; without: readonly string[] }
+  /** Guests that the job no longer selects. */
+  dropped: readonly string[]
+  /** Listed VMIDs and a pool that do not exist. */
+  unknown: readonly string[]
+  retention: readonly GuestRetention[] | null
+  usualDeletions: number
+}
+
+const listOf = (vmids: readonly number[]) => [...new Set(vmids)].toSorted((a, b) => a - b).join()
+
+function changesOf({
+  comment,
+  schedule,
+  storage: to,
+  mode,
+  guests,
+  allExcept,
+  pool: name,
+  keep,
+}: Input): OptionChanges {
+  const none = { all: null, exclude: null, pool: null, vmid: null }
+  return {
+    ...(comment !== undefined && { comment: comment || null }),
+    ...(schedule !== undefined && { schedule }),
+    ...(to !== undefined && { storage: to, dumpdir: null }),
+    ...(mode !== undefined && { mode }),
+    ...(guests && { ...none, vmid: listOf(guests) }),
+    ...(allExcept && { ...none, all: '1', exclude: listOf(allExcept) || null }),
+    ...(name !== undefined && { ...none, pool: name }),
+    ...(keep !== undefined && { 'prune-backups': keep && printRetention(keep) }),
+  }
+}
+
+/** Edits one of PVE's backup jobs. */
+export const backupJobEdit = defineRunbook<Input, Readings>({
+  id: 'backup-job-edit',
+  input: Input,
+  subject: jobSubject,
+  read,
+  title: (input, readings) => say('job.edit-title', { job: jobName(input, readings) }),
+  checks: checksOf,
+  steps: (input, readings) => [updateJobStep(input.id, optionsOf(readings), changesOf(input))],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [
+    { privilege: 'Sys.Modify', on: '/' },
+    (input, readings) => updatePermissions(optionsOf(readings), changesOf(input)),
+  ],
+})
+
+async function read(input: Input, pve: PveReader): Promise<Readings> {
+  const [readings, all] = await Promise.all([readJob(input.id, pve), pve.backup.guests()])
+  const before = optionsOf(readings)
+  const options = withChanges(before, changesOf(input))
+  const [former, guests] = [selectedGuests(before, all), selectedGuests(options, all)]
+  const nextRuns = options['schedule'] ? await pve.backup.nextRuns(options['schedule'], 3) : null
+  const at = nextRuns?.[0] ?? pve.now()
+  const stays = storageOf(before) === storageOf(options)
+  const [retention = null, usual = []] =
+    (await previewRetention(pve, [
+      { options, guests, at },
+      ...(stays ? [{ options: before, guests: former, at }] : []),
+    ])) ?? []
+  const settings = (await pve.storage.settings()).find((one) => one.storage === storageOf(options))
+  const nodes = [...new Set(guests.map(({ node }) => node))]
+  const [selected, existing] = [new Set(guests), new Set(all.map(({ vmid }) => vmid))]
+  const isPoolMissing = input.pool !== undefined && !(await pve.cluster.pools()).includes(input.pool)
+  return {
+    ...readings,
+    nextRuns,
+    target: {
+      content: settings?.content ?? null,
+      without: nodes.filter((node) => settings?.nodes && !settings.nodes.includes(node)),
+    },
+    dropped: former.flatMap((guest) => (selected.has(guest) ? [] : [guest.name])),
+    unknown: isPoolMissing
+      ? [String(input.pool)]
+      : parseVmidList(options['vmid']).flatMap((vmid) => (existing.has(vmid) ? [] : [String(vmid)])),
+    retention,
+    usualDeletions: countDeleted(usual),
+  }
+}
+
+function checksOf(input: Input, readings: Readings): RunCheck[] {
+  if (!readings.job) return jobChecks(input, readings)
+  const { nextRuns, target, dropped, unknown, retention, usualDeletions } = readings
+  const options = withChanges(optionsOf(readings), changesOf(input))
+  const name = storageOf(options)
+  const unusable = say(target.content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name ?? '' })
+  return [
+    ...jobChecks(input, readings),
+    // What is wrong with the job already must not prevent other repairs.
+    ...scheduleChecks(options['schedule'] ?? '', nextRuns).map((check) =>
+      input.schedule === undefined && check.level === 'block' ? warn(check.id, check.says) : check,
+    ),
+    ...(name === null || target.content?.includes('backup')
+      ? []
+      : [(input.storage ? block : warn)('storage', unusable)]),
+    ...(target.without.length > 0
+      ? [warn('nodes', say('job.not-everywhere', { storage: name ?? '', nodes: target.without.join(', ') }))]
+      : []),
+    ...(dropped.length > 0 ? [warn('dropped', say('job.dropped', { names: dropped.join(', ') }))] : []),
+    ...(unknown.length === 0
+      ? []
+      : input.pool
+        ? [block('unknown', say('job.no-pool', { pool: input.pool }))]
+        : [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))]),
+    ...(input.mode === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
+    ...retentionChecks(retention, usualDeletions),
+  ]
+}

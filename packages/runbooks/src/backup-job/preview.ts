@@ -1,0 +1,111 @@
+import type { RunCheck } from '@steward/contracts'
+import { backupsToPrune, parseBackupName, parseRetentionRules, type RetentionRules } from '@steward/pve-format'
+import { block, ok, warn } from '../define-runbook.ts'
+import { ReadRefused } from '../engine/ports.ts'
+import type { BackupFile, JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
+import { say, timeParameter } from '../say.ts'
+import { storageOf } from './job.ts'
+
+type Options = JobOptions['options']
+
+/** What the next run of a job does to the existing backups of a guest. */
+export type GuestRetention = { vmid: number; name: string; kept: number; deleted: string[]; lastBytes: number | null }
+
+/** How many guests get their own line. More would bury the rest of the plan. */
+const mostNamed = 30
+
+export const printRetention = (rules: Readonly<Record<string, number | undefined>>): string =>
+  Object.entries(rules)
+    .flatMap(([rule, count = 0]) => (count > 0 ? [`${rule}=${count}`] : []))
+    .toSorted()
+    .join() || 'keep-all=1'
+
+/** The days of backups as their names have them, which is in the node's time zone. */
+export const daysOf = (volids: readonly string[]): string =>
+  volids.map((volid) => new Date((parseBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 10)).join(', ')
+
+export function scheduleChecks(schedule: string, nextRuns: readonly number[] | null): RunCheck[] {
+  if (nextRuns === null) return [block('schedule', say('job.schedule-invalid', { schedule }))]
+  const [first, second, third] = nextRuns.map(timeParameter)
+  if (first === undefined) return [block('schedule', say('job.schedule-never', { schedule }))]
+  // PVE's manual reads `mon..fri 22` as 10 PM, but its parser does not (proxmox-time, parse_time_spec).
+  const [, minute] = /(?:^|\s)(\d{1,2})(?: UTC)?$/.exec(schedule) ?? []
+  return [
+    ok('schedule', second && third ? say('job.next-runs', { first, second, third }) : say('job.next-run', { first })),
+    ...(minute === undefined ? [] : [warn('minute', say('job.schedule-minute', { minute }))]),
+  ]
+}
+
+/**
+ * Applies each job's retention as PVE will at its run at `at`, with one result for each job. All jobs must use the same
+ * storage. null if its backups cannot be listed.
+ */
+export async function previewRetention(
+  pve: PveReader,
+  jobs: readonly { options: Options; guests: readonly ListedGuest[]; at: number }[],
+): Promise<GuestRetention[][] | null> {
+  const storage = storageOf(jobs[0]?.options ?? {})
+  if (storage === null) return null
+  try {
+    const places = await listPlaces(pve, storage, new Set(jobs.flatMap(({ guests }) => guests.map(({ node }) => node))))
+    return jobs.map(({ options, guests, at }) =>
+      guests.map(({ vmid, name, node }) => {
+        const place = places.get(node)
+        const own = place?.files.get(vmid) ?? []
+        const rules = 'prune-backups' in options ? parseRetentionRules(options['prune-backups']) : (place?.rules ?? {})
+        // PVE prunes a VM's backups apart from those of a container that had the same VMID.
+        const kind = parseBackupName(own[0]?.volid ?? '')?.kind
+        const group = own.filter(({ volid }) => parseBackupName(volid)?.kind === kind)
+        const deleted = options['remove'] === '0' ? [] : backupsToPrune(rules, group, at)
+        return { vmid, name, kept: own.length - deleted.length, deleted, lastBytes: own[0]?.bytes ?? null }
+      }),
+    )
+  } catch (error) {
+    if (error instanceof ReadRefused) return null
+    throw error
+  }
+}
+
+type Place = { rules: RetentionRules; files: ReadonlyMap<number, BackupFile[]> }
+
+/** By node. A shared storage is listed once; nodes that are off or cannot use the storage are left out. */
+async function listPlaces(pve: PveReader, storage: string, nodes: ReadonlySet<string>): Promise<Map<string, Place>> {
+  const places = new Map<string, Place>()
+  for (const { name: node, online } of await pve.cluster.nodes()) {
+    const found = online && nodes.has(node) && (await pve.storage.on(node)).find((one) => one.storage === storage)
+    if (!found || !found.active) continue
+    const place = {
+      rules: await pve.storage.keepRules({ node, storage }),
+      files: Map.groupBy(await pve.backup.files({ node, storage }), ({ vmid }) => vmid),
+    }
+    if (found.shared) return new Map([...nodes].map((name) => [name, place]))
+    places.set(node, place)
+  }
+  return places
+}
+
+export const countDeleted = (guests: readonly GuestRetention[]): number =>
+  guests.reduce((sum, { deleted }) => sum + deleted.length, 0)
+
+/** `usual`: how many backups the next run would delete anyway. Only more than that is worth a warning. */
+export function retentionChecks(guests: readonly GuestRetention[] | null, usual = 0): RunCheck[] {
+  if (guests === null) return [{ ...warn('retention', say('job.retention-unknown')), unchecked: true }]
+  const [count, kept] = [countDeleted(guests), guests.reduce((sum, one) => sum + one.kept, 0)]
+  if (count === 0) return [ok('retention', say('job.retention-none'))]
+  return [(count > usual ? warn : ok)('retention', say('job.retention', { count, kept }))]
+}
+
+/** One line for each guest that loses backups. */
+export function deletionChecks(guests: readonly Omit<GuestRetention, 'lastBytes'>[]): RunCheck[] {
+  const losing = guests.filter(({ deleted }) => deleted.length > 0)
+  return [
+    ...losing
+      .slice(0, mostNamed)
+      .map(({ vmid, name, kept, deleted }) =>
+        warn(`deletes-${vmid}`, say('job.deletes', { name, kept, count: deleted.length, days: daysOf(deleted) })),
+      ),
+    ...(losing.length > mostNamed
+      ? [warn('deletes', say('job.deletes-more', { count: losing.length - mostNamed }))]
+      : []),
+  ]
+}

@@ -1,0 +1,172 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseVmidList } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
+import { stopTaskAct } from '../guest/power/end-task.ts'
+import type { ListedGuest, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import { pveshAct } from '../template/calls.ts'
+import { path, type Json } from '../text.ts'
+import {
+  hasRootOnlyOption,
+  JobId,
+  jobChecks,
+  jobName,
+  optionsOf,
+  readJob,
+  selectedGuests,
+  storageOf,
+  withChanges,
+  type JobReadings,
+} from './job.ts'
+import { countDeleted, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+
+const Input = z.object({ id: JobId })
+type Input = z.infer<typeof Input>
+type NodeBackup = {
+  node: string
+  guests: readonly ListedGuest[]
+  obstacle: 'offline' | 'storage' | null
+  /** Another backup is running there. */
+  isBusy: boolean
+}
+type Readings = JobReadings & {
+  nodes: readonly NodeBackup[]
+  unknown: readonly number[]
+  retention: readonly GuestRetention[] | null
+}
+
+/** These options say when and for whom a job runs. vzdump gets all the others, and the guests that the plan names. */
+const scheduling = Object.fromEntries(
+  ['enabled', 'schedule', 'starttime', 'dow', 'repeat-missed', 'comment', 'all', 'exclude', 'pool', 'vmid', 'node'].map(
+    (key) => [key, null],
+  ),
+)
+
+const ready = ({ nodes }: Readings) => nodes.filter(({ obstacle }) => obstacle === null)
+const namesOf = (guests: readonly ListedGuest[]) => guests.map(({ name }) => name).join(', ')
+const retentionOf = ({ retention }: Readings, guests: readonly ListedGuest[]) =>
+  retention?.filter(({ vmid }) => guests.some((guest) => guest.vmid === vmid)) ?? []
+
+/** Runs a backup job now, with its own options, one node after the other. */
+export const backupJobRun = defineRunbook<Input, Readings>({
+  id: 'backup-job-run',
+  input: Input,
+  // The job can be edited while it runs.
+  subject: ({ id }) => ({ kind: 'cluster', id: `backup ${id}` }),
+  async read({ id }, pve) {
+    const [readings, all, nodes] = await Promise.all([readJob(id, pve), pve.backup.guests(), pve.cluster.nodes()])
+    const options = optionsOf(readings)
+    const storage = storageOf(options)
+    const byNode = [...Map.groupBy(selectedGuests(options, all), ({ node }) => node)]
+    const backups = await Promise.all(
+      byNode.map(async ([node, guests]): Promise<NodeBackup> => {
+        if (!nodes.some(({ name, online }) => name === node && online))
+          return { node, guests, obstacle: 'offline', isBusy: false }
+        const [storages, tasks] = await Promise.all([pve.storage.on(node), pve.node.activeTasks(node)])
+        // A hook script may wake the storage.
+        const isUsable =
+          storage === null ||
+          'script' in options ||
+          storages.some((one) => one.storage === storage && one.active && one.content.includes('backup'))
+        return {
+          node,
+          guests,
+          obstacle: isUsable ? null : 'storage',
+          isBusy: tasks.some(({ type }) => type === 'vzdump'),
+        }
+      }),
+    )
+    const guests = backups.flatMap((one) => (one.obstacle ? [] : one.guests))
+    const [retention = null] = (await previewRetention(pve, [{ options, guests, at: pve.now() }])) ?? []
+    const unknown = parseVmidList(options['vmid']).filter((vmid) => !all.some((guest) => guest.vmid === vmid))
+    return { ...readings, nodes: backups, unknown, retention }
+  },
+  title: (input, readings) => say('job.run-title', { job: jobName(input, readings) }),
+  checks: (input, readings) => [...jobChecks(input, readings), ...(readings.job ? nodeChecks(readings) : [])],
+  steps: (_, readings) => ready(readings).map((backup) => backupStep(backup, readings)),
+  impact(_, readings) {
+    const { mode = 'snapshot' } = optionsOf(readings)
+    const isAnyRunning = ready(readings).some(({ guests }) => guests.some(({ isRunning }) => isRunning))
+    return {
+      downtime: mode === 'snapshot' || !isAnyRunning ? 'none' : mode === 'stop' ? 'restart' : 'maybe',
+      data: readings.retention === null || countDeleted(readings.retention) > 0 ? 'old-backups' : 'none',
+      says: say('job.run-costs'),
+    }
+  },
+  permissions: [{ privilege: 'Sys.Audit', on: '/' }, { privilege: 'VM.Backup' }, permissionsOf],
+})
+
+/** pve-manager: PVE/API2/VZDump.pm */
+function permissionsOf(_: Input, readings: Readings): Permission[] {
+  const options = optionsOf(readings)
+  const storage = storageOf(options)
+  const onStorage = ['Datastore.AllocateSpace', ...('prune-backups' in options ? ['Datastore.Allocate'] : [])]
+  return [
+    ...ready(readings).flatMap(({ guests }) =>
+      guests.map(({ vmid }) => ({ path: `/vms/${vmid}`, privilege: 'VM.Backup' })),
+    ),
+    ...(storage === null ? [] : onStorage.map((privilege) => ({ path: `/storage/${storage}`, privilege }))),
+    ...(['bwlimit', 'ionice', 'performance'].some((key) => key in options)
+      ? [{ path: '/', privilege: 'Sys.Modify' }]
+      : []),
+  ]
+}
+
+function nodeChecks(readings: Readings): RunCheck[] {
+  const { nodes, unknown, retention } = readings
+  const storage = storageOf(optionsOf(readings)) ?? ''
+  const count = ready(readings).flatMap(({ guests }) => guests).length
+  return [
+    count === 0 ? block('guests', say('job.no-guests')) : ok('guests', say('job.run-guests', { count })),
+    ...nodes.flatMap(({ node, guests, obstacle, isBusy }) => {
+      if (obstacle)
+        return [warn(`node-${node}`, say(`job.skips-${obstacle}`, { node, storage, names: namesOf(guests) }))]
+      return isBusy ? [warn(`node-${node}`, say('job.waits', { node }))] : []
+    }),
+    ...(unknown.length > 0 ? [warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))] : []),
+    ...(optionsOf(readings)['mode'] === 'stop' ? [warn('mode', say('job.stops-guests'))] : []),
+    ...(count === 0 ? [] : retentionChecks(retention)),
+  ]
+}
+
+function backupStep({ node, guests }: NodeBackup, readings: Readings): Step {
+  const options = optionsOf(readings)
+  const storage = storageOf(options)
+  const vmids = guests.map(({ vmid }) => vmid)
+  const retention = retentionOf(readings, guests)
+  /** The newest backup of each guest. A storage that a hook script switches on and off cannot be listed. */
+  const newest = async (pve: PveReader) => {
+    if (storage === null || 'script' in options) return null
+    const files = await pve.backup.files({ node, storage })
+    return vmids.map((vmid) => files.find((file) => file.vmid === vmid)?.volid ?? null)
+  }
+  return {
+    id: `backup-${node}`,
+    title: say('job.run-step', { node, names: namesOf(guests) }),
+    branch: node,
+    act: pveshAct('POST', path`/nodes/${node}/vzdump`, {
+      node,
+      parameters: { vmid: vmids.join(), ...withChanges(options, scheduling) },
+      lists: readings.job?.lists ?? [],
+      asRoot: hasRootOnlyOption(options),
+      task: { types: ['vzdump'], id: vmids.length === 1 ? vmids.join() : '' },
+    }),
+    effects:
+      storage === null
+        ? []
+        : [takesSpace({ node, storage }, 'backup', Math.max(0, ...retention.map((one) => one.lastBytes ?? 0)) || null)],
+    deletes: retention.flatMap(({ deleted }) => deleted),
+    provenByTask: true,
+    capture: newest,
+    async verify(pve, before: Json) {
+      const now = await newest(pve)
+      const missing = guests.filter((_, at) => now && Array.isArray(before) && now[at] === before[at])
+      return missing.length === 0 ? null : say('job.run-missing', { names: namesOf(missing) })
+    },
+    stopTask: (upid) => stopTaskAct(node, upid),
+    undo: 'nothing-to-undo',
+  }
+}

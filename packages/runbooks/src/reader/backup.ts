@@ -1,0 +1,30 @@
+import type { FileNow } from './storage.ts'
+
+/** A backup job with all its options, known to Steward or not, in the form in which PVE accepts them again. */
+export type JobOptions = {
+  options: Readonly<Record<string, string>>
+  /** The options that PVE takes as arrays. Their values have one item per line. */
+  lists: readonly string[]
+}
+
+export type ListedGuest = { vmid: number; name: string; node: string; pool: string | null; isRunning: boolean }
+
+export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damaged'> & {
+  vmid: number
+  takenAt: number
+  notes: string
+}
+
+type Place = { node: string; storage: string }
+
+export type BackupReader = {
+  job(id: string): Promise<JobOptions | null>
+  /** All guests that the user may see. */
+  guests(): Promise<readonly ListedGuest[]>
+  /** The next times of a schedule, in Unix seconds; null if PVE cannot parse it. */
+  nextRuns(schedule: string, count: number): Promise<readonly number[] | null>
+  /** The backups that the user may see, newest first. */
+  files(place: Place & { vmid?: number }): Promise<readonly BackupFile[]>
+  /** The backups that PVE itself would prune under these rules, such as `keep-last=3`. */
+  toPrune(place: Place, rules: string): Promise<readonly string[]>
+}
