@@ -23,6 +23,8 @@ export const routes = [
   '/c/{cluster}/health',
   '/c/{cluster}/backups',
   '/c/{cluster}/backups/replication',
+  '/c/{cluster}/backups/setup',
+  '/c/{cluster}/backup-files',
   '/c/{cluster}/updates/packages',
   '/c/{cluster}/updates',
   '/c/{cluster}/storage',

@@ -156,6 +156,18 @@ const clusterPages = [
   ),
   clusterPage('cluster/{-$tab}', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
   clusterPage('backups/{-$tab}', () => import('./pages/backups/BackupsPage.tsx'), 'BackupsPage'),
+  clusterPage(
+    'backups/setup',
+    () => import('./pages/first-backup/FirstBackupPage.tsx'),
+    'FirstBackupPage',
+    search.firstBackupSearch,
+  ),
+  clusterPage(
+    'backup-files',
+    () => import('./pages/backup-files/BackupFilesPage.tsx'),
+    'BackupFilesPage',
+    search.backupFilesSearch,
+  ),
   clusterPage('quorum', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
   clusterPage('history', () => import('./pages/history/HistoryPage.tsx'), 'HistoryPage', search.historySearch),
   clusterPage(

@@ -51,6 +51,7 @@ export const passThrough = {
   clusterOptions: { path: '/cluster/options' },
   pools: { path: '/pools' },
   replicationJobs: { path: '/cluster/replication' },
+  replicationStatus: { path: '/nodes/{node}/replication' },
   backupJobs: { path: '/cluster/backup' },
 } as const satisfies Record<string, { path: string; query?: readonly string[] }>
 

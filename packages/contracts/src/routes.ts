@@ -96,6 +96,12 @@ export const routes = {
   readUpload: { method: 'GET', path: '/api/clusters/:cluster/uploads/:upload' },
   cancelUpload: { method: 'DELETE', path: '/api/clusters/:cluster/uploads/:upload' },
 
+  // adding storages, and the files in their backups
+  scanStorage: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/storage-scan' },
+  createBackupKey: { method: 'POST', path: '/api/clusters/:cluster/backup-keys' },
+  listBackupFiles: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/backup-files' },
+  downloadBackupFile: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/backup-files/download' },
+
   // SSH access to nodes
   readChannel: { method: 'GET', path: '/api/clusters/:cluster/channel' },
   setUpChannel: { method: 'POST', path: '/api/clusters/:cluster/channel/:node' },

@@ -5,9 +5,10 @@ import { clusterCalls } from './calls/cluster.ts'
 import type { ArgsOf, CallDefinition } from './calls/define.ts'
 import { guestCalls } from './calls/guest.ts'
 import { nodeCalls } from './calls/node.ts'
+import { storageCalls } from './calls/storage.ts'
 
 /** Every call that the client can make by name. A test compares the table with PVE's own API description. */
-export const pveCalls = { ...accessCalls, ...cephCalls, ...clusterCalls, ...nodeCalls, ...guestCalls }
+export const pveCalls = { ...accessCalls, ...cephCalls, ...clusterCalls, ...nodeCalls, ...guestCalls, ...storageCalls }
 
 export type CallName = keyof typeof pveCalls
 export type CallArgs<N extends CallName> = ArgsOf<(typeof pveCalls)[N]>

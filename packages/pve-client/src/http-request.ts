@@ -183,7 +183,7 @@ function noticeSending(onSending: () => void): Dispatcher.DispatcherComposeInter
     })
 }
 
-async function readBody(
+export async function readBody(
   body: AsyncIterable<unknown> & { destroy(): unknown },
   maxBytes: number,
   isGzip: boolean,

@@ -20,6 +20,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /access/ticket': 'pve-access-control: src/PVE/API2/AccessControl.pm, create_ticket',
   'POST /cluster/backup': 'pve-manager: PVE/API2/Backup.pm, create_job',
   'POST /cluster/ha/resources': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, create',
+  'POST /cluster/replication': 'pve-manager: PVE/API2/ReplicationConfig.pm, create',
   'POST /cluster/config': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, create',
   'POST /cluster/config/join': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, join',
   'POST /cluster/notifications/endpoints/webhook':
@@ -65,6 +66,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/status': 'pve-manager: PVE/API2/Nodes.pm, node_cmd',
   'POST /nodes/{node}/storage/{storage}/download-url': 'pve-storage: src/PVE/API2/Storage/Status.pm, download_url',
   'POST /nodes/{node}/storage/{storage}/upload': 'pve-storage: src/PVE/API2/Storage/Status.pm, upload',
+  'POST /storage': 'pve-storage: src/PVE/API2/Storage/Config.pm, create, with on_add_hook of each plugin',
   'POST /nodes/{node}/vzdump': 'pve-manager: PVE/API2/VZDump.pm, vzdump, with assert_param_permission_common',
   'POST /nodes/{node}/wakeonlan': 'pve-manager: PVE/API2/Nodes.pm, wakeonlan',
   'PUT /access/acl': 'pve-access-control: src/PVE/API2/ACL.pm, update_acl',
@@ -84,5 +86,6 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'PUT /nodes/{node}/qemu/{vmid}/config': 'qemu-server: src/PVE/API2/Qemu.pm, update_vm_api',
   'PUT /nodes/{node}/qemu/{vmid}/resize': 'qemu-server: src/PVE/API2/Qemu.pm, resize_vm',
   'PUT /pools': 'pve-manager: PVE/API2/Pool.pm, update_pool',
+  'PUT /cluster/replication/{id}': 'pve-manager: PVE/API2/ReplicationConfig.pm, update',
   'PUT /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, update',
 }

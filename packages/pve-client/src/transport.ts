@@ -1,4 +1,4 @@
-import { type Agent, WebSocket } from 'undici'
+import { type Agent, type Dispatcher, WebSocket } from 'undici'
 import { type CircuitBreaker, type BreakerState, createCircuitBreaker } from './breaker.ts'
 import { type AddressFilter, createHttpAgent } from './connector.ts'
 import { urlAuthority, checkEndpoint, type PveEndpoint } from './endpoint.ts'
@@ -62,6 +62,8 @@ export type PveTransport = {
   reopen(node: string, evenUnanswered: boolean): void
   /** A websocket to one endpoint, over TLS with the pinned certificate. `target` is the path with its query. */
   socket(via: string, target: string, headers: Readonly<Record<string, string>>): WebSocket
+  /** Sends a request to one endpoint and returns the response as it arrives, for downloads of any size. */
+  stream(via: string, request: WireRequest, signal: AbortSignal): Promise<Dispatcher.ResponseData>
   now(): number
   /** Closes all connections; active requests fail. */
   close(): Promise<void>
@@ -101,6 +103,9 @@ type Limits = {
   /** Whether another endpoint can serve the same request. */
   hasChoice: boolean
 }
+
+/** A node may have to start a VM before it can send a file from a backup. */
+const streamSilenceMs = 120_000
 
 const keyOf = (endpoint: PveEndpoint): string =>
   `${urlAuthority(endpoint.host, endpoint.port)} ${endpoint.fingerprint ?? ''}`
@@ -342,6 +347,13 @@ export function createTransport(options: TransportOptions): PveTransport {
       const { host, port } = member.endpoint
       const address = `wss://${urlAuthority(host, port)}${target}`
       return new WebSocket(address, { protocols: 'binary', dispatcher: member.agent, headers: { ...headers } })
+    },
+    async stream(via, { method, target, headers }, signal) {
+      const member = members.find(({ endpoint }) => endpoint.name === via)
+      if (!member) throw new TypeError(`there is no endpoint ${via}`)
+      const origin = `https://${urlAuthority(member.endpoint.host, member.endpoint.port)}`
+      const limits = { headersTimeout: streamSilenceMs, bodyTimeout: streamSilenceMs }
+      return member.agent.request({ origin, path: target, method, headers, signal, ...limits })
     },
     now,
     silentSince: (node) => gate.silentSince(node, 'handed-on'),

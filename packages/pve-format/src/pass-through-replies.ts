@@ -13,6 +13,7 @@ import type {
   PveHaRow,
   PveNodeStatus,
   PveTask,
+  ReplicationJob,
   Repositories,
   Service,
   Snapshot,
@@ -76,7 +77,12 @@ export type PassThroughReplies = {
     source?: string | undefined
     schedule?: string | undefined
     disable?: number | undefined
+    rate?: number | undefined
+    comment?: string | undefined
+    /** Set while the job waits for its removal. */
+    remove_job?: string | undefined
   }[]
+  replicationStatus: readonly ReplicationJob[]
   backupJobs: readonly BackupJob[]
 }
 

@@ -136,6 +136,8 @@ export type StorageConfig = {
   pool?: string | undefined
   vgname?: string | undefined
   thinpool?: string | undefined
+  /** The fingerprint of a Backup Server storage's key, or `1` for a key without one. */
+  'encryption-key'?: string | undefined
   'prune-backups'?: string | Readonly<Record<string, string>> | undefined
 }
 /** `/nodes/{node}/status`. */
@@ -290,6 +292,8 @@ export type ReplicationJob = {
   next_sync?: number | undefined
   duration?: number | undefined
   fail_count?: number | undefined
+  /** Set while the job runs. */
+  pid?: number | undefined
   error?: string | undefined
 }
 export type Snapshot = {

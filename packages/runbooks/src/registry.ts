@@ -72,6 +72,10 @@ import { guestRestoreElsewhere } from './repair/restore-elsewhere.ts'
 import { nodeStartElsewhere } from './repair/start-all-elsewhere.ts'
 import { guestStartElsewhere } from './repair/start-elsewhere.ts'
 import { nodeWake } from './repair/wake.ts'
+import { replicationCreate } from './replication/create.ts'
+import { replicationEdit } from './replication/edit.ts'
+import { replicationRemove } from './replication/remove.ts'
+import { replicationRun } from './replication/run.ts'
 import { accessRevert } from './revert/access.ts'
 import { networkRevert } from './revert/network.ts'
 import { settingsRevert } from './revert/settings.ts'
@@ -87,6 +91,9 @@ import { guestPool } from './settings/pool.ts'
 import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
 import { storageContent } from './storage/allow.ts'
+import { storageAdd } from './storage/config/add.ts'
+import { storageEdit } from './storage/config/edit.ts'
+import { storageRemove } from './storage/config/remove.ts'
 import { storageFileDelete } from './storage/delete-file.ts'
 import { storageDownload } from './storage/download.ts'
 import { templateCreate } from './template/create.ts'
@@ -195,6 +202,13 @@ export const runbooks: readonly Runbook[] = [
   storageContent,
   storageDownload,
   storageFileDelete,
+  storageAdd,
+  storageEdit,
+  storageRemove,
+  replicationCreate,
+  replicationEdit,
+  replicationRun,
+  replicationRemove,
   templateCreate,
   templateTest,
   diskImport,

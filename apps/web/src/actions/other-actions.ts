@@ -133,9 +133,28 @@ export function storageActions({ node, storage, kind, unknown }: StorageRow, con
       head: 'usual',
       fits: takesFiles,
     },
+    {
+      id: 'storage-edit',
+      icon: 'pencil',
+      group: 'change',
+      runbook: 'storage-edit',
+      target: { link: paths.storage(cluster, node, storage, 'options') },
+    },
     { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'storage', storage) } },
   ]
-  return [...toActions(verbs, context), openInPveAction(context, node, `storage/${node}/${storage}`)]
+  const remove: Verb = {
+    id: 'storage-remove',
+    icon: 'x',
+    group: 'rare',
+    runbook: 'storage-remove',
+    target: { link: paths.planRun(cluster, toPlanSearch({ runbook: 'storage-remove', input: { storage } })) },
+    fits: storage !== 'local',
+  }
+  return [
+    ...toActions(verbs, context),
+    openInPveAction(context, node, `storage/${node}/${storage}`),
+    ...toActions([remove], context),
+  ]
 }
 
 export function guestCreationActions(context: ActionContext): Action[] {

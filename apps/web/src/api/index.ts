@@ -1,6 +1,7 @@
 export {
   api,
   ApiError,
+  buildPath,
   setEmbedKey,
   setReasonStringsLoader,
   onSignedOut,

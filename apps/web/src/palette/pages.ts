@@ -56,6 +56,14 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
       t('actions:create-backup-job'),
       paths.askRun(cluster, { runbook: 'backup-job-create' }),
     ),
+    ...run('backup-job-create', t('actions:first-backup'), paths.firstBackup(cluster)),
+    ...run('storage-add', t('actions:storage-add'), paths.askRun(cluster, { runbook: 'storage-add' })),
+    ...run(
+      'replication-create',
+      t('actions:replication-create'),
+      paths.askRun(cluster, { runbook: 'replication-create' }),
+    ),
+    page(`${t('shell:backups')} › ${t('backupFiles:title')}`, 'paper', paths.backupFiles(cluster, {})),
     ...run(
       'cluster-update',
       t('updates:all'),

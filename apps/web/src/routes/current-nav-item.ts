@@ -11,6 +11,7 @@ const bySegment = new Map<string, NavItemKey>([
   ['quorum', 'cluster'],
   ['health', 'cluster'],
   ['backups', 'backups'],
+  ['backup-files', 'backups'],
   ['updates', 'updates'],
   ['history', 'history'],
   ['runs', 'history'],
@@ -23,7 +24,7 @@ const bySegment = new Map<string, NavItemKey>([
 const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(template-|guest-clones$)/, 'templates'],
   [/^(node-update|cluster-update|packages-)/, 'updates'],
-  [/^backup-/, 'backups'],
+  [/^(backup|replication)-/, 'backups'],
   [/^(node-|network-)/, 'nodes'],
   [/^storage-/, 'storage'],
   [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],

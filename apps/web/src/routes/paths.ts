@@ -38,6 +38,9 @@ export const paths = {
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
   backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
+  firstBackup: (cluster: string) => ({ to: '/c/$cluster/backups/setup', params: { cluster } }) as const,
+  backupFiles: (cluster: string, search: { node?: string; volume?: string; path?: string }) =>
+    ({ to: '/c/$cluster/backup-files', params: { cluster }, search }) as const,
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
   /** The settings history. `id`: VMID, node or storage. */

@@ -17,6 +17,9 @@ export const activitySearch = picked('q', 'state', 'node', 'type', 'user', 'gues
 export const nodesSearch = picked('q', 'state', 'sort')
 export const storageSearch = picked('q', 'state', 'node', 'kind', 'content', 'sort', 'group')
 export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'span', 'days', 'do')
+export const firstBackupSearch = picked('storage', 'vmid')
+/** `path`: a directory in the backup, in base64. */
+export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')

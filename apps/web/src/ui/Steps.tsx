@@ -21,7 +21,7 @@ type Props = {
   number: number
   variant?: StepVariant
   title: ReactNode
-  as?: 'h3' | 'h4'
+  as?: 'h2' | 'h3' | 'h4'
   aside?: ReactNode
   children?: ReactNode
 }

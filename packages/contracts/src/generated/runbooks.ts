@@ -96,13 +96,20 @@ export type RunbookInputs = {
   'pve-notifications': { url: string; key?: string | { secret: string; id: string } | undefined }
   'qdevice-remove': {  }
   'qdevice-setup': { address: string }
+  'replication-create': { vmid: number; target: string; schedule?: string | undefined; rate?: number | undefined; comment?: string | undefined }
+  'replication-edit': { id: string; schedule?: string | undefined; rate?: number | null | undefined; comment?: string | null | undefined; enabled?: boolean | undefined }
+  'replication-remove': { id: string; keep?: boolean | undefined }
+  'replication-run': { id: string }
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
   'save-point-remove': { name: string; vmids: ReadonlyArray<number> }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }
   'settings-put-back': { kind: "storage" | "ha" | "job"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'storage-add': { type: "nfs" | "cifs" | "pbs" | "dir"; server?: string | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | undefined; export?: string | undefined; share?: string | undefined; datastore?: string | undefined; nfs4?: boolean | undefined; path?: string | undefined; separateDisk?: boolean | undefined; mountPoint?: string | undefined; encrypt?: boolean | undefined; key?: string | { secret: string; id: string } | undefined; storage: string; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; domain?: string | undefined; namespace?: string | undefined; port?: number | undefined }
   'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
   'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }
+  'storage-edit': { storage: string; enabled?: boolean | undefined; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; keepLast?: number | null | undefined; keepHourly?: number | null | undefined; keepDaily?: number | null | undefined; keepWeekly?: number | null | undefined; keepMonthly?: number | null | undefined; keepYearly?: number | null | undefined; username?: string | undefined; password?: string | { secret: string; id: string } | undefined; fingerprint?: string | null | undefined; options?: string | null | undefined; mountPoint?: string | null | undefined }
   'storage-file-delete': { node: string; volid: string }
+  'storage-remove': { storage: string }
   'template-create': { image: string; url?: string | undefined; checksum?: string | undefined; mirror?: "vendor" | "nju" | "ustc" | "tuna" | undefined; node: string; source: string; file?: string | undefined; storage: string; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; gib: number; bridge: string; vlan?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; cpu?: "auto" | "host" | undefined; kvm?: boolean | undefined; user?: string | undefined; keys?: ReadonlyArray<string> | undefined; github?: string | undefined; password?: string | { secret: string; id: string } | undefined; gitlab?: string | undefined; agent?: boolean | undefined; dns?: string | undefined; domain?: string | undefined; upgrade?: boolean | undefined }
   'template-from-guest': { vmid: number; way?: "copy" | "itself" | undefined; name?: string | undefined; newid?: number | undefined; vim?: boolean | undefined; git?: boolean | undefined; docker?: boolean | undefined; packages?: string | undefined; inside?: "agent" | "hand" | undefined }
   'template-test': { vmid: number; newid?: number | undefined; address?: string | undefined }

@@ -12,6 +12,7 @@ import { notifications } from './notifications.ts'
 import { runs } from './runs.ts'
 import { server } from './server.ts'
 import { session } from './session.ts'
+import { storage } from './storage.ts'
 
 /** The routes by area, in the order of the API reference. */
 export const routeAreas = {
@@ -19,6 +20,7 @@ export const routeAreas = {
   diagnosis,
   runs,
   images,
+  storage,
   forms,
   channel,
   notifications,
@@ -37,6 +39,7 @@ export const contract = {
   ...diagnosis,
   ...runs,
   ...images,
+  ...storage,
   ...forms,
   ...channel,
   ...boards,

@@ -3,6 +3,7 @@ import type { AnyRule } from '../engine/define-rule.ts'
 import { backupFailed } from './backup/backup-failed.ts'
 import { backupJobDisabled } from './backup/backup-job-disabled.ts'
 import { backupJobMissing } from './backup/backup-job-missing.ts'
+import { backupKeyNotSaved } from './backup/backup-key-not-saved.ts'
 import { backupRetentionMissing } from './backup/backup-retention-missing.ts'
 import { backupStorageMissing } from './backup/backup-storage-missing.ts'
 import { backupVerificationFailed } from './backup/backup-verification-failed.ts'
@@ -188,6 +189,7 @@ export const rules: readonly AnyRule[] = [
   backupFailed,
   backupJobDisabled,
   backupJobMissing,
+  backupKeyNotSaved,
   backupRetentionMissing,
   backupStorageMissing,
   backupVerificationFailed,

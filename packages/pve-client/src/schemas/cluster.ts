@@ -286,6 +286,8 @@ export const Replication = z.looseObject({
   source: optionalKey(text),
   schedule: optionalKey(text),
   disable: optionalKey(flag),
+  rate: optionalKey(numeric),
+  comment: optionalKey(text),
   remove_job: optionalKey(text),
 })
 

@@ -325,6 +325,7 @@ export const StorageConfig = z.looseObject({
   server: optionalKey(text),
   export: optionalKey(text),
   is_mountpoint: optionalKey(text),
+  'encryption-key': optionalKey(text),
   'snapshot-as-volume-chain': optionalKey(flag),
   'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),
   digest: optionalKey(text),

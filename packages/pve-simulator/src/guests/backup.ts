@@ -154,8 +154,10 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
   const started = new Date(world.now()).toISOString()
   const name = `vzdump-${guest.type}-${guest.vmid}-${started.slice(0, 10).replaceAll('-', '_')}-${started.slice(11, 19).replaceAll(':', '_')}`
   const packed = wish.packed ?? '.zst'
-  const format = `${guest.type === 'lxc' ? 'tar' : 'vma'}${packed}`
-  const file = `${name}.${format}`
+  const group = guest.type === 'lxc' ? 'ct' : 'vm'
+  const format = storage.type === 'pbs' ? `pbs-${group}` : `${guest.type === 'lxc' ? 'tar' : 'vma'}${packed}`
+  const file = storage.type === 'pbs' ? `${group}/${guest.vmid}/${started.slice(0, 19)}Z` : `${name}.${format}`
+  const key = storage.config['encryption-key']
   worker.log(`INFO: creating vzdump archive '${isFileBased(storage) ? pathOf(storage) : storage.id}/dump/${file}'`)
   const isOff = !isRunning(guest) || wish.mode === 'stop'
   // Without a disk to save, PVE packs only the configuration.
@@ -191,6 +193,7 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, wish: Backup
     size: archive,
     vmid: guest.vmid,
     archived: { ...guest.config },
+    ...(key !== undefined && { encrypted: String(key) }),
     ctime: Math.floor(Date.parse(started) / 1e3),
     ...(wish.notes === undefined ? {} : { notes: fillNotes(wish.notes, guest) }),
     ...(storage.shared ? {} : { node: guest.node }),

@@ -34,6 +34,10 @@ import { resourceHandlers } from './resources.ts'
 import { rrdHandlers } from './rrd.ts'
 import { sdnHandlers } from './sdn.ts'
 import { storageHandlers } from './storage.ts'
+import { storageConfigHandlers } from './storage/config.ts'
+import { fileRestoreHandlers } from './storage/file-restore.ts'
+import { replicationConfigHandlers } from './storage/replication-config.ts'
+import { scanHandlers } from './storage/scan.ts'
 import { storageFileHandlers } from './storage-files.ts'
 import { taskHandlers } from './tasks.ts'
 import { templateListHandlers } from './template-list.ts'
@@ -77,6 +81,10 @@ export const handlers: Handlers = {
   ...sdnHandlers,
   ...snapshotHandlers,
   ...storageHandlers,
+  ...storageConfigHandlers,
+  ...fileRestoreHandlers,
+  ...replicationConfigHandlers,
+  ...scanHandlers,
   ...storageFileHandlers,
   ...taskHandlers,
   ...ticketHandlers,

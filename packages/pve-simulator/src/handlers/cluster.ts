@@ -208,14 +208,6 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/nextid': nextId,
   'GET /cluster/options': options,
   'PUT /cluster/options': setOptions,
-  'GET /cluster/replication': ({ world }) =>
-    world.replications.map(({ id, guest, target, schedule }) => ({
-      id,
-      guest,
-      target,
-      schedule: schedule ?? '*/15',
-      type: 'local',
-    })),
   'GET /cluster/firewall/options': () => ({ digest: 'da39a3ee5e6b4b0d3255bfef95601890afd80709' }),
   'GET /cluster/bulk-action/guest': index('start', 'shutdown', 'suspend', 'migrate'),
   'GET /cluster/mapping/usb': ({ world }) => world.mappings.usb,

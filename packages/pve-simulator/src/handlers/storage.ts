@@ -2,13 +2,11 @@ import { sha1OfJson } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
-import { storageKinds } from '../world/description.ts'
 import { allocatedDrives } from '../world/guest.ts'
 import {
   availableBytesOn,
   isFileBased,
   isOnNode,
-  makeStorage,
   totalBytesOn,
   usedBytesOn,
   volumesOn,
@@ -183,104 +181,12 @@ function images(call: ApiCall, storage: Storage): Row[] {
     )
 }
 
-/** Changing the list of storages needs the cluster's lock, which fails after ten seconds without quorum. */
-async function needStorageFile(call: ApiCall, verb: string): Promise<void> {
-  if (call.world.isWritable(call.node)) return
-  await call.world.scheduler.sleep(10)
-  throw serverError(`${verb}: cfs-lock 'file-storage_cfg' error: no quorum!`)
-}
-
-async function add(call: ApiCall): Promise<Row> {
-  const id = call.needed('storage')
-  const type = storageKinds.find((one) => one === call.text('type'))
-  if (type === undefined)
-    throw serverError(`create storage failed: storage type '${call.needed('type')}' is not played by the simulator`)
-  await needStorageFile(call, 'create storage failed')
-  if (call.world.storages.has(id)) throw serverError(`create storage failed: storage ID '${id}' already defined`)
-  const server = call.text('server')
-  // The server is unreachable, or the directory should be a mount point but is not mounted.
-  if (server !== undefined && /\.99$|unreachable/.test(server))
-    throw serverError(`create storage failed: storage '${id}' is not online`)
-  const mount = call.text('is_mountpoint') ?? 'no'
-  const path = mount.startsWith('/') ? mount : call.needed('path')
-  if (!['0', 'no', 'false'].includes(mount) && !call.node.description.mounts?.includes(path))
-    throw serverError(
-      `create storage failed: unable to activate storage '${id}' - directory is expected to be a mount point but is not mounted: '${path}'`,
-    )
-  const nodes = call.list('nodes')
-  const storage = makeStorage(
-    {
-      id,
-      type,
-      content: call.text('content') ?? 'images',
-      total: 200 * 1024 ** 3,
-      used: 1024 ** 3,
-      ...(nodes.length > 0 ? { nodes } : {}),
-      ...(call.flag('shared') ? { shared: true } : {}),
-    },
-    call.world.now(),
-  )
-  for (const key of [
-    'path',
-    'server',
-    'export',
-    'pool',
-    'vgname',
-    'thinpool',
-    'prune-backups',
-    'datastore',
-    'username',
-    'is_mountpoint',
-  ]) {
-    const value = call.text(key)
-    if (value !== undefined) storage.config[key] = value
-  }
-  call.world.storages.set(id, storage)
-  call.world.touch()
-  return { storage: id, type, ...(call.text('prune-backups') === undefined ? {} : { config: {} }) }
-}
-
-async function update(call: ApiCall): Promise<Row> {
-  const storage = call.world.storage(call.needed('storage'))
-  await needStorageFile(call, 'update storage failed')
-  storage.content = call.text('content') ?? storage.content
-  if (call.params.disable !== undefined) storage.disabled = call.flag('disable')
-  if (call.params.shared !== undefined) storage.shared = call.flag('shared')
-  const nodes = call.list('nodes')
-  if (nodes.length > 0) storage.nodes = nodes
-  for (const key of call.list('delete')) {
-    if (key === 'disable') storage.disabled = false
-    else if (key === 'shared') storage.shared = false
-    else if (key === 'nodes') storage.nodes = undefined
-    else delete storage.config[key]
-  }
-  for (const key of ['prune-backups', 'options', 'server', 'export', 'bwlimit', 'preallocation', 'is_mountpoint']) {
-    const value = call.text(key)
-    if (value !== undefined) storage.config[key] = value
-  }
-  // pvestatd no longer polls a disabled storage, so it recovers from a hang.
-  if (storage.disabled) for (const node of call.world.nodes.values()) node.hanging.delete(storage.id)
-  call.world.touch()
-  return { storage: storage.id, type: storage.type }
-}
-
-async function remove(call: ApiCall): Promise<null> {
-  const id = call.needed('storage')
-  await needStorageFile(call, 'delete storage failed')
-  if (!call.world.storages.delete(id)) throw serverError(`delete storage failed: storage '${id}' does not exist`)
-  call.world.touch()
-  return null
-}
-
 const at = '/nodes/{node}/storage/{storage}'
 
 export const storageHandlers: Handlers = {
   'GET /storage': index,
-  'POST /storage': add,
   'GET /storage/{storage}': (call) =>
     configRow(call.world.storage(call.needed('storage')), [...call.world.storages.values()]),
-  'PUT /storage/{storage}': update,
-  'DELETE /storage/{storage}': remove,
   'GET /nodes/{node}/storage': onNode,
   [`GET ${at}`]: () => ['content', 'status', 'rrddata', 'download-url', 'upload'].map((subdir) => ({ subdir })),
   [`GET ${at}/status`]: status,

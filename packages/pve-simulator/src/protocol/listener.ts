@@ -174,6 +174,11 @@ function send(request: IncomingMessage, response: ServerResponse, result: ApiRes
   headers['Cache-Control'] = 'max-age=0'
   headers.Pragma = 'no-cache'
   headers.Connection = result.status >= 400 ? 'close' : 'Keep-Alive'
+  if (result.download) {
+    response.writeHead(200, { ...headers, Connection: 'close', 'Content-Type': 'application/octet-stream' })
+    response.end(result.download)
+    return
+  }
   let body: Buffer | undefined
   if (result.body !== undefined) {
     body = Buffer.from(result.body)

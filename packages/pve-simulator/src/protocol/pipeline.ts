@@ -11,7 +11,7 @@ import { ApiCall, type Handler } from './context.ts'
 import { ApiError, badParamsError, permissionError } from './errors.ts'
 import { requireClusterFileSystem, forwardToNode, withDaemonWorker } from './forwarding.ts'
 import { findRoute, type Route } from './route.ts'
-import { PlainText, SerializedJson } from './serialised.ts'
+import { PlainText, SerializedJson, StreamedBytes } from './serialised.ts'
 import { isUpload, readUpload } from './upload-body.ts'
 import { callExistsInVersion } from './versions.ts'
 
@@ -20,6 +20,8 @@ export interface ApiResponse {
   readonly reason: string
   /** A body that is already serialized, for large responses. */
   readonly body: string | undefined
+  /** Sent in place of the body, without a length. */
+  readonly download?: Buffer
   /** JSON by default. */
   readonly contentType?: string
   readonly authid: string
@@ -92,13 +94,14 @@ interface Work {
 async function carryOut(
   world: World,
   work: Work,
-): Promise<{ status: number; reason: string; body: string; contentType?: string }> {
+): Promise<{ status: number; reason: string; body: string; contentType?: string; download?: Buffer }> {
   const run = async (): Promise<{ data: unknown; beside: Record<string, unknown> }> => {
     const params = checkParams(work.route.row, work.params)
     const call = new ApiCall({ world, node: work.target, authid: work.caller.authid, params })
     return { data: await work.handler(call), beside: call.beside }
   }
   const { data, beside } = work.route.row.protected ? await withDaemonWorker(world, work.target, run) : await run()
+  if (data instanceof StreamedBytes) return { status: 200, reason: 'OK', body: '', download: data.bytes }
   if (data instanceof PlainText) return { status: 200, reason: 'OK', body: data.text, contentType: 'text/plain' }
   const body =
     data instanceof SerializedJson ? `{"data":${data.text}}` : JSON.stringify({ ...beside, data: data ?? null })

@@ -15,3 +15,12 @@ export class PlainText {
     this.text = text
   }
 }
+
+/** A download, which PVE sends without a length. */
+export class StreamedBytes {
+  readonly bytes: Buffer
+
+  constructor(bytes: Buffer) {
+    this.bytes = bytes
+  }
+}

@@ -118,7 +118,12 @@ export const neglectedClusterScenario: Scenario = () => ({
       content: 'backup',
       total: 1800 * gib,
       used: 700 * gib,
-      config: { server: '192.168.1.9', datastore: 'home', username: 'pve@pbs' },
+      config: {
+        server: '192.168.1.9',
+        datastore: 'home',
+        username: 'pve@pbs',
+        'encryption-key': `8c:2f:5e:0d:41:7a:93:b6${':5a'.repeat(24)}`,
+      },
       volumes: [
         verifiedBackup(109, { age: 30 * day, state: 'ok' }),
         verifiedBackup(109, { age: 2 * day, state: 'failed' }),

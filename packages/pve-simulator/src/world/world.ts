@@ -17,6 +17,15 @@ import { isRunning, type Guest } from './guest.ts'
 import { isUp, isServiceRunning, type Node } from './node.ts'
 import type { Storage } from './storage.ts'
 
+/** A replication job with what the API can change. `syncedAt`: Unix seconds, 0 before its first run. */
+export type ReplicationJob = ReplicationDescription & {
+  rate?: number
+  comment?: string
+  remove_job?: 'full' | 'local'
+  syncedAt?: number
+  isDue?: true
+}
+
 interface Qdevice {
   readonly host: string
   connected: boolean
@@ -95,7 +104,7 @@ export class World {
   jobs: BackupJobDescription[] = []
   readonly webhooks = new Map<string, Webhook>()
   readonly matchers = new Map<string, Matcher>()
-  replications: ReplicationDescription[] = []
+  replications: ReplicationJob[] = []
   haRules: Record<string, string | number>[] = []
   haArmed: 'armed' | 'disarming' | 'disarmed' = 'armed'
   haArmedSince = 0

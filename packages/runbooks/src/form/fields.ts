@@ -64,8 +64,13 @@ export type UploadPlace = {
 
 /** The control of a field, with its choices. */
 export type FieldKind =
-  | { kind: 'text'; lines?: number; empty?: TranslatableMessage }
-  | { kind: 'name' | 'keys' | 'secret' | 'switch' | 'tags' | 'pool' | 'vmid' }
+  /** `scan`: PVE can list the values that the server in the form offers. */
+  | { kind: 'text'; lines?: number; empty?: TranslatableMessage; scan?: 'nfs' | 'cifs' | 'pbs' }
+  /** `backup-key`: a Backup Server's encryption key, which is generated or read from a file instead of typed. */
+  | { kind: 'secret'; holds?: 'backup-key' }
+  /** Any number of the options. One without a label shows its value. */
+  | { kind: 'checklist'; options: (about: FormContext) => readonly { value: string; label?: RunMessageKey }[] }
+  | { kind: 'name' | 'keys' | 'switch' | 'tags' | 'pool' | 'vmid' }
   /** The gateway is suggested from another address, if a node has one in the same network. */
   | { kind: 'address'; gatewayOf?: (about: FormContext) => { node: string | null; address: string } }
   /** A network card of the guest that is chosen in the form. */
@@ -170,7 +175,7 @@ export const text = ({
   rule,
   empty,
   ...asking
-}: Text & { empty?: TranslatableMessage } & FieldOptions = {}) => {
+}: Text & Pick<Extract<FieldKind, { kind: 'text' }>, 'empty' | 'scan'> & FieldOptions = {}) => {
   const schema = z.string().min(min).max(max)
   return ask(
     form ? schema.regex(form) : schema,
@@ -198,6 +203,10 @@ export const choice = <const Value extends string>(
   choices: readonly { value: Value; label: RunMessageKey; help?: RunMessageKey }[],
   asking: FieldOptions = {},
 ) => ask(z.enum(choices.map(({ value }) => value)), { kind: 'choice', choices }, say('rule.choose'), asking)
+
+type Checklist = { item: RegExp; min?: number } & Pick<Extract<FieldKind, { kind: 'checklist' }>, 'options'>
+export const checklist = ({ item, min = 0, options, ...asking }: Checklist & FieldOptions) =>
+  ask(z.array(z.string().regex(item)).min(min).max(100), { kind: 'checklist', options }, say('rule.checklist'), asking)
 
 type Fits<Row> = { fits?: (row: Row, about: FormContext) => boolean }
 
@@ -437,7 +446,11 @@ const Kept = z.strictObject({ secret: z.string().min(1).max(200), id: z.string()
  * Accepts the typed text, or the reference that the plan made of it. A runbook passes the value on to an act and never
  * sees the text.
  */
-export function secret({ min = 1, max = 4096, ...asking }: { min?: number; max?: number } & FieldOptions = {}) {
+export function secret({
+  min = 1,
+  max = 4096,
+  ...asking
+}: { min?: number; max?: number; holds?: 'backup-key' } & FieldOptions = {}) {
   const typed = z
     .string()
     .min(min)

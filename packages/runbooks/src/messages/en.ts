@@ -19,11 +19,13 @@ import { notify } from './en/notify.ts'
 import { power } from './en/power.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
+import { replication } from './en/replication.ts'
 import { revert } from './en/revert.ts'
 import { safety } from './en/safety.ts'
 import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
 import { storage } from './en/storage.ts'
+import { storageConfig } from './en/storage-config.ts'
 import { template } from './en/template.ts'
 import { update } from './en/update.ts'
 
@@ -51,6 +53,8 @@ export const en = {
     ...imported,
     ...safety,
     ...storage,
+    ...storageConfig,
+    ...replication,
     ...hardware,
     ...notify,
     ...newGuest,

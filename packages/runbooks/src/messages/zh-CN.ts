@@ -19,11 +19,13 @@ import { notify } from './zh-CN/notify.ts'
 import { power } from './zh-CN/power.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
+import { replication } from './zh-CN/replication.ts'
 import { revert } from './zh-CN/revert.ts'
 import { safety } from './zh-CN/safety.ts'
 import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
 import { storage } from './zh-CN/storage.ts'
+import { storageConfig } from './zh-CN/storage-config.ts'
 import { template } from './zh-CN/template.ts'
 import { update } from './zh-CN/update.ts'
 
@@ -50,6 +52,8 @@ export const zhCN = {
     ...imported,
     ...safety,
     ...storage,
+    ...storageConfig,
+    ...replication,
     ...hardware,
     ...notify,
     ...newGuest,

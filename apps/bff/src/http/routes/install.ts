@@ -55,6 +55,7 @@ import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { registerHandlers } from './register-handlers.ts'
 import { runHandlers } from './runs.ts'
 import { sessionHandlers } from './session.ts'
+import { installBackupFileRoute, storageHandlers } from './storage.ts'
 import { summaryHandlers } from './summary.ts'
 import { templateHandlers } from './templates.ts'
 import { installUploadRoute, uploadHandlers } from './uploads.ts'
@@ -123,6 +124,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...nodeLogHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
+    ...storageHandlers(parts),
     causeTrouble: async ({ body }, { request }) => {
       requestAuth.require(request)
       if (!demo) throw new AppError('not-found', 'This is not a demo.')
@@ -143,6 +145,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   installOpenIdReturn(app, config.path)
   installBoardSummary(app, boards)
   installBackupRoute(app, parts)
+  installBackupFileRoute(app, parts)
   installMetricsRoute(app, parts)
   installOpenApiRoute(app, parts)
   await installUploadRoute(app, parts)

@@ -9,7 +9,7 @@ export type Handler<N extends RouteName> = (
   context: HandlerContext,
 ) => Promise<Reply<N> | Buffer> | Reply<N> | Buffer
 /** These routes stream their response or body, and are registered separately. */
-type Streamed = 'live' | 'sendFile'
+type Streamed = 'live' | 'sendFile' | 'downloadBackupFile'
 export type Handlers = { [N in Exclude<RouteName, Streamed>]: Handler<N> }
 
 /** Routes with a strict rate limit per IP address. Users rarely call them, so frequent calls suggest guessing. */
@@ -22,6 +22,7 @@ const strict = new Set<RouteName>([
   'repinEndpoint',
   'pasteToken',
   'probeAddress',
+  'scanStorage',
   'setUpChannel',
   'openBoard',
   'approveBoardDevice',
@@ -45,7 +46,7 @@ const rateLimitOf = (name: RouteName) =>
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
   for (const name of Object.keys(handlers)) {
-    if (!isRouteName(name) || name === 'live' || name === 'sendFile') continue
+    if (!isRouteName(name) || name === 'live' || name === 'sendFile' || name === 'downloadBackupFile') continue
     const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
     app.route({
       method: routes[name].method,

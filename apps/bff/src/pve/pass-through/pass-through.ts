@@ -108,6 +108,7 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   clusterOptions: (api) => api.call('clusterOptions', {}),
   pools: (api) => api.call('pools', {}),
   replicationJobs: (api) => api.call('clusterReplication', {}),
+  replicationStatus: (api, { node }) => api.call('nodeReplication', { node }),
   backupJobs: (api) => api.call('clusterBackup', {}),
 }
 

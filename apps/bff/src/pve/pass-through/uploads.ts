@@ -258,7 +258,7 @@ async function checkPlace(actor: Actor, { node, storage, content, name, bytes }:
  * Chooses the endpoint for an upload: the target node itself if it responds, because any other node would copy the file
  * there by SSH.
  */
-function connectionTo({ transport }: Actor['cluster'], node: string): string {
+export function connectionTo({ transport }: Actor['cluster'], node: string): string {
   const answering = transport.health().filter(({ state }) => state === 'ok')
   return (answering.find(({ name }) => name === node) ?? answering[0])?.name ?? node
 }

@@ -8,6 +8,7 @@ import type { FormValues } from '../form-context.ts'
 import { UploadField } from '../upload/UploadField.tsx'
 import { useOptionsLoadState } from '../use-options-load-state.ts'
 import { BackupField } from './BackupField.tsx'
+import { BackupKeyField } from './BackupKeyField.tsx'
 import { BootOrderField } from './BootOrderField.tsx'
 import { CertificateField } from './CertificateField.tsx'
 import { ChoiceField, type FieldFrameProps } from './ChoiceField.tsx'
@@ -35,6 +36,7 @@ import {
   OwnAddressField,
 } from './NodeChoices.tsx'
 import { PoolField } from './PoolField.tsx'
+import { ScanField } from './ScanField.tsx'
 import { SwitchField } from './SwitchField.tsx'
 import { VmidField } from './VmidField.tsx'
 
@@ -160,6 +162,19 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       const chosen = typeof value === 'object' ? value : []
       return <MultiSelectField {...frame} options={guestOptions(field, about)} chosen={chosen} onChange={onChange} />
     }
+    case 'checklist': {
+      const options = field
+        .options(about)
+        .map(({ value: one, label }) => ({ value: one, label: label ? translateRunMessage(t, { key: label }) : one }))
+      return (
+        <MultiSelectField
+          {...frame}
+          options={options}
+          chosen={typeof value === 'object' ? value : []}
+          onChange={onChange}
+        />
+      )
+    }
     case 'node':
       return <ChoiceField {...choosing} options={nodeOptions(field, about, t)} />
     case 'storage':
@@ -216,8 +231,19 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'keys':
       return <KeysField {...written} onChange={onChange} />
     case 'text':
+      if (field.scan)
+        return <ScanField key={field.scan} type={field.scan} about={about} input={written} onChoose={onChange} />
       return (field.lines ?? 1) > 1 ? <TextAreaField {...written} rows={field.lines} /> : <TextField {...written} />
     case 'secret':
+      if (field.holds)
+        return (
+          <BackupKeyField
+            {...frame}
+            storage={String(about.typed['storage'] ?? '')}
+            value={written.value}
+            onChange={onChange}
+          />
+        )
       return <TextField {...written} type="password" autoComplete="new-password" />
     case 'number':
       return <NumberField {...written} unit={field.typedIn ?? field.unit} />

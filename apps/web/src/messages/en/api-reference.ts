@@ -34,6 +34,7 @@ export const apiReference = {
   'area-diagnosis': 'Problems and rules',
   'area-runs': 'Changes',
   'area-images': 'Templates and images',
+  'area-storage': 'Storages and backup files',
   'area-forms': 'Drafts and uploads',
   'area-channel': 'Consoles, logs and SSH access',
   'area-notifications': 'Notifications',

@@ -36,6 +36,7 @@ export const apiReference = translationOf<typeof english>()({
   'area-diagnosis': '问题与规则',
   'area-runs': '操作',
   'area-images': '模板与镜像',
+  'area-storage': '存储与备份文件',
   'area-forms': '草稿与上传',
   'area-channel': '控制台、日志与 SSH 访问',
   'area-notifications': '通知',

@@ -22,6 +22,10 @@ import { session } from './pages/session.ts'
 import { settings } from './pages/settings.ts'
 import { setup } from './pages/setup.ts'
 import { storage } from './pages/storage.ts'
+import { firstBackup } from './pages/first-backup.ts'
+import { replication } from './pages/replication.ts'
+import { backupFiles } from './pages/backup-files.ts'
+import { storageSetup } from './pages/storage-setup.ts'
 import { templates } from './pages/templates.ts'
 import { updates } from './pages/updates.ts'
 import { webPage } from './pages/web-page.ts'
@@ -44,6 +48,10 @@ export const pages = {
   node,
   nodeLog,
   storage,
+  firstBackup,
+  replication,
+  backupFiles,
+  storageSetup,
   activity,
   templates,
   health,

@@ -5,7 +5,7 @@ import { type BackupTab, backupTabs, paths, tabsOfBackups, useTab } from '../../
 import { useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink, PageHead, PageTabs } from '../../ui/index.ts'
 import { JobList } from './JobList.tsx'
-import { ReplicationList } from './ReplicationList.tsx'
+import { ReplicationList } from '../replication/index.ts'
 
 const tabContents: Readonly<Record<BackupTab, () => ReactNode>> = {
   jobs: JobList,

@@ -1,11 +1,12 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link, useRouter } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useSession } from '../../api/index.ts'
+import { useIsClusterAdmin, useSession } from '../../api/index.ts'
 import { subjectNameOf, type Problem, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { confirmRun, useOfferedRunbooks } from '../../runs/index.ts'
 import { Button, ButtonLink, sanitizeInlineName } from '../../ui/index.ts'
+import { KeySavedButton } from './KeySavedButton.tsx'
 import { type ProblemFix, problemFixOf } from './problem-fixes.ts'
 
 type Props = {
@@ -22,6 +23,10 @@ export function ProblemFixButton({ problem: { rows }, variant, otherwise }: Prop
   const cluster = useClusterId()
   const verb = useVerb(rows)
   const [row] = rows
+  const administers = useIsClusterAdmin(cluster)
+  // One key at a time: the others stay in the row until they are confirmed too.
+  const key = rows.find((one) => one.fix === 'save-backup-key' && one.onPurpose === null && one.resolvedAt === null)
+  if (key && administers) return <KeySavedButton key={key.id} row={key} variant={variant} />
   if (!verb || !row) return otherwise
   const label = t(verb.label)
   if ('link' in verb)

@@ -112,13 +112,15 @@ function nodeVerb({ rule, subject }: FindingRow, cluster: string): ProblemFix | 
 }
 
 function clusterVerb(
-  { fix, area, params: { node, storage }, subject, evidence }: FindingRow,
+  { fix, rule, area, params: { node, storage }, subject, evidence }: FindingRow,
   cluster: string,
 ): ProblemFix | null {
   const task = subject.kind === 'task' ? subject.id : evidence.find(({ what }) => what.startsWith('UPID:'))?.what
   if (task !== undefined && (fix === 'look-at-task' || fix === 'look-at-backup'))
     return page('log', paths.task(cluster, task))
   if (fix === 'free-storage') return page('freeSpace', paths.storage(cluster, String(node), String(storage), 'content'))
+  if (rule === 'backup-job-missing')
+    return { label: 'actions:first-backup', link: paths.firstBackup(cluster), runbook: 'backup-job-create' }
   if (fix === 'make-backup-job') {
     const runbook = 'backup-job-create'
     return { label: 'actions:create-backup-job', link: paths.askRun(cluster, { runbook }), runbook }

@@ -43,6 +43,7 @@ const known = [
   'reader-made',
   'token-pasted',
   'rules-changed',
+  'backup-file-download',
   'finding-snoozed',
   'finding-on-purpose',
   'finding-reopened',

@@ -1,27 +1,29 @@
 import type { StorageRow } from '@steward/contracts'
-import type { StorageConfig } from '@steward/pve-format'
+import { storableSettingsOf, type StorageConfig } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
+import { InlineRun, useAfterRuns, useOpenEditor } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sanitizeInlineName, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
+import { sanitizeInlineName, Section, UntrustedText } from '../../ui/index.ts'
+import { storageSettingRows } from './setting-rows.ts'
 import { storageAuditPermission } from './StorageChart.tsx'
 
-const shown = [
-  ['server', 'server'],
-  ['export', 'share'],
-  ['share', 'share'],
-  ['datastore', 'share'],
-  ['path', 'path'],
-  ['pool', 'pool'],
-  ['vgname', 'pool'],
-  ['thinpool', 'pool'],
-] as const
+/** The configuration of all storages, including disabled ones. */
+export function useStorageConfigs() {
+  const query = useQuery({
+    ...pveQuery(useClusterId(), 'storageConfig', {}),
+    staleTime: 60_000,
+    refetchOnMount: 'always',
+  })
+  useAfterRuns(/^(storage|settings)-/, () => void query.refetch())
+  return query
+}
 
 export function StorageSettings({ row }: { row: StorageRow }) {
   const t = useT()
-  const cluster = useClusterId()
-  const query = useQuery({ ...pveQuery(cluster, 'storageConfig', {}), staleTime: 60_000 })
+  const query = useStorageConfigs()
   return (
     <Section label={t('storage:config')} small={t('storage:configSmall')}>
       <NodeQueryBoundary query={query} right={storageAuditPermission(row.storage)} node={sanitizeInlineName(row.node)}>
@@ -36,32 +38,53 @@ export function StorageSettings({ row }: { row: StorageRow }) {
 
 function Settings({ found }: { found: StorageConfig }) {
   const t = useT()
-  const rows = shown.flatMap(([key, word]) => {
-    const value = found[key]
-    if (value === undefined || value === '') return []
-    return [{ label: t(`storage:${word}`), value: <UntrustedText text={value} max={200} mono />, raw: key }]
-  })
-  const prune = found['prune-backups']
-  const kept =
-    prune === undefined || typeof prune === 'string'
-      ? prune
-      : Object.entries(prune)
-          .map(([name, count]) => `${name}=${count}`)
-          .join(', ')
+  const mayEdit = useOfferedRunbooks().has('storage-edit')
+  const { open, setOpen, close } = useOpenEditor()
+  const settings = storableSettingsOf(found, /^(storage|digest)$/)
   return (
-    <KeyValues
-      rows={[
-        ...rows,
-        ...(kept === undefined
-          ? []
-          : [{ label: t('storage:prune'), value: <UntrustedText text={kept} max={200} mono />, raw: 'prune-backups' }]),
-        {
-          label: t('storage:onlyNodes'),
-          value: found.nodes === undefined ? t('storage:allNodes') : <UntrustedText text={found.nodes} max={200} />,
-          raw: 'nodes',
-        },
-        ...(found.disable === 1 ? [{ label: t('storage:off'), value: t('storage:offYes'), raw: 'disable' }] : []),
-      ]}
-    />
+    <>
+      <ul className="text-sm">
+        {storageSettingRows(settings, found['encryption-key'], t).map(({ key, label, value, fields }) =>
+          fields && open === key ? (
+            <li key={key}>
+              <InlineRun
+                title={label}
+                runbook="storage-edit"
+                names={fields}
+                config={settings}
+                given={{ storage: found.storage }}
+                label={t('guestSettings:apply')}
+                onClose={close}
+              />
+            </li>
+          ) : (
+            <li
+              key={key}
+              className="grid min-h-10 grid-cols-[6.5rem_minmax(0,1fr)_auto] items-center gap-x-4 border-t border-line py-1 first:border-t-0 md:grid-cols-[10rem_minmax(0,1fr)_8rem_3rem] touch:min-h-12"
+            >
+              <span className="wrap-anywhere text-ink-3">
+                <UntrustedText text={label} max={60} />
+              </span>
+              <span className="wrap-anywhere">
+                <UntrustedText text={value} max={200} />
+              </span>
+              <code className="truncate font-mono text-xs text-ink-3 max-md:hidden">{key !== label && key}</code>
+              {fields && mayEdit && (
+                <button
+                  type="button"
+                  data-edit={key}
+                  className="tap cursor-pointer text-end link-action"
+                  aria-label={t('guestSettings:verbOf', { verb: t('storage:edit'), label })}
+                  onClick={() => setOpen(key)}
+                >
+                  {t('storage:edit')}
+                </button>
+              )}
+            </li>
+          ),
+        )}
+      </ul>
+      {mayEdit && <p className="pt-2.5 text-sm text-ink-3">{t('storage:fixedNote')}</p>}
+    </>
   )
 }

@@ -2,7 +2,18 @@ import { useMemo } from 'react'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, DataTable, EmptyState, sanitizeInlineName, PageHead, StateCountFilters } from '../../ui/index.ts'
+import { paths } from '../../routes/index.ts'
+import { useOfferedRunbooks } from '../../runs/index.ts'
+import {
+  Button,
+  ButtonLink,
+  DataTable,
+  EmptyState,
+  sanitizeInlineName,
+  PageHead,
+  StateCountFilters,
+} from '../../ui/index.ts'
+import { DisabledStorages } from './DisabledStorages.tsx'
 import { storageTypeLabel } from './labels.ts'
 import { type Grouping, groupOf, storageFilterStateOf, type StorageLine } from './lines.ts'
 import { storageColumns } from './storage-columns.tsx'
@@ -12,10 +23,22 @@ import { type StorageView, useStorageView } from './use-storage-view.ts'
 export function StoragesPage() {
   const t = useT()
   const view = useStorageView()
+  const cluster = useClusterId()
+  const mayAdd = useOfferedRunbooks().has('storage-add')
   const { source, rows } = view
   return (
     <>
-      <PageHead title={t('storage:title')} lead={<StorageSums view={view} />} />
+      <PageHead
+        title={t('storage:title')}
+        lead={<StorageSums view={view} />}
+        aside={
+          mayAdd && (
+            <ButtonLink icon="plus" {...paths.askRun(cluster, { runbook: 'storage-add' })}>
+              {t('actions:storage-add')}
+            </ButtonLink>
+          )
+        }
+      />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (
           <EmptyState title={t('storage:none')}>{t('storage:noneWhy')}</EmptyState>
@@ -32,6 +55,7 @@ export function StoragesPage() {
             )}
           </>
         )}
+        {mayAdd && <DisabledStorages />}
       </ClusterFrame>
     </>
   )

@@ -38,6 +38,11 @@ export const backup = {
   'backup-failed.says_guest': 'Backup of guest {{about}} failed on {{node}}',
   'backup-failed.detail': 'Newest backup task on {{node}}. PVE message: {{error}}',
   'backup-failed.cost': 'The latest valid backup is getting old',
+  'backup-key-not-saved.title': 'Backup encryption key only on the nodes',
+  'backup-key-not-saved.says': '{{storage}}: no known copy of the encryption key',
+  'backup-key-not-saved.detail':
+    'The backups on {{storage}} are encrypted with the key {{fingerprint}}, which PVE keeps on the nodes. No user has confirmed a copy elsewhere.',
+  'backup-key-not-saved.cost': 'If the nodes are lost, none of these backups can be restored',
   'backup-verification-failed.title': 'Backup verification failed',
   'backup-verification-failed.says': '{{storage}}: {{count}} backups failed verification',
   'backup-verification-failed.says_one': '{{storage}}: {{count}} backup failed verification',

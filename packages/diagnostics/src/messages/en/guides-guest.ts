@@ -65,6 +65,9 @@ export const guidesGuest = {
   'look-at-backup.title': 'Check the backup log',
   'look-at-backup.steps':
     'Open the task: its log shows the guest and the cause.\nCommon causes: full backup storage, locked guest, unavailable storage.\nFix the cause and run the job again.',
+  'save-backup-key.title': 'Save the encryption key',
+  'save-backup-key.steps':
+    'If you have no copy yet, print the key in the shell of a node:\n$ cat /etc/pve/priv/storage/{{storage}}.enc\nKeep the whole line away from the nodes and their guests, such as in a password manager or on paper.\nThen select “Key is saved”. A new key is reported again.',
   'replace-broken-backup.title': 'Create new backups and check the backup server',
   'replace-broken-backup.steps':
     'Back up the affected guests now. PVE sends missing data again.\nIn the shell of the backup server, check the disks and look for I/O errors:\n$ zpool status -v\n$ journalctl -k -p err\nIn Proxmox Backup Server, verify the datastore again and remove the backups that still fail.',

@@ -30,6 +30,11 @@ export const backup = {
   'backup-failed.says_guest': '客户机 {{about}} 在 {{node}} 上备份失败',
   'backup-failed.detail': '{{node}} 上最近的备份任务。PVE 消息：{{error}}',
   'backup-failed.cost': '最近的有效备份会越来越旧',
+  'backup-key-not-saved.title': '备份加密密钥仅存于节点',
+  'backup-key-not-saved.says': '{{storage}} 的加密密钥没有已知副本',
+  'backup-key-not-saved.detail':
+    '{{storage}} 上的备份使用密钥 {{fingerprint}} 加密，PVE 将其保存在节点上。尚无用户确认别处存有副本。',
+  'backup-key-not-saved.cost': '节点一旦丢失，这些备份将全部无法还原',
   'backup-verification-failed.title': '备份验证失败',
   'backup-verification-failed.says': '{{storage}} 上有 {{count}} 个备份验证失败',
   'backup-verification-failed.detail': '备份已损坏的客户机：{{guests}}。可能原因：备份服务器的磁盘故障。',

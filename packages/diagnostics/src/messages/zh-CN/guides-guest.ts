@@ -63,6 +63,9 @@ export const guidesGuest = {
   'look-at-backup.title': '检查备份日志',
   'look-at-backup.steps':
     '打开任务，日志会显示客户机和原因。\n常见原因：备份存储已满、客户机被锁定、存储不可用。\n排除原因后重新运行作业。',
+  'save-backup-key.title': '保存加密密钥',
+  'save-backup-key.steps':
+    '如果还没有副本，请在节点的 Shell 中显示密钥：\n$ cat /etc/pve/priv/storage/{{storage}}.enc\n将整行内容保存在节点及其客户机之外，例如密码管理器中或纸上。\n然后选择“密钥已保存”。换用新密钥后会再次提示。',
   'replace-broken-backup.title': '创建新备份并检查备份服务器',
   'replace-broken-backup.steps':
     '立即备份受影响的客户机，PVE 会重新发送缺失的数据。\n在备份服务器的 Shell 中检查磁盘和 I/O 错误：\n$ zpool status -v\n$ journalctl -k -p err\n在 Proxmox Backup Server 中重新验证数据存储，并删除仍然失败的备份。',

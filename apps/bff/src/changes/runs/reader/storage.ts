@@ -1,5 +1,11 @@
-import { parseProperty, parseAppliance, parseRetentionRules, stripStoragePrefix } from '@steward/pve-format'
-import type { StorageReader } from '@steward/runbooks'
+import {
+  parseProperty,
+  parseAppliance,
+  parseRetentionRules,
+  storableSettingsOf,
+  stripStoragePrefix,
+} from '@steward/pve-format'
+import { ReadRefused, type StorageReader } from '@steward/runbooks'
 import type { backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
@@ -14,6 +20,51 @@ export const storageReader = (
   { backups, starts }: Sources,
 ): StorageReader => ({
   settings: () => asked(() => readStorageSettings(api())),
+  configs: () =>
+    asked(async () =>
+      (await api().call('storageConfig', {})).data.map((row) => ({
+        id: row.storage,
+        settings: storableSettingsOf(row, /^(storage|digest)$/),
+        key: row['encryption-key'] ?? null,
+      })),
+    ),
+  whyInactive: (place) =>
+    asked(async () => {
+      if ((await api().call('storageStatus', place)).data.active) return null
+      // The status has no reason, but listing the content fails with it.
+      await api().call('storageContent', place)
+      return 'inactive'
+    }).catch((error: unknown) => {
+      if (error instanceof ReadRefused) return error.message
+      throw error
+    }),
+  async guestsOn(storage) {
+    const view = clusterView()
+    const vmids = await guestsWith(view, (volid) => volid.startsWith(`${storage}:`))
+    return vmids
+      .toSorted((a, b) => a - b)
+      .map((vmid) => {
+        const row = clusterState().guests.get(String(vmid))
+        return row?.name && view.view.access.row.guests(row) ? `${row.name} (${vmid})` : String(vmid)
+      })
+  },
+  replicationJobs: () =>
+    asked(async () =>
+      (await api().call('clusterReplication', {})).data.map((job) => ({
+        id: job.id,
+        vmid: job.guest,
+        target: job.target,
+        isRemoving: job.remove_job !== undefined,
+        settings: storableSettingsOf(job, /^(id|digest|guest|jobnum)$/),
+      })),
+    ),
+  replicationStatus: ({ node, id }) =>
+    asked(async () => {
+      const job = (await api().call('nodeReplication', { node })).data.find((one) => one.id === id)
+      if (!job) return null
+      const { last_sync: syncedAt = 0, last_try: triedAt = 0, pid, fail_count: failures, error = '?' } = job
+      return { syncedAt, triedAt, isRunning: pid !== undefined, error: failures ? error : null }
+    }),
   on: (node) => readStoragesNow(clusterView(), node, api()),
   kind: (node, storage) =>
     [...clusterState().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
@@ -44,7 +95,7 @@ export const storageReader = (
       const { data } = await api().call('storageVolume', { node, storage, volume: volid })
       return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
     }).catch(nullIfUnreadable),
-  usersOf: (volid) => guestsWith(clusterView(), volid),
+  usersOf: (volid) => guestsWith(clusterView(), (one) => one === volid),
   appliance: ({ node, storage, volid }) =>
     asked(async () =>
       parseAppliance(
@@ -54,9 +105,9 @@ export const storageReader = (
     ),
 })
 
-async function guestsWith(view: ReaderView, volid: string): Promise<number[]> {
+async function guestsWith(view: ReaderView, matches: (volid: string) => boolean): Promise<number[]> {
   return [...(await readCurrentConfigs(view))].flatMap(([id, { value }]) => {
     const lines = [...Object.values(value.values), ...value.pending.map(({ pending }) => pending ?? '')]
-    return lines.some((line) => parseProperty(line).first === volid) ? [Number(id)] : []
+    return lines.some((line) => matches(parseProperty(line).first ?? '')) ? [Number(id)] : []
   })
 }

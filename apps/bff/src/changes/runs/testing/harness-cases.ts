@@ -5,6 +5,7 @@ import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
 import { settingCases } from './harness-cases/settings.ts'
+import { storageCases } from './harness-cases/storages.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
 /** At least one world for each runbook in which it can be carried out, and more if its steps differ. */
@@ -12,6 +13,7 @@ export const cases: readonly HarnessCase[] = [
   ...guestCases,
   ...hardwareCases,
   ...settingCases,
+  ...storageCases,
   ...copyCases,
   ...newGuestCases,
   ...nodeCases,

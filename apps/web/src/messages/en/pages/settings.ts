@@ -151,6 +151,7 @@ export const settings = {
   'action-board-device-removed': 'device of a household board removed',
   'action-run': 'change {{runbook}}',
   'action-rules-changed': 'rules changed',
+  'action-backup-file-download': 'download from a backup started',
   'action-finding-snoozed': 'problem snoozed',
   'action-finding-on-purpose': 'problem ignored',
   'action-finding-reopened': 'problem no longer ignored',

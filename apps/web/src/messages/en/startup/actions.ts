@@ -70,6 +70,11 @@ export const actions = {
   'off-forbidden': 'no permission',
   'off-no-address': 'address unknown',
   'off-no-address-right': 'the address needs Sys.Audit on /',
+  'storage-add': 'Add storage',
+  'storage-edit': 'Edit options',
+  'storage-remove': 'Remove',
+  'replication-create': 'Add replication job',
+  'first-backup': 'Set up backups',
   'storage-upload': 'Upload file',
 } as const
 

@@ -131,6 +131,11 @@ export const findings = {
   'verb-snapshots': 'Show snapshots',
   'verb-log': 'Show log',
   'verb-settings': 'Open settings',
+  'verb-keySaved': 'Key is saved',
+  keyLead:
+    'Confirm that a copy of the key {{fingerprint}} of {{storage}} is kept away from the nodes. A node’s shell prints the key:',
+  keyPlace: 'Where is the copy?',
+  keyPlaceHint: 'Such as “password manager”. All users see this, so do not enter the key.',
   'verb-jobs': 'Show jobs',
   'verb-change': 'Open change',
   'verb-permissions': 'Check permissions',

@@ -149,6 +149,7 @@ export const settings = translationOf<typeof english>()({
   'action-board-device-removed': '已移除家庭看板的设备',
   'action-run': '操作 {{runbook}}',
   'action-rules-changed': '修改规则',
+  'action-backup-file-download': '开始从备份下载',
   'action-finding-snoozed': '暂时忽略问题',
   'action-finding-on-purpose': '忽略问题',
   'action-finding-reopened': '取消忽略问题',

@@ -72,5 +72,10 @@ export const actions = translationOf<typeof english>()({
   'off-forbidden': '没有权限',
   'off-no-address': '地址未知',
   'off-no-address-right': '查看地址需要 / 上的 Sys.Audit 权限',
+  'storage-add': '添加存储',
+  'storage-edit': '编辑选项',
+  'storage-remove': '删除',
+  'replication-create': '添加复制作业',
+  'first-backup': '设置备份',
   'storage-upload': '上传文件',
 })

@@ -8,6 +8,7 @@ import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
+import { SingleFilesLink } from '../../backup-files/index.ts'
 import { useMayRun } from './use-guest.ts'
 
 const shownAtFirst = 14
@@ -100,6 +101,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
           </span>
         )}
       </span>
+      <SingleFilesLink backup={backup} variant="link" />
       <WithRunStrings>
         <Ways backup={backup} guest={guest} />
       </WithRunStrings>

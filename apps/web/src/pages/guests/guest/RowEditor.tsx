@@ -1,25 +1,13 @@
-import { type GuestRow, type RunPlan, uncheckedRequest } from '@steward/contracts'
+import { type GuestRow, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { Link } from '@tanstack/react-router'
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { serverNow } from '../../../api/index.ts'
-import { ErrorNotice, FormError, useClusterId } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
-import { RowForm, type RowFormState } from '../../../forms/index.ts'
+import { RowForm, type RowFormState, RowPlan } from '../../../forms/index.ts'
 import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { paths } from '../../../routes/index.ts'
-import {
-  followRun,
-  needsFullPlan,
-  nextNight,
-  PlanSummary,
-  StartBar,
-  toPlanSearch,
-  usePlan,
-  type RunRequest,
-} from '../../../runs/index.ts'
-import { Button, ButtonLink, cx, Loading, Notice, UntrustedText } from '../../../ui/index.ts'
+import { nextNight } from '../../../runs/index.ts'
+import { Button, cx, UntrustedText } from '../../../ui/index.ts'
 import { CapacityImpact } from './CapacityImpact.tsx'
 import { useMayRun } from './use-guest.ts'
 
@@ -136,65 +124,5 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         )}
       </div>
     </div>
-  )
-}
-
-type PlanProps = {
-  runRequest: RunRequest
-  label: string
-  formId: string
-  startAt: { from: number; until: number } | undefined
-  cancel: ReactNode
-  onClose: () => void
-}
-
-/** A row does not show the steps, which otherwise say that they can be undone. */
-function withUndo(plan: RunPlan): RunPlan {
-  const undos = plan.steps.flatMap(({ undo }) => undo ?? [])
-  if (undos.length === 0 || undos.some((undo) => !undo.possible || undo.onlyIfFailed)) return plan
-  return { ...plan, checks: [...plan.checks, { id: 'undo', level: 'ok', says: { key: 'config.can-undo' } }] }
-}
-
-function RowPlan({ runRequest, cancel, onClose, ...start }: PlanProps) {
-  const t = useT()
-  const cluster = useClusterId()
-  const view = usePlan(runRequest, (id) => {
-    followRun(cluster, id)
-    onClose()
-  })
-  const { plan, error } = view
-  if (!plan)
-    return (
-      <>
-        {!error ? (
-          <Loading rows={3} what={t('run:planReading')} />
-        ) : error.code === 'bad-input' ? (
-          <FormError error={error} />
-        ) : (
-          <ErrorNotice error={error} onAgain={view.again} />
-        )}
-        <p className="-ms-2">{cancel}</p>
-      </>
-    )
-  // The plan's own input has a reference in place of a password.
-  const fullPlan = paths.planRun(cluster, toPlanSearch(uncheckedRequest(plan)))
-  return (
-    <>
-      {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-      <PlanSummary plan={withUndo(plan)} />
-      {needsFullPlan(plan) ? (
-        <p className="flex gap-2">
-          <ButtonLink {...fullPlan}>{t('run:fullPlan')}</ButtonLink>
-          {cancel}
-        </p>
-      ) : (
-        <StartBar plan={plan} view={view} {...start}>
-          {cancel}
-          <Link {...fullPlan} className="link-action tap ms-auto">
-            {t('run:fullPlan')}
-          </Link>
-        </StartBar>
-      )}
-    </>
   )
 }

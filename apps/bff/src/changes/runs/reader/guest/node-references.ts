@@ -17,7 +17,8 @@ export async function readNodeReferences(api: PveApi, node: string): Promise<Nod
   const there = new Set(guests.data.flatMap((row) => (row.node === node && row.vmid !== undefined ? [row.vmid] : [])))
   const isNamed = (nodes: string | undefined) => namesIn(nodes).some((entry) => entry.split(':')[0] === node)
   const own = storages.data
-    .filter(({ nodes }) => isNamed(nodes))
+    // A storage of this node alone would be removed, and PVE would delete its encryption key with it.
+    .filter(({ nodes, 'encryption-key': key }) => isNamed(nodes) && (key === undefined || namesIn(nodes).length > 1))
     .map(({ storage, nodes }) => ({ id: storage, nodes: namesIn(nodes).toSorted() }))
   const going = new Set(own.filter(({ nodes }) => nodes.length === 1).map(({ id }) => id))
   const orphans = backups.data.filter((job) => job.storage !== undefined && going.has(job.storage))

@@ -121,6 +121,7 @@ const forms = [
   'container-create',
   'template-create',
   'storage-download',
+  'replication-create',
   'guest-clones',
   'backup-restore',
   'template-from-guest',
@@ -206,6 +207,8 @@ function choose(field: FormField, draw: SeededRandom, { world, about }: Choosing
       return draw.one(guests.filter((row) => field.fits?.(row, about) ?? true)).id
     case 'guests':
       return guests.filter((row) => (field.fits?.(row, about) ?? true) && draw.chance(0.5)).map(({ id }) => id)
+    case 'checklist':
+      return field.options(about).flatMap(({ value }) => (draw.chance(0.5) ? [value] : []))
     case 'node':
       return draw.one(nodes.filter((row) => field.fits?.(row, about) ?? true)).name
     case 'storage':

@@ -1,0 +1,29 @@
+import type { HarnessCase } from '../harness-rig.ts'
+
+export const storageCases: readonly HarnessCase[] = [
+  {
+    runbook: 'storage-add',
+    scenario: 'healthy',
+    input: { type: 'nfs', storage: 'attic', server: '192.168.1.7', export: '/volume1/backup' },
+  },
+  {
+    runbook: 'storage-add',
+    scenario: 'single-node',
+    input: {
+      type: 'pbs',
+      storage: 'attic',
+      server: 'pbs.example.org',
+      datastore: 'home',
+      username: 'pve@pbs',
+      password: 'correct horse',
+      encrypt: true,
+      key: '{"kdf":null,"data":"AAAA"}',
+    },
+  },
+  { runbook: 'storage-edit', scenario: 'healthy', input: { storage: 'nas', keepMonthly: 6, nodes: ['ash', 'beech'] } },
+  { runbook: 'storage-remove', scenario: 'small-firm', input: { storage: 'pbs' } },
+  { runbook: 'replication-create', scenario: 'two-nodes', input: { vmid: 103, target: 'pve1', rate: 50 } },
+  { runbook: 'replication-edit', scenario: 'two-nodes', input: { id: '100-0', schedule: '*/5', enabled: false } },
+  { runbook: 'replication-run', scenario: 'two-nodes', input: { id: '101-0' } },
+  { runbook: 'replication-remove', scenario: 'two-nodes', input: { id: '101-0' } },
+]

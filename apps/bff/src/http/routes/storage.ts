@@ -1,0 +1,94 @@
+import { Readable } from 'node:stream'
+import { routes } from '@steward/contracts'
+import { contract, type HandlerArgs } from '@steward/contracts/schemas'
+import { downloadBackupFile } from '@steward/pve-client'
+import type { FastifyInstance } from 'fastify'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import { connectionTo } from '../../pve/pass-through/uploads.ts'
+import { attachmentHeader, downloadName, listBackupFiles, storageOfVolume } from '../../pve/storage/backup-files.ts'
+import { createBackupKey } from '../../pve/storage/backup-key.ts'
+import { onlyIfComplete } from '../../pve/storage/complete-download.ts'
+import { scanServer } from '../../pve/storage/scan.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { TooManyAttempts } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './register-handlers.ts'
+
+type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog }
+type Names = 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
+
+export const storageHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, Names> => ({
+  scanStorage({ params, body }, { request }) {
+    const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+    return scanServer(cluster.api(auth), params.node, body)
+  },
+  createBackupKey({ params }, { request }) {
+    requestAuth.ticket(request, params.cluster)
+    return createBackupKey(clock.now())
+  },
+  listBackupFiles({ params, query }, { request }) {
+    const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+    return listBackupFiles(cluster.api(auth), { node: params.node, ...query })
+  },
+})
+
+/** Each download uses one of the connections to its node, and a task there. */
+const mostDownloads = { perUser: 2, inAll: 4 }
+
+/** Registers the download of a file from a backup, which is streamed and never stored here. */
+export function installBackupFileRoute(app: FastifyInstance, { requestAuth, clock, audit }: Deps) {
+  type Args = HandlerArgs<'downloadBackupFile'>
+  const { params, query: querystring } = contract.downloadBackupFile
+  const active = new Set<{ user: string }>()
+  app.get<{ Params: Args['params']; Querystring: Args['query'] }>(
+    routes.downloadBackupFile.path,
+    { schema: { params, querystring }, exposeHeadRoute: false },
+    async (request, reply) => {
+      const { node } = request.params
+      const { volume, path } = request.query
+      const bytes = request.query.bytes === undefined ? null : Number(request.query.bytes)
+      const { cluster, user, auth } = requestAuth.ticket(request, request.params.cluster)
+      const own = [...active].filter((one) => one.user === user)
+      if (own.length >= mostDownloads.perUser || active.size >= mostDownloads.inAll)
+        throw new TooManyAttempts('Other downloads from backups are still running. Wait until one has ended.')
+
+      const download = { user }
+      const ending = new AbortController()
+      active.add(download)
+      reply.raw.once('close', () => {
+        active.delete(download)
+        ending.abort()
+      })
+      const source = await downloadBackupFile(cluster.transport, auth, {
+        node,
+        storage: storageOfVolume(volume),
+        volume,
+        filepath: path,
+        via: connectionTo(cluster, node),
+        signal: ending.signal,
+      })
+      const chunks = onlyIfComplete(source, bytes)
+      // Until the first bytes are sent, a failure can still be an ordinary error response.
+      const first = await chunks.next()
+      await audit.append({
+        at: unixSeconds(clock),
+        cluster: cluster.record.id,
+        user,
+        address: request.ip,
+        action: 'backup-file-download',
+        calls: [],
+        outcome: 'done',
+        detail: `${volume} ${JSON.stringify(Buffer.from(path, 'base64').toString('utf8').slice(0, 400))}`,
+      })
+      async function* all() {
+        if (!first.done) yield first.value
+        yield* chunks
+      }
+      if (bytes !== null) reply.header('content-length', bytes)
+      return reply
+        .type('application/octet-stream')
+        .header('content-disposition', attachmentHeader(downloadName(path, bytes === null)))
+        .send(Readable.from(all(), { objectMode: false }))
+    },
+  )
+}

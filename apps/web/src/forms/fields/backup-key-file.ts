@@ -1,0 +1,19 @@
+/**
+ * Checks the text of a key file. PVE also accepts a key with a passphrase, but cannot enter it, so that every backup
+ * would fail.
+ */
+export function readBackupKey(text: string): { fingerprint: string | null } | 'invalid' | 'passphrase' {
+  const key = parse(text)
+  if (typeof key !== 'object' || key === null || !('data' in key) || typeof key.data !== 'string') return 'invalid'
+  if ('kdf' in key && key.kdf !== null) return 'passphrase'
+  const fingerprint = 'fingerprint' in key ? /^[0-9a-f:]{23}/i.exec(String(key.fingerprint))?.[0] : undefined
+  return { fingerprint: fingerprint ?? null }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return null
+  }
+}

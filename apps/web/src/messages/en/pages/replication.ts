@@ -1,0 +1,18 @@
+export const replication = {
+  oneNode: 'Replication copies disks to another node, so a standalone node has none',
+  add: 'Add job',
+  run: 'Run now',
+  pause: 'Pause',
+  resume: 'Resume',
+  remove: 'Remove with replica',
+  removeKeep: 'Remove, keep replica',
+  every: 'every {{count}} minutes',
+  every_one: 'every {{count}} minute',
+  synced: 'replicated {{age}} ago',
+  never: 'not replicated yet',
+  paused: 'paused',
+  running: 'running',
+  failed: 'failed',
+  removing: 'being removed',
+  unknown: 'no status from the guest’s node',
+} as const

@@ -1,0 +1,1 @@
+export { SingleFilesLink } from './SingleFilesLink.tsx'

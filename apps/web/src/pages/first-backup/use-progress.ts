@@ -1,0 +1,43 @@
+import { useQuery } from '@tanstack/react-query'
+import { apiQuery, pveQuery } from '../../api/index.ts'
+import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
+import { useAfterRuns } from '../../inline-run/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
+
+/** How far the set-up has come. It is read from PVE, so the page can be left and reopened at any point. */
+export function useProgress() {
+  const cluster = useClusterId()
+  const { search, change } = useUrlSearch()
+  const source = useStorages()
+  const rows = source.rows.filter(({ content }) => content.includes('backup'))
+  // An available row stands for its storage, if there is one.
+  const ordered = rows.toSorted((a, b) => Number(a.state === 'available') - Number(b.state === 'available'))
+  const storages = [...new Map(ordered.map((row) => [row.storage, row])).values()].toSorted((a, b) =>
+    a.storage.localeCompare(b.storage),
+  )
+  // A storage on the node itself is never suggested.
+  const chosen = search.storage ?? storages.find(({ shared, state }) => shared && state === 'available')?.storage
+  const nodes = rows.filter((row) => row.storage === chosen && row.state === 'available').map(({ node }) => node)
+  const storage = nodes.length > 0 ? chosen : undefined
+
+  const jobs = useQuery(pveQuery(cluster, 'backupJobs', {}))
+  const job = jobs.data?.data.find((one) => storage !== undefined && one.storage === storage && one.enabled !== 0)
+
+  // The smallest guest gives the quickest answer.
+  const guests = useGuests()
+    .rows.filter(({ template, node }) => !template && nodes.includes(node))
+    .toSorted((a, b) => (a.diskMax ?? Infinity) - (b.diskMax ?? Infinity) || a.vmid - b.vmid)
+  const guest = guests.find(({ id }) => id === search.vmid) ?? guests[0]
+  const backups = useQuery({
+    ...apiQuery('listBackups', { params: { cluster, vmid: guest?.id ?? '' } }),
+    enabled: guest !== undefined && job !== undefined,
+  })
+  const backup = job && backups.data?.rows.find((one) => one.storage === storage && one.formerVmid === undefined)
+
+  useAfterRuns(/^(backup-|guest-backup)/, () => {
+    void jobs.refetch()
+    if (backups.isEnabled) void backups.refetch()
+  })
+  return { source, storages, chosen, storage, jobs, job, guests, guest, backup, change }
+}
+export type Progress = ReturnType<typeof useProgress>

@@ -1,0 +1,1 @@
+export { ReplicationList } from './ReplicationList.tsx'

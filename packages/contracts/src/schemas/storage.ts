@@ -1,0 +1,62 @@
+import { z } from 'zod'
+import { cluster, nodeParams, password, type Routes } from './fields.ts'
+
+const base64 = /^[A-Za-z0-9+/]+={0,2}$/
+const backupQuery = z.object({
+  volume: z
+    .string()
+    .max(200)
+    .regex(/^[A-Za-z][\w.-]*:backup\/(vm|ct|host)\/[\w.-]+\/[\dTZ:-]+$/)
+    .describe('The volume ID of a Backup Server backup.'),
+})
+const filePath = z.string().max(5500).regex(base64)
+
+/** Adding storages, and the files in their backups. */
+export const storage = {
+  scanStorage: {
+    summary: 'List what an NFS, SMB or Backup Server offers; PVE writes the password to its access log',
+    access: 'session',
+    params: nodeParams,
+    body: z.object({
+      type: z.enum(['nfs', 'cifs', 'pbs']),
+      server: z.string().regex(/^[A-Za-z0-9:][A-Za-z0-9.:-]{0,252}$/),
+      username: z.string().min(1).max(128).optional(),
+      password: password.optional(),
+      domain: z.string().min(1).max(253).optional(),
+      fingerprint: z
+        .string()
+        .regex(/^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/)
+        .optional(),
+      port: z.number().int().min(1).max(65_535).optional(),
+    }),
+    response: (r) => r.StorageScan,
+  },
+  createBackupKey: {
+    summary: 'Generate an encryption key for a Backup Server storage',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.BackupKey,
+  },
+  listBackupFiles: {
+    summary: 'List a directory in a Backup Server backup',
+    access: 'session',
+    params: nodeParams,
+    query: backupQuery.extend({ path: filePath.optional().describe('Left out for the top level.') }),
+    response: (r) => r.BackupFiles,
+  },
+  downloadBackupFile: {
+    summary: 'Download a file from a Backup Server backup, or a directory as a zip archive',
+    access: 'session',
+    params: nodeParams,
+    query: backupQuery.extend({
+      path: filePath,
+      bytes: z
+        .string()
+        .regex(/^\d{1,15}$/)
+        .optional()
+        .describe('The listed size of a file; left out for a directory. An incomplete download is aborted.'),
+    }),
+    mediaType: 'application/octet-stream',
+    response: () => z.string(),
+  },
+} as const satisfies Routes

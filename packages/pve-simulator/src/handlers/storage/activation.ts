@@ -1,0 +1,49 @@
+import type { ApiCall } from '../../protocol/context.ts'
+import {
+  acceptsPassword,
+  datastores,
+  hasOnlyNfs4,
+  isReachable,
+  isUnknownExport,
+  nfsExports,
+  smbShares,
+} from '../../world/file-servers.ts'
+import type { Node } from '../../world/node.ts'
+import type { Storage } from '../../world/storage.ts'
+import { datastoreError } from './scan.ts'
+
+/**
+ * Why a node cannot activate a storage with the password of this call, or null (pve-storage: `check_connection` and
+ * `activate_storage` of each plugin).
+ */
+export function activationError(call: ApiCall, { id, type, config }: Storage, node: Node): string | null {
+  const setting = (key: string) => String(config[key] ?? '')
+  const server = setting('server')
+  const offline = `storage '${id}' is not online`
+  if (type === 'pbs') {
+    const isKnown = datastores.some(({ store }) => store === config.datastore)
+    const missing = `Cannot find datastore '${setting('datastore')}', check permissions and existence!`
+    const error = datastoreError(call, server) ?? (isKnown ? null : missing)
+    return error && `${id}: ${error}`
+  }
+  if (!isReachable(server)) return offline
+  if (type === 'nfs') {
+    if (hasOnlyNfs4(server) && !setting('options').includes('vers=4')) return offline
+    const path = setting('export')
+    const isFirst = [...call.world.nodes.values()][0] === node
+    const isDenied = isUnknownExport(path) || (!isFirst && nfsExports.some((one) => one.path === path && one.oneClient))
+    return isDenied ? `mount error: mount.nfs: access denied by server while mounting ${server}:${path}` : null
+  }
+  if (type === 'cifs') {
+    const share = smbShares.find((one) => one.share === config.share)
+    if (config.username !== undefined && !acceptsPassword(call.text('password')))
+      return 'session setup failed: NT_STATUS_LOGON_FAILURE'
+    if (!share) return offline
+    return config.username === undefined && !share.allowsGuests ? 'tree connect failed: NT_STATUS_ACCESS_DENIED' : null
+  }
+  const mount = setting('is_mountpoint')
+  const path = mount.startsWith('/') ? mount : setting('path')
+  return ['', '0', 'no', 'false'].includes(mount) || node.description.mounts?.includes(path)
+    ? null
+    : `unable to activate storage '${id}' - directory is expected to be a mount point but is not mounted: '${path}'`
+}

@@ -1,0 +1,98 @@
+import type { RunCheck, RunSubject } from '@steward/contracts'
+import { block, type PermissionRule } from '../define-runbook.ts'
+import { number, text, type FieldOptions } from '../form/fields.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import type { ConfiguredGuest, PveReader, ReplicationJobNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+/** pve-guest-common: src/PVE/ReplicationConfig.pm, parse_replication_job_id */
+export const jobIdField = () =>
+  text({
+    label: 'replication.id',
+    max: 20,
+    form: /^[1-9]\d{2,8}-\d{1,9}$/,
+    rule: say('replication.id-rule'),
+    given: true,
+  })
+
+const vmidOf = (id: string): number => Number(id.split('-')[0])
+export const jobSubject = ({ id }: { id: string }): RunSubject => ({ kind: 'guest', id: String(vmidOf(id)) })
+
+const day = '(mon|tue|wed|thu|fri|sat|sun)'
+const days = String.raw`${day}(\.\.${day})?(,${day}(\.\.${day})?)*`
+const hour = String.raw`([01]?\d|2[0-3])`
+const hours = String.raw`(\*(/([1-9]|1\d|2[0-3]))?|${hour}(,${hour})*)`
+const everyMinutes = String.raw`\*/([1-9]|[1-5]\d)`
+
+/** PVE's schedule for a job that has none. */
+export const defaultSchedule = '*/15'
+
+/** The common calendar events. A number alone is left out: PVE reads it as a minute, users as an hour. */
+export const scheduleField = (asking: FieldOptions) =>
+  text({
+    label: 'replication.schedule',
+    help: 'replication.schedule-help',
+    max: 128,
+    form: new RegExp(String.raw`^(hourly|daily|(${days} )?(${everyMinutes}|${hours}:[0-5]\d))$`),
+    rule: say('replication.schedule-rule'),
+    ...asking,
+  })
+
+export const rateField = (asking: FieldOptions) =>
+  number({ label: 'replication.rate', help: 'replication.rate-help', min: 1, max: 100_000, unit: 'MB/s', ...asking })
+
+export const commentField = (asking: FieldOptions) =>
+  text({ label: 'replication.comment', min: 1, max: 200, form: /^\P{Cc}+$/u, ...asking })
+
+export type ClusterReadings = {
+  quorate: boolean | null
+  /** From the cluster's files, so that the jobs of an offline node can be edited too. */
+  guest: Pick<ConfiguredGuest, 'name' | 'node'> | null
+  isHaManaged: boolean
+  offline: readonly string[]
+  /** PVE 8 has no privilege for replication. */
+  isPve8: boolean
+}
+
+export async function readCluster(vmid: number, pve: PveReader): Promise<ClusterReadings> {
+  const [guest, nodes, quorate] = await Promise.all([pve.guest.filed(vmid), pve.cluster.nodes(), pve.cluster.quorate()])
+  const version = nodes.find(({ name }) => name === guest?.node)?.version ?? nodes.find((one) => one.version)?.version
+  return {
+    quorate,
+    guest: guest && { name: guest.name, node: guest.node },
+    isHaManaged: guest?.ha.managed ?? false,
+    offline: nodes.flatMap(({ name, online }) => (online ? [] : [name])),
+    isPve8: version?.startsWith('8.') ?? false,
+  }
+}
+
+export const findJob = async (pve: PveReader, id: string): Promise<ReplicationJobNow | null> =>
+  (await pve.storage.replicationJobs()).find((job) => job.id === id) ?? null
+
+export type JobReadings = ClusterReadings & { job: ReplicationJobNow | null }
+
+export const readJob = async ({ id }: { id: string }, pve: PveReader): Promise<JobReadings> => ({
+  ...(await readCluster(vmidOf(id), pve)),
+  job: await findJob(pve, id),
+})
+
+export const jobTitleParams = (id: string, { guest }: Pick<ClusterReadings, 'guest'>) => ({
+  id,
+  name: guest?.name ?? String(vmidOf(id)),
+})
+
+export const jobChecks = (id: string, readings: JobReadings): RunCheck[] => [
+  quorateCheck(readings),
+  ...(readings.job ? [] : [block('job', say('replication.missing', { id }))]),
+  ...(readings.job?.isRemoving ? [block('removing', say('replication.removing', { id }))] : []),
+]
+
+/** pve-manager: PVE/API2/ReplicationConfig.pm */
+export const replicationPermissions: readonly PermissionRule<{ id: string } | { vmid: number }, ClusterReadings>[] = [
+  { privilege: 'VM.Replicate', or: 'Datastore.Allocate' },
+  (input, { isPve8 }) => [
+    isPve8
+      ? { path: '/storage', privilege: 'Datastore.Allocate' }
+      : { path: `/vms/${'id' in input ? vmidOf(input.id) : input.vmid}`, privilege: 'VM.Replicate' },
+  ],
+]

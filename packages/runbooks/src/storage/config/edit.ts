@@ -1,0 +1,213 @@
+import type { RunCheck } from '@steward/contracts'
+import { isPveTrue, parseRetentionRules, type StoredSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { number, secret, text, toggle } from '../../form/fields.ts'
+import { quorateCheck } from '../../guest/shared/checks.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { shorterRetention } from '../../revert/retention.ts'
+import { applySettingLines } from '../../revert/revert-input.ts'
+import { findExcludedStorageUsers, type ExcludedStorageUsers } from '../../revert/storage-users.ts'
+import { say } from '../../say.ts'
+import { editEntryStep, effectiveEdits, type SettingEdits } from '../../settings/list-entry.ts'
+import { path } from '../../text.ts'
+import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
+import {
+  accessCheckStep,
+  nodeListChecks,
+  nodeListOf,
+  nodesServed,
+  readNodeStates,
+  storageConfigPermissions,
+  type NodeState,
+} from './node-checks.ts'
+import { listNames } from './users.ts'
+
+const periods = {
+  keepLast: 'last',
+  keepHourly: 'hourly',
+  keepDaily: 'daily',
+  keepWeekly: 'weekly',
+  keepMonthly: 'monthly',
+  keepYearly: 'yearly',
+} as const
+
+const keepField = (period: (typeof periods)[keyof typeof periods]) =>
+  number({
+    label: `storage-edit.keep-${period}`,
+    min: 0,
+    max: 10_000,
+    now: (config) => String(parseRetentionRules(config['prune-backups'])[`keep-${period}`] ?? ''),
+  }).nullish()
+
+const Input = z.object({
+  storage: storageIdField({ given: true }),
+  enabled: toggle({ label: 'storage-edit.enabled', now: (config) => !isPveTrue(config['disable']) }).optional(),
+  content: contentField(({ config }) => config?.['type'] ?? '', {
+    now: (config) => config['content']?.split(',').filter((one) => one !== 'none') ?? [],
+  }).optional(),
+  nodes: nodesField({ now: (config) => config['nodes']?.split(',') ?? [] }).optional(),
+  keepLast: keepField('last'),
+  keepHourly: keepField('hourly'),
+  keepDaily: keepField('daily'),
+  keepWeekly: keepField('weekly'),
+  keepMonthly: keepField('monthly'),
+  keepYearly: keepField('yearly'),
+  username: userField({ now: (config) => config['username'] ?? '' }).optional(),
+  password: secret({ label: 'storage-edit.password', max: 256 }).optional(),
+  fingerprint: fingerprintField({ now: (config) => config['fingerprint'] ?? '' }).nullish(),
+  options: text({
+    label: 'storage-edit.options',
+    help: 'storage-edit.options-help',
+    max: 255,
+    // A password among the options would be stored in plans and logs.
+    form: /^(?!.*pass)[\w.:=/-]+(,[\w.:=/-]+)*$/i,
+    rule: say('storage-edit.options-rule'),
+    now: (config) => config['options'] ?? '',
+  }).nullish(),
+  mountPoint: text({
+    label: 'storage-config.mount-point',
+    help: 'storage-edit.mount-point-help',
+    max: 255,
+    form: /^(yes|(\/[\w.@-]+)+)$/,
+    rule: say('storage-edit.mount-point-help'),
+    now: (config) => config['is_mountpoint'] ?? '',
+  }).nullish(),
+})
+type Input = z.infer<typeof Input>
+
+type Readings = {
+  quorate: boolean | null
+  nodes: readonly NodeState[]
+  current: StoredSettings | null
+  excluded: ExcludedStorageUsers | null
+  /** The new retention, if it would delete backups that are kept now. */
+  shorter: string | null
+}
+
+const fileTypes = ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs', 'glusterfs']
+
+/** The types of storage that have a setting, for those that not all have. */
+const typesWith: Readonly<Record<string, readonly string[]>> = {
+  'prune-backups': [...fileTypes, 'pbs'],
+  username: ['cifs', 'pbs'],
+  password: ['cifs', 'pbs'],
+  fingerprint: ['pbs'],
+  options: ['nfs', 'cifs'],
+  is_mountpoint: ['dir', 'btrfs'],
+}
+
+const readSettings = async (pve: PveReader, storage: string) =>
+  (await pve.storage.configs()).find(({ id }) => id === storage)?.settings
+
+/** Edits the settings of a storage. Those that the input leaves out stay as they are. */
+export const storageEdit = defineRunbook<Input, Readings>({
+  id: 'storage-edit',
+  input: Input,
+  form: { title: 'storage-edit.form' },
+  subject: ({ storage: id }) => ({ kind: 'storage', id }),
+  async read(input, pve) {
+    const now = (await readSettings(pve, input.storage)) ?? null
+    const states = now && { now, former: applySettingLines(now, editsOf(input, now)) }
+    return {
+      quorate: await pve.cluster.quorate(),
+      nodes: await readNodeStates(pve),
+      current: now,
+      excluded: states && (await findExcludedStorageUsers(input.storage, states, pve)),
+      shorter: (states && (await shorterRetention('storage', states, pve))) ?? null,
+    }
+  },
+  title: ({ storage }) => say('storage-edit.title', { storage }),
+  checks: checksOf,
+  steps(input, readings) {
+    const { storage, password } = input
+    const current = readings.current ?? {}
+    return [
+      editEntryStep({
+        id: storage,
+        path: path`/storage/${storage}`,
+        title: say('storage-edit.title', { storage }),
+        current,
+        edits: editsOf(input, current),
+        ...(password && { writeOnly: { password: [password] } }),
+        read: (pve) => readSettings(pve, storage),
+      }),
+      ...nodesToCheck(input, current, readings.nodes)
+        .filter(({ online }) => online)
+        .map(({ name }) => ({ ...accessCheckStep(storage, name), branch: name })),
+    ]
+  },
+  impact: (_, { excluded, shorter }) => ({
+    downtime: excluded?.guests.length ? 'maybe' : 'none',
+    data: shorter === null ? 'none' : 'old-backups',
+    says: null,
+  }),
+  permissions: storageConfigPermissions,
+})
+
+function retentionOf(input: Input, current: StoredSettings): string | undefined {
+  const given = new Map<string, unknown>(Object.entries(input))
+  const edited = Object.entries(periods).flatMap(([field, period]) =>
+    given.get(field) === undefined ? [] : [[`keep-${period}`, Number(given.get(field))] as const],
+  )
+  if (edited.length === 0) return undefined
+  const rules = Object.entries({ ...parseRetentionRules(current['prune-backups']), ...Object.fromEntries(edited) })
+  return rules.flatMap(([rule, count]) => (count > 0 ? [`${rule}=${count}`] : [])).join(',') || 'keep-all=1'
+}
+
+const editsOf = (input: Input, current: StoredSettings): SettingEdits =>
+  effectiveEdits(current, {
+    disable: input.enabled === undefined ? undefined : input.enabled ? null : '1',
+    content: input.content?.join(','),
+    nodes: input.nodes && (input.nodes.join(',') || null),
+    'prune-backups': retentionOf(input, current),
+    username: input.username,
+    fingerprint: input.fingerprint,
+    options: input.options,
+    is_mountpoint: input.mountPoint,
+  })
+
+/** The nodes that get the storage, or all of its nodes if the way to reach it changes. */
+function nodesToCheck(input: Input, current: StoredSettings, nodes: readonly NodeState[]): NodeState[] {
+  const edits = editsOf(input, current)
+  const next = applySettingLines(current, edits)
+  if (isPveTrue(next['disable'])) return []
+  const affectsAll =
+    input.password !== undefined ||
+    ['disable', 'username', 'fingerprint', 'options', 'is_mountpoint'].some((key) => key in edits)
+  const before = affectsAll ? [] : nodesServed(nodes, nodeListOf(current))
+  return nodesServed(nodes, nodeListOf(next)).filter((node) => !before.includes(node))
+}
+
+function checksOf(input: Input, readings: Readings): RunCheck[] {
+  const { storage } = input
+  const { current, excluded, shorter, nodes } = readings
+  if (!current) return [block('storage', say('storage-config.missing', { storage }))]
+  const type = current['type'] ?? ''
+  const edits = editsOf(input, current)
+  const keys = [...Object.keys(edits), ...(input.password ? ['password'] : [])]
+  const possible: readonly string[] = contentTypesOf(type)
+  const unsupported = [
+    ...keys.filter((key) => typesWith[key]?.includes(type) === false),
+    ...(input.content ?? []).filter((one) => !possible.includes(one)),
+  ]
+  const unchecked = nodesToCheck(input, current, nodes).map(({ name }) => name)
+  const listed = [
+    ...new Set([...unchecked, ...(input.nodes ?? []).filter((one) => !nodeListOf(current).includes(one))]),
+  ]
+  return [
+    quorateCheck(readings),
+    ...(keys.length === 0 ? [ok('same', say('config.same'))] : []),
+    ...(unsupported.length > 0
+      ? [block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') }))]
+      : []),
+    ...(listed.length > 0 ? nodeListChecks(nodes, listed) : []),
+    ...(shorter === null ? [] : [warn('retention', say('storage-edit.keeps-less', { rules: shorter }))]),
+    ...('options' in edits ? [warn('remount', say('storage-edit.remount'))] : []),
+    ...(['guests', 'jobs'] as const).flatMap((users) =>
+      excluded?.[users].length
+        ? [warn(users, say(`storage-edit.${users}-excluded`, { storage, names: listNames(excluded[users]) }))]
+        : [],
+    ),
+  ]
+}

@@ -1,0 +1,71 @@
+import { checklist, text, type FieldOptions, type FormContext } from '../../form/fields.ts'
+import { say } from '../../say.ts'
+
+const contentTypes = ['backup', 'images', 'rootdir', 'iso', 'vztmpl', 'snippets', 'import'] as const
+
+/** The content types that a type of storage can hold (pve-storage: `plugindata` of each plugin). */
+export function contentTypesOf(type: string): readonly (typeof contentTypes)[number][] {
+  if (type === 'pbs') return ['backup']
+  if (type === 'cephfs') return contentTypes.filter((one) => one !== 'images' && one !== 'rootdir')
+  if (['lvm', 'lvmthin', 'zfspool', 'rbd'].includes(type)) return ['images', 'rootdir']
+  if (['iscsi', 'iscsidirect', 'zfs'].includes(type)) return ['images']
+  return type === 'esxi' ? ['import'] : contentTypes
+}
+
+export const contentField = (typeOf: (about: FormContext) => string, asking: FieldOptions) =>
+  checklist({
+    label: 'storage-config.content',
+    min: 1,
+    item: new RegExp(`^(${contentTypes.join('|')})$`),
+    options: (about) =>
+      contentTypesOf(typeOf(about)).map((value) => ({ value, label: `storage-config.content-${value}` })),
+    ...asking,
+  })
+
+/** An empty list stands for all nodes, including those that join later. */
+export const nodesField = (asking: FieldOptions) =>
+  checklist({
+    label: 'storage-config.nodes',
+    help: 'storage-config.nodes-help',
+    item: /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/,
+    options: ({ nodes }) => nodes.map(({ name }) => ({ value: name })),
+    ...asking,
+  })
+
+/** pve-common: src/PVE/JSONSchema.pm, parse_id */
+export const storageIdField = (asking: FieldOptions) =>
+  text({
+    label: 'storage-config.id',
+    max: 64,
+    form: /^[A-Za-z][\w.-]*[A-Za-z0-9]$/,
+    rule: say('storage-config.id-rule'),
+    ...asking,
+  })
+
+export const userField = (asking: FieldOptions) =>
+  text({
+    label: 'storage-config.username',
+    min: 1,
+    max: 128,
+    form: /^[^\p{Cc},]+$/u,
+    rule: say('storage-config.username-rule'),
+    ...asking,
+  })
+
+export const fingerprintField = (asking: FieldOptions) =>
+  text({
+    label: 'storage-config.fingerprint',
+    help: 'storage-config.fingerprint-help',
+    form: /^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/,
+    rule: say('storage-config.fingerprint-rule'),
+    ...asking,
+  })
+
+/** pve-storage: src/PVE/Storage/DirPlugin.pm, check_config */
+export const directoryField = (asking: FieldOptions) =>
+  text({
+    max: 255,
+    form: /^(\/(?!\.\.?(\/|$))[\w.@-]+)+\/?$/,
+    rule: say('storage-config.path-rule'),
+    ...asking,
+  })

@@ -1,0 +1,129 @@
+import type { RunCheck } from '@steward/contracts'
+import { isPveTrue } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { PveUnreachable, ReadRefused } from '../../engine/ports.ts'
+import { storage as storageField } from '../../form/fields.ts'
+import { quorateCheck } from '../../guest/shared/checks.ts'
+import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { pveshAct } from '../../template/calls.ts'
+import { path } from '../../text.ts'
+import { nodeListOf, nodesServed, readNodeStates, storageConfigPermissions } from './node-checks.ts'
+import { listNames, readStorageUsers, type StorageUsers } from './users.ts'
+
+const Input = z.object({ storage: storageField() })
+type Readings = StorageUsers & {
+  quorate: boolean | null
+  config: StorageConfigNow | null
+  /** The owner of each backup on the storage; null if the backups could not be listed. */
+  backupOwners: readonly (number | null)[] | null
+}
+
+const find = async (pve: PveReader, storage: string) =>
+  (await pve.storage.configs()).find(({ id }) => id === storage) ?? null
+
+/** Removes a storage from the configuration. Its data stays, but PVE deletes its password and encryption key. */
+export const storageRemove = defineRunbook<z.infer<typeof Input>, Readings>({
+  id: 'storage-remove',
+  input: Input,
+  subject: ({ storage: id }) => ({ kind: 'storage', id }),
+  async read({ storage }, pve) {
+    const config = await find(pve, storage)
+    return {
+      quorate: await pve.cluster.quorate(),
+      config,
+      ...(config ? await readStorageUsers(storage, pve) : { guests: [], jobs: [] }),
+      backupOwners: config && (await readBackupOwners(config, pve)),
+    }
+  },
+  title: ({ storage }) => say('storage-remove.title', { storage }),
+  checks: ({ storage }, readings) => checksOf(storage, readings),
+  confirm: ({ storage }) => storage,
+  declaration: (_, { config }) =>
+    config?.key ? say('storage-remove.declaration', { key: shortFingerprint(config.key) }) : null,
+  steps: ({ storage }, { config }) => [
+    {
+      id: 'remove',
+      title: say('storage-remove.title', { storage }),
+      act: pveshAct('DELETE', path`/storage/${storage}`, { node: null }),
+      change: Object.entries(config?.settings ?? {})
+        .toSorted(([a], [b]) => a.localeCompare(b))
+        .map(([what, from]) => ({ what, from, to: null })),
+      ...(config?.key && { deletes: [`encryption-key ${shortFingerprint(config.key)}`] }),
+      isAlreadyDone: async (pve) => (await find(pve, storage)) === null,
+      // The user has only confirmed the loss of this key.
+      guard: async (pve) =>
+        JSON.stringify(identityOf(await find(pve, storage))) === JSON.stringify(identityOf(config))
+          ? null
+          : say('storage-remove.changed', { storage }),
+      verify: async (pve) => ((await find(pve, storage)) ? say('storage-remove.still', { storage }) : null),
+      atomic: true,
+      undo: { notPossible: say('storage-remove.no-undo') },
+    },
+  ],
+  impact: (_, { config, guests }) => ({
+    downtime: guests.length > 0 ? 'maybe' : 'none',
+    data: config?.key ? 'lost' : 'settings',
+    says: say(config?.key ? 'storage-remove.impact-key' : 'storage-remove.impact'),
+  }),
+  permissions: storageConfigPermissions,
+})
+
+/** As long as in PVE's own interface. */
+const shortFingerprint = (key: string) => key.slice(0, 23)
+
+const identityOf = (config: StorageConfigNow | null) => [
+  config?.key,
+  ...['type', 'server', 'export', 'share', 'datastore', 'path', 'pool'].map((key) => config?.settings[key]),
+]
+
+async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveReader): Promise<Readings['backupOwners']> {
+  if (!settings['content']?.split(',').includes('backup')) return []
+  if (isPveTrue(settings['disable'])) return null
+  const owners: (number | null)[] = []
+  try {
+    for (const { name: node, online } of nodesServed(await readNodeStates(pve), nodeListOf(settings))) {
+      // Listing an unavailable share can block the node, and such a storage is the one most often removed.
+      const row = online ? (await pve.storage.on(node)).find(({ storage }) => storage === id) : undefined
+      if (!row?.active) {
+        if (isPveTrue(settings['shared'])) continue
+        return null
+      }
+      const found = (await pve.storage.files({ node, storage: id, content: 'backup' })).map(({ vmid }) => vmid)
+      if (row.shared) return found
+      owners.push(...found)
+    }
+  } catch (error) {
+    if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
+    throw error
+  }
+  return isPveTrue(settings['shared']) ? null : owners
+}
+
+function checksOf(storage: string, readings: Readings): RunCheck[] {
+  const { config, guests, jobs, backupOwners } = readings
+  if (!config) return [block('storage', say('storage-config.missing', { storage }))]
+  return [
+    quorateCheck(readings),
+    // PVE always adds it again (pve-storage: src/PVE/Storage/Plugin.pm, parse_config).
+    ...(storage === 'local' ? [block('local', say('storage-remove.local'))] : []),
+    guests.length > 0
+      ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
+      : ok('guests', say('storage-remove.no-guests', { storage })),
+    jobs === null
+      ? warn('jobs', say('storage-remove.jobs-unread'))
+      : jobs.length > 0
+        ? warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) }))
+        : ok('jobs', say('storage-remove.no-jobs', { storage })),
+    ...backupChecks(storage, backupOwners),
+    ...(config.key ? [warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) }))] : []),
+  ]
+}
+
+function backupChecks(storage: string, owners: Readings['backupOwners']): RunCheck[] {
+  if (owners === null) return [warn('backups', say('storage-remove.backups-unread', { storage }))]
+  if (owners.length === 0) return []
+  const vmids = [...new Set(owners)].filter((vmid) => vmid !== null).toSorted((a, b) => a - b)
+  return [warn('backups', say('storage-remove.backups', { count: owners.length, names: listNames(vmids.map(String)) }))]
+}
