@@ -22,6 +22,7 @@ export const routes = [
   '/c/{cluster}/nodes/{node}/shell',
   '/c/{cluster}/health',
   '/c/{cluster}/backups',
+  '/c/{cluster}/backups/removed',
   '/c/{cluster}/backups/replication',
   '/c/{cluster}/backups/setup',
   '/c/{cluster}/backup-files',

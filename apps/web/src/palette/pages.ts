@@ -64,6 +64,9 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
       paths.askRun(cluster, { runbook: 'replication-create' }),
     ),
     page(`${t('shell:backups')} › ${t('backupFiles:title')}`, 'paper', paths.backupFiles(cluster, {})),
+    ...run('backup-job-run', t('backups:searchRun'), paths.backups(cluster)),
+    ...run('backup-job-edit', t('backups:searchEdit'), paths.backups(cluster)),
+    ...run('backup-prune', t('backups:prune'), paths.askRun(cluster, { runbook: 'backup-prune' })),
     ...run(
       'cluster-update',
       t('updates:all'),

@@ -1,5 +1,6 @@
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
+import { backups } from './pages/backups.ts'
 import { boards } from './pages/boards.ts'
 import { certificate } from './pages/certificate.ts'
 import { clusters } from './pages/clusters.ts'
@@ -56,6 +57,7 @@ export const pages = {
   health,
   updates,
   notifications,
+  backups,
   boards,
   certificate,
   clusters,

@@ -1,6 +1,7 @@
 import type { pages as en } from '../en/pages.ts'
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
+import { backups } from './pages/backups.ts'
 import { boards } from './pages/boards.ts'
 import { certificate } from './pages/certificate.ts'
 import { clusters } from './pages/clusters.ts'
@@ -57,6 +58,7 @@ export const pages = {
   health,
   updates,
   notifications,
+  backups,
   boards,
   certificate,
   clusters,

@@ -1,14 +1,17 @@
 import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { type BackupTab, backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
-import { useOfferedRunbooks } from '../../runs/index.ts'
-import { ButtonLink, PageHead, PageTabs } from '../../ui/index.ts'
-import { JobList } from './JobList.tsx'
+import { type BackupTab, backupTabs, tabsOfBackups, useTab } from '../../routes/index.ts'
+import { PageTabs } from '../../ui/index.ts'
 import { ReplicationList } from '../replication/index.ts'
+import { BackupsHead } from './BackupsHead.tsx'
+import { BackupsTable } from './BackupsTable.tsx'
+import { RemovedGuests } from './RemovedGuests.tsx'
+import { useBackupHistory } from './use-backup-history.ts'
 
 const tabContents: Readonly<Record<BackupTab, () => ReactNode>> = {
-  jobs: JobList,
+  jobs: BackupsTable,
+  removed: RemovedGuests,
   replication: ReplicationList,
 }
 
@@ -17,20 +20,14 @@ export function BackupsPage() {
   const cluster = useClusterId()
   const tab = useTab(backupTabs)
   const Content = tabContents[tab]
-  const mayCreate = useOfferedRunbooks().has('backup-job-create')
+  const { history } = useBackupHistory()
+  const tabs = tabsOfBackups(t, cluster).map((one) =>
+    one.key === 'removed' ? { ...one, count: history?.removed.length } : one,
+  )
   return (
     <>
-      <PageHead
-        title={t('shell:backups')}
-        aside={
-          mayCreate && (
-            <ButtonLink icon="plus" {...paths.askRun(cluster, { runbook: 'backup-job-create' })}>
-              {t('actions:create-backup-job')}
-            </ButtonLink>
-          )
-        }
-      />
-      <PageTabs tabs={tabsOfBackups(t, cluster)} current={tab} />
+      <BackupsHead history={history} />
+      <PageTabs tabs={tabs} current={tab} />
       <Content />
     </>
   )

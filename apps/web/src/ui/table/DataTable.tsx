@@ -65,19 +65,30 @@ export type DataTableProps<Row> = {
   /** Rows must come in the order of their groups; sorting happens inside a group. */
   groupOf?: (row: Row) => string
   groupHead?: (group: string, rows: readonly Row[]) => ReactNode
+  /** All groups in their order, if some of them may have no rows. */
+  groups?: readonly string[]
+  /** Content across all columns below a row; null for none. */
+  detailOf?: (row: Row) => ReactNode
 }
 
-type Line<Row> = { key: string; row: Row } | { key: string; group: string; rows: readonly Row[] }
+type Line<Row> = { key: string } & (
+  | { row: Row; hasDetail: boolean }
+  | { detail: ReactNode }
+  | { group: string; rows: readonly Row[] }
+)
 
-function toLines<Row>(rows: readonly Row[], props: DataTableProps<Row>): Line<Row>[] {
-  const { groupOf, keyOf } = props
-  if (!groupOf) return rows.map((row) => ({ key: keyOf(row), row }))
-  const lines: Line<Row>[] = []
-  for (const [group, members] of Map.groupBy(rows, groupOf)) {
-    lines.push({ key: `group ${group}`, group, rows: members })
-    for (const row of members) lines.push({ key: keyOf(row), row })
+function toLines<Row>(rows: readonly Row[], { groupOf, groups, keyOf, detailOf }: DataTableProps<Row>): Line<Row>[] {
+  const linesOf = (row: Row): Line<Row>[] => {
+    const key = keyOf(row)
+    const detail = detailOf?.(row) ?? null
+    return [{ key, row, hasDetail: detail !== null }, ...(detail === null ? [] : [{ key: `detail ${key}`, detail }])]
   }
-  return lines
+  if (!groupOf) return rows.flatMap(linesOf)
+  const byGroup = Map.groupBy(rows, groupOf)
+  return (groups ?? [...byGroup.keys()]).flatMap((group) => {
+    const members = byGroup.get(group) ?? []
+    return [{ key: `group ${group}`, group, rows: members }, ...members.flatMap(linesOf)]
+  })
 }
 
 /** Adds spacing between a permission-aligned number and the text of the next column. */
@@ -165,11 +176,24 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           </td>
         </tr>
       )
+    if ('detail' in line)
+      return (
+        <tr key={line.key} className="max-sm:block" role="row" data-index={index} ref={measure}>
+          <td colSpan={columns.length} role="cell" className="border-b border-line pb-2 max-sm:block">
+            {line.detail}
+          </td>
+        </tr>
+      )
     const old = isOld?.(line.row) ?? false
     return (
       <tr
         key={line.key}
-        className={cx(rowClass, old && 'text-ink-3', isPicked?.(line.row) && 'bg-selected')}
+        className={cx(
+          rowClass,
+          old && 'text-ink-3',
+          isPicked?.(line.row) && 'bg-selected',
+          line.hasDetail && 'border-b-0! *:border-b-0! max-sm:pb-1!',
+        )}
         role="row"
         data-index={index}
         ref={measure}

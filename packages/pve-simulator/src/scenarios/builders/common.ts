@@ -217,7 +217,7 @@ export function nightlyBackupsOf(
   return { tasks: tasks.toReversed(), volumes }
 }
 
-function backupVolume(
+export function backupVolume(
   guest: GuestDescription,
   _storage: string,
   age: number,

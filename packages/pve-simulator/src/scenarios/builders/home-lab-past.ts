@@ -1,6 +1,7 @@
 import { nextRun } from '../../sim/calendar.ts'
 import type { TaskDescription, WorldDescription } from '../../world/description.ts'
-import { nightlyBackupsOf, day, hour, minute } from './common.ts'
+import { backupNights } from './backup-nights.ts'
+import { backupVolume, day, describeContainer, hour, minute } from './common.ts'
 
 const nights = 14
 const keptDaily = 7
@@ -23,6 +24,8 @@ const tasks: readonly TaskDescription[] = [
   })),
 ]
 
+const removedGuest = describeContainer([114, 'wiki', 'alder'], { memory: 1024, disk: 8 }, {})
+
 /** The template gets an SSH key and a normal-sized disk, so that its clones need no further input. */
 const usableTemplate = {
   scsi0: 'nas:900/base-900-disk-0.qcow2,discard=on,size=8G,ssd=1',
@@ -40,16 +43,20 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
   const excluded = new Set(job?.exclude?.split(','))
   const guests = lab.guests ?? []
   const newestAge = Math.floor(now - nextRun(job?.schedule ?? '', now - day - backupSec))
-  const backups = nightlyBackupsOf(
-    guests.filter(({ vmid }) => !excluded.has(String(vmid))),
-    'nas',
+  const backups = backupNights({
+    guests: guests.filter(({ vmid }) => !excluded.has(String(vmid))),
+    storage: 'nas',
     nights,
     newestAge,
-  )
-  const isKept = ({ age = 0 }: { age?: number }) => {
-    const night = Math.round((age - newestAge) / day)
-    return night < keptDaily || night === nights - 1
-  }
+    failure: ({ vmid }, back) => (vmid === 110 && back === 9 ? 'VM is locked (snapshot)' : null),
+  })
+  const archives = [
+    ...backups.volumesOf((back) => back < keptDaily || back === nights - 1),
+    ...[41, 34, 33].map((back) => ({
+      ...backupVolume(removedGuest, 'nas', newestAge + back * day),
+      archived: removedGuest.config ?? {},
+    })),
+  ]
   const uptimeOf = ({ vmid, node }: { vmid: number; node: string }) => {
     const reboot = tasks.findLast(({ id, type }) => id === String(vmid) && type.endsWith('reboot'))
     if (reboot) return reboot.age - (reboot.duration ?? 0)
@@ -62,16 +69,14 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
     guests: guests.map((guest) => ({
       ...guest,
       uptime: uptimeOf(guest),
+      ...(guest.vmid === 112 && { config: { ...guest.config, mp0: '/mnt/recordings,mp=/media/frigate' } }),
       ...(guest.vmid === 900 && { config: { ...guest.config, ...usableTemplate } }),
     })),
     storages: (lab.storages ?? []).map((storage) =>
       storage.id === 'nas'
         ? {
             ...storage,
-            volumes: [
-              ...backups.volumes.filter(isKept),
-              ...(storage.volumes ?? []).filter(({ content }) => content !== 'backup'),
-            ],
+            volumes: [...archives, ...(storage.volumes ?? []).filter(({ content }) => content !== 'backup')],
           }
         : storage,
     ),

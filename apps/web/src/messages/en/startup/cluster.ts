@@ -42,12 +42,7 @@ export const cluster = {
   haNode: 'Node',
   haAgents: 'Node status (LRM)',
 
-  backupsNone: 'No backup job configured',
-  backupsNoneWhy: 'Guests are not backed up automatically',
   schedule: 'Schedule',
-  allGuests: 'all guests',
-  allBut: 'all except {{ids}}',
-  poolGuests: 'pool {{pool}}',
   jobOff: 'disabled',
 
   options: 'Options',
@@ -57,14 +52,9 @@ export const cluster = {
   poolsSmall: 'a guest’s pool is in its options',
   poolsNone: 'No pools',
   noGuests: 'No guests',
-  jobTarget: 'to {{storage}}',
-  jobNext: 'next run {{time}}',
-  jobNode: 'only on {{node}}',
-  noJob: 'In no job',
   replicationNone: 'No replication jobs',
   replicationNoneWhy: 'Replication copies the disks of a guest on ZFS to another node',
   guest: 'Guest',
   replicationTarget: 'Target node',
   toQuorum: 'Quorum details',
-  lastBackup: 'Last backup',
 } as const satisfies Record<string, string>

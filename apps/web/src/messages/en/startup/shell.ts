@@ -119,6 +119,7 @@ export const shell = {
   'tab-ha': 'HA',
   'tab-pools': 'Pools',
   'tab-jobs': 'Guests and jobs',
+  'tab-removed': 'Removed guests',
   'tab-replication': 'Replication',
   'tab-available': 'Available',
   'tab-packages': 'Packages',

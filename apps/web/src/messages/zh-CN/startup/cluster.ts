@@ -42,12 +42,7 @@ export const cluster = translationOf<typeof english>()({
   haNode: '节点',
   haAgents: '节点状态（LRM）',
 
-  backupsNone: '未配置备份作业',
-  backupsNoneWhy: '客户机不会自动备份',
   schedule: '计划',
-  allGuests: '全部',
-  allBut: '全部，{{ids}} 除外',
-  poolGuests: '资源池 {{pool}}',
   jobOff: '已禁用',
 
   options: '选项',
@@ -57,14 +52,9 @@ export const cluster = translationOf<typeof english>()({
   poolsSmall: '客户机所属的资源池在其选项中设置',
   poolsNone: '没有资源池',
   noGuests: '没有客户机',
-  jobTarget: '备份到 {{storage}}',
-  jobNext: '下次执行 {{time}}',
-  jobNode: '仅限 {{node}}',
-  noJob: '不在任何作业中',
   replicationNone: '没有复制作业',
   replicationNoneWhy: '复制会把客户机在 ZFS 上的磁盘同步到另一个节点',
   guest: '客户机',
   replicationTarget: '目标节点',
   toQuorum: '仲裁详情',
-  lastBackup: '最近备份',
 })

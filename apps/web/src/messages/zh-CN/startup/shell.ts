@@ -117,6 +117,7 @@ export const shell = translationOf<typeof english>()({
   'tab-ha': 'HA',
   'tab-pools': '资源池',
   'tab-jobs': '客户机与作业',
+  'tab-removed': '已删除的客户机',
   'tab-replication': '复制',
   'tab-available': '可用更新',
   'tab-packages': '软件包',

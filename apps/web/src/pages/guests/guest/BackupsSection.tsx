@@ -9,6 +9,7 @@ import { paths } from '../../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { SingleFilesLink } from '../../backup-files/index.ts'
+import { BackupMenu } from '../../backups/index.ts'
 import { useMayRun } from './use-guest.ts'
 
 const shownAtFirst = 14
@@ -105,6 +106,9 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
       <WithRunStrings>
         <Ways backup={backup} guest={guest} />
       </WithRunStrings>
+      <span className="self-center">
+        <BackupMenu backup={backup} />
+      </span>
     </li>
   )
 }

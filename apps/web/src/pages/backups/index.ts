@@ -1,0 +1,1 @@
+export { BackupMenu } from './BackupMenu.tsx'

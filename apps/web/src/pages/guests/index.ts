@@ -1,1 +1,0 @@
-export { BackupCell as LastBackup } from './guest-cells.tsx'
