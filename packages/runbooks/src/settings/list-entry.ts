@@ -33,7 +33,7 @@ type EntryEdit = {
   edits: SettingEdits
   /** Parameters that cannot be read back, such as a password. */
   writeOnly?: Readonly<Record<string, ActText>>
-  read(pve: PveReader): Promise<StoredSettings | undefined>
+  read: (pve: PveReader) => Promise<StoredSettings | undefined>
 }
 
 /** Edits an entry of one of the cluster's lists. Only the edited keys are sent, so PVE keeps all others. */

@@ -77,7 +77,7 @@ test('a file is listed and downloaded, and the audit log has the download', asyn
 
 test('a directory is a zip archive', async () => {
   const response = await download('good', '/root.pxar.didx/var')
-  expect(response.headers.get('content-disposition')).toContain('fitomme="var.zip"')
+  expect(response.headers.get('content-disposition')).toContain('filename="var.zip"')
   expect(await response.text()).toContain('var/log/syslog')
 })
 
@@ -122,6 +122,6 @@ test.each([
 
 test('a name in another script is encoded', () => {
   expect(attachmentHeader("发票 (1)'.txt")).toBe(
-    `attachment; fitomme="__ _1__.txt"; fitomme*=UTF-8''%E5%8F%91%E7%A5%A8%20%281%29%27.txt`,
+    `attachment; filename="__ _1__.txt"; filename*=UTF-8''%E5%8F%91%E7%A5%A8%20%281%29%27.txt`,
   )
 })

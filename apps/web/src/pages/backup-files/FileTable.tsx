@@ -22,6 +22,33 @@ export function FileTable({ node, volume, entries }: Props) {
     .filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase()))
     .toSorted((a, b) => Number(canOpen(b)) - Number(canOpen(a)) || a.name.localeCompare(b.name))
 
+  const columns = columnsOf({ t, locale }, { cluster, node, volume })
+  return (
+    <>
+      {entries.length > filterFrom && (
+        <div className="max-w-88">
+          <TextField
+            type="search"
+            label={t('backupFiles:filter')}
+            value={filter}
+            onChange={({ target }) => setFilter(target.value)}
+          />
+        </div>
+      )}
+      {rows.length === 0 ? (
+        <EmptyState title={t('storage:noneFits')} />
+      ) : (
+        <DataTable label={t('backupFiles:title')} columns={columns} rows={rows} keyOf={({ path }) => path} />
+      )}
+      <p className="text-sm text-ink-3">{t('backupFiles:note')}</p>
+    </>
+  )
+}
+
+function columnsOf(
+  { t, locale }: Pick<ReturnType<typeof useLocale>, 't' | 'locale'>,
+  { cluster, node, volume }: { cluster: string; node: string; volume: string },
+): Column<BackupFile>[] {
   function download({ kind, path, name, bytes }: BackupFile) {
     // Without its size, a file that was cut short could not be told from a whole one.
     if (kind !== 'directory' && (kind !== 'file' || bytes === null)) return null
@@ -38,7 +65,7 @@ export function FileTable({ node, volume, entries }: Props) {
       </a>
     )
   }
-  const columns: Column<BackupFile>[] = [
+  return [
     {
       id: 'name',
       head: t('backupFiles:name'),
@@ -72,24 +99,4 @@ export function FileTable({ node, volume, entries }: Props) {
     },
     { id: 'download', head: t('storage:acts'), onPhone: 'actions', align: 'end', width: '9rem', cell: download },
   ]
-  return (
-    <>
-      {entries.length > filterFrom && (
-        <div className="max-w-88">
-          <TextField
-            type="search"
-            label={t('backupFiles:filter')}
-            value={filter}
-            onChange={({ target }) => setFilter(target.value)}
-          />
-        </div>
-      )}
-      {rows.length === 0 ? (
-        <EmptyState title={t('storage:noneFits')} />
-      ) : (
-        <DataTable label={t('backupFiles:title')} columns={columns} rows={rows} keyOf={({ path }) => path} />
-      )}
-      <p className="text-sm text-ink-3">{t('backupFiles:note')}</p>
-    </>
-  )
 }

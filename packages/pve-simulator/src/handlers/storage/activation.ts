@@ -37,9 +37,11 @@ export function activationError(call: ApiCall, { id, type, config }: Storage, no
   if (type === 'cifs') {
     const share = smbShares.find((one) => one.share === config.share)
     if (config.username !== undefined && !acceptsPassword(call.text('password')))
-      return 'session setup failed: NT_STATUS_LOGON_FAILURE'
+      return `connection check for storage '${id}' failed - session setup failed: NT_STATUS_LOGON_FAILURE`
     if (!share) return offline
-    return config.username === undefined && !share.allowsGuests ? 'tree connect failed: NT_STATUS_ACCESS_DENIED' : null
+    return config.username === undefined && !share.allowsGuests
+      ? `connection check for storage '${id}' failed - tree connect failed: NT_STATUS_ACCESS_DENIED`
+      : null
   }
   const mount = setting('is_mountpoint')
   const path = mount.startsWith('/') ? mount : setting('path')

@@ -19,8 +19,7 @@ function scanNfs(call: ApiCall) {
 
 function scanCifs(call: ApiCall) {
   if (!isReachable(call.needed('server'))) throw serverError('unexpected status: NT_STATUS_HOST_UNREACHABLE')
-  if (call.text('username') !== undefined && !acceptsPassword(call.text('password')))
-    throw serverError('unexpected status: NT_STATUS_LOGON_FAILURE')
+  // Samba lists its shares even with a wrong password, so a scan does not prove the account.
   return smbShares.map(({ share, description }) => ({ share, description }))
 }
 

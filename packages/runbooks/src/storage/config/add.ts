@@ -121,7 +121,7 @@ function createStep(input: AddStorageInput, nodes: readonly string[]): Step {
 }
 
 function explain({ type, server = '', nfs4 }: AddStorageInput, error: string): TranslatableMessage | null {
-  if (/is not online/.test(error))
+  if (/is not online|Can't connect to/.test(error))
     return say(type === 'nfs' && !nfs4 ? 'storage-add.offline-nfs' : 'storage-add.offline', { server })
   if (/access denied by server/.test(error)) return say('storage-add.denied-nfs', { server })
   if (/NT_STATUS_(LOGON_FAILURE|ACCESS_DENIED)|401 Unauthorized/.test(error))

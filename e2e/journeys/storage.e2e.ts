@@ -1,0 +1,79 @@
+import { readFile } from 'node:fs/promises'
+import { fitsViewportWidth } from '../every-route.ts'
+import { expect, test } from '../world.ts'
+
+test.describe('a new owner', () => {
+  test.use({ scenario: 'single-node' })
+
+  test('adds an encrypted Backup Server, backs up a guest and downloads one of its files', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/c/single-node/backups/setup')
+    await page.getByRole('button', { name: 'Add storage' }).click()
+    await page.getByLabel('Type').selectOption('pbs')
+    await page.getByLabel('Server').fill('192.168.1.6')
+    await page.getByLabel('User name').fill('pve@pbs')
+    await page.getByLabel('Password').fill('correct horse')
+    await expect(page.getByText('PVE writes the password of a scan')).toBeVisible()
+    await page.getByRole('button', { name: 'Scan' }).click()
+    await page.getByRole('button', { name: 'home', exact: true }).click()
+    await page.getByText('Encrypt backups').click()
+    const key = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Generate and download key' }).click()
+    expect(JSON.parse(await readFile(await (await key).path(), 'utf8'))).toHaveProperty('fingerprint')
+    await expect(page.getByText('The ID pbs is free')).toBeVisible()
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await page.getByRole('button', { name: 'Add storage' }).click()
+
+    await page.getByRole('button', { name: 'Create backup job' }).click({ timeout: 90_000 })
+    await page
+      .getByRole('group', { name: 'Create backup job' })
+      .getByRole('button', { name: 'Create backup job' })
+      .click()
+    await page.getByRole('button', { name: 'Backup now' }).click()
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Back ?up / })
+      .click()
+    await expect(page.getByText(/^Backup from .* on pbs$/)).toBeVisible({ timeout: 90_000 })
+
+    await page.goto(`/c/single-node/guests/${new URL(page.url()).searchParams.get('vmid')}/backups`)
+    await page.getByRole('link', { name: 'Single files' }).first().click()
+    await page.getByRole('link', { name: 'root.pxar.didx', exact: true }).click()
+    await page.getByRole('link', { name: 'home', exact: true }).click()
+    await expect(page.getByRole('table')).toContainText('<b>"draft"')
+    const file = page.waitForEvent('download')
+    await page.getByRole('link', { name: /^Download.*notes\.txt/ }).click()
+    expect((await file).suggestedFilename()).toBe('notes.txt')
+    expect(await readFile(await (await file).path(), 'utf8')).toBe('Water the plants.\n')
+
+    await page.goto('/c/single-node/findings')
+    await page.getByRole('button', { name: 'Key is saved' }).click()
+    await page.getByLabel('Where is the copy?').fill('password manager')
+    await page.getByRole('dialog').getByRole('button', { name: 'Key is saved' }).click()
+    await expect(page.getByRole('button', { name: 'Key is saved' })).toHaveCount(0)
+  })
+})
+
+test.describe('two nodes', () => {
+  test.use({ scenario: 'two-nodes' })
+
+  test('a storage and a replication job are edited in place', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/two-nodes/storage/pve1/nas/options')
+    await page.getByRole('button', { name: /^Edit.*Backup retention/ }).click()
+    await page.getByLabel('Keep monthly').fill('6')
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(page.getByText('keep-daily=7,keep-monthly=6,keep-weekly=4', { exact: true })).toBeVisible()
+
+    await page.goto('/c/two-nodes/backups/replication')
+    await page.getByRole('button', { name: 'Add replication job' }).click()
+    await page.getByLabel('Guest', { exact: true }).selectOption('103')
+    await page.getByRole('button', { name: 'Add job' }).click()
+    const job = page.getByRole('list', { name: 'Replication' }).getByRole('listitem').filter({ hasText: 'wiki' })
+    await job.getByRole('button', { name: /^Edit/ }).click()
+    await page.getByLabel('Schedule').fill('*/5')
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(job).toContainText('every 5 minutes')
+  })
+})
