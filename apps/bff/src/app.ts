@@ -30,6 +30,9 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
   const { web, config, database } = deps
   installStaticWeb(app, { files: web, path: config.path, framedBy: (embed) => services.embeds.originsOf(embed) })
   await runs.service.resume()
+  await runs.restoreTests.catchUp()
+  await runs.restoreTests.check()
+  await runs.scheduleMonitor.check()
   const jobs = startPeriodicJobs({ ...deps, isQuiet: () => services.hub.watching('') === 0 }, periodicJobsOf(services))
   app.addHook('preClose', async () => {
     services.hub.closeAll()
@@ -89,6 +92,9 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
       work: () => Promise.all(registry.all().map((one) => one.recheck())),
     },
     { everyMs: 30 * second, work: () => runs.scheduleProblems.check() },
+    { everyMs: 30 * second, work: () => runs.scheduleMonitor.check() },
+    { everyMs: 30 * second, work: () => runs.restoreTests.check() },
+    { everyMs: 10 * minute, work: () => runs.scheduleMonitor.checkNextOwner() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => runs.cleanUps.check() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => versionKeeper.round() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.removedGuests.look() },

@@ -282,6 +282,8 @@ const ownInput =
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     plannedChanges: runs.scheduleProblems.of(cluster),
+    schedules: runs.scheduleMonitor.ruleInput(cluster),
+    restoreTests: runs.restoreTests.ruleInput(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),

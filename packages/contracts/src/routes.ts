@@ -84,6 +84,18 @@ export const routes = {
   listTemplates: { method: 'GET', path: '/api/clusters/:cluster/templates' },
   readImageNews: { method: 'GET', path: '/api/clusters/:cluster/templates/images/:image' },
 
+  // recurring schedules and restore tests
+  listSchedules: { method: 'GET', path: '/api/clusters/:cluster/schedules' },
+  planSchedule: { method: 'POST', path: '/api/clusters/:cluster/schedules/plan' },
+  saveSchedule: { method: 'POST', path: '/api/clusters/:cluster/schedules' },
+  pauseSchedule: { method: 'PUT', path: '/api/clusters/:cluster/schedules/:schedule/pause' },
+  removeSchedule: { method: 'DELETE', path: '/api/clusters/:cluster/schedules/:schedule' },
+  listRestoreTests: { method: 'GET', path: '/api/clusters/:cluster/restore-tests' },
+  readRestoreTestScreenshot: { method: 'GET', path: '/api/clusters/:cluster/restore-tests/:test/screenshot' },
+  planRestoreTestToken: { method: 'GET', path: '/api/clusters/:cluster/restore-test-token' },
+  createRestoreTestToken: { method: 'POST', path: '/api/clusters/:cluster/restore-test-token' },
+  removeRestoreTestToken: { method: 'DELETE', path: '/api/clusters/:cluster/restore-test-token' },
+
   // drafts of forms
   listDrafts: { method: 'GET', path: '/api/clusters/:cluster/drafts' },
   readDraft: { method: 'GET', path: '/api/clusters/:cluster/drafts/:draft' },

@@ -27,12 +27,16 @@ export const adHocBatch = defineRunbook<BatchInput, null>({
   checks: () => [],
   steps: () => [],
   // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
-  batch: ({ runs, perNode }) => ({ runs: runs.map(uncheckedRequest), atOnce: runs.every(isBackup) ? 1 : perNode }),
+  batch: ({ runs, perNode }) => ({
+    runs: runs.map((run) => ({ ...uncheckedRequest(run), ...(isTest(run) && { lanes: ['restore-test'] }) })),
+    atOnce: runs.every(isBackup) || runs.some(isTest) ? 1 : perNode,
+  }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions: [],
 })
 
 const isBackup = ({ runbook }: BatchInput['runs'][number]) => runbook === 'guest-backup'
+const isTest = ({ runbook }: BatchInput['runs'][number]) => runbook === 'restore-test'
 
 const actionTitles = {
   start: (count: number) => say('many.title-start', { count }),
@@ -40,6 +44,7 @@ const actionTitles = {
   stop: (count: number) => say('many.title-stop', { count }),
   reboot: (count: number) => say('many.title-reboot', { count }),
   'guest-snapshot': (count: number) => say('many.title-snapshot', { count }),
+  'guest-snapshot-rotate': (count: number) => say('many.title-snapshot', { count }),
   'guest-backup': (count: number) => say('many.title-backup', { count }),
   'guest-migrate': (count: number) => say('many.title-migrate', { count }),
   'guest-rescue': (count: number) => say('many.title-rescue', { count }),

@@ -70,6 +70,10 @@ type Definition<Input, Id> = {
   }
   /** A field of `input` that Steward fills in with the key that authenticates this cluster's PVE notifications. */
   ownKey?: keyof Input & string
+  /** The run reads and writes with the token of restore tests. Its user still needs the runbook's `permissions`. */
+  usesTestToken?: true
+  /** The run is meant for the state at its start, such as the newest backup, so a scheduled one may have other steps. */
+  adaptsToState?: true
   subject(input: Input): RunSubject
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
   replaces?: readonly RunbookId[]

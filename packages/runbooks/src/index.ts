@@ -69,6 +69,8 @@ export {
 } from './external-client.ts'
 export { offerTitle } from './offer-titles.ts'
 export { offersByGuide, offersFor, type OfferedRun, type OfferSubject } from './offers.ts'
+export { emptyMapping, isTestCopy, isTestVmid, testPool } from './restore-test/copy.ts'
+export { blamesBackup, outcomeOfTest } from './restore-test/outcome.ts'
 export { savePointOf, type SavePoint } from './save-point/naming.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'

@@ -5,6 +5,7 @@ import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { NodeReader } from './reader/node.ts'
+import type { RestoreTestReader } from './reader/restore-test.ts'
 import type { SafetyReader } from './reader/safety.ts'
 import type { StorageReader } from './reader/storage.ts'
 import type { TaskReader } from './reader/task.ts'
@@ -13,6 +14,7 @@ export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
 export type * from './reader/guest.ts'
 export type * from './reader/node.ts'
+export type * from './reader/restore-test.ts'
 export type * from './reader/safety.ts'
 export type * from './reader/storage.ts'
 export type * from './reader/task.ts'
@@ -30,6 +32,7 @@ export type PveReader = {
   storage: StorageReader
   task: TaskReader
   safety: SafetyReader
+  restoreTest: RestoreTestReader
   /** Reads another PVE, with the permissions that the user has there. */
   at(target: CallTarget): Promise<PveReader>
   may(path: string, privilege: string): boolean

@@ -42,6 +42,7 @@ import { haClearError } from './guest/power/ha-error.ts'
 import { guestDiscardHibernation } from './guest/power/hibernation.ts'
 import { guestPower } from './guest/power/power.ts'
 import { guestRollback } from './guest/snapshot/rollback.ts'
+import { guestSnapshotRotate } from './guest/snapshot/rotate.ts'
 import { guestSnapshot, guestSnapshotDelete } from './guest/snapshot/snapshot.ts'
 import { guestDiskAdd } from './hardware/add-disk.ts'
 import { guestCd } from './hardware/cd.ts'
@@ -76,6 +77,7 @@ import { replicationCreate } from './replication/create.ts'
 import { replicationEdit } from './replication/edit.ts'
 import { replicationRemove } from './replication/remove.ts'
 import { replicationRun } from './replication/run.ts'
+import { restoreTest } from './restore-test/restore-test.ts'
 import { accessRevert } from './revert/access.ts'
 import { networkRevert } from './revert/network.ts'
 import { settingsRevert } from './revert/settings.ts'
@@ -112,6 +114,7 @@ export const runbooks: readonly Runbook[] = [
   guestSnapshot,
   guestRollback,
   guestSnapshotDelete,
+  guestSnapshotRotate,
   savePoint,
   savePointRollback,
   savePointRemove,
@@ -191,6 +194,7 @@ export const runbooks: readonly Runbook[] = [
   nodeStartElsewhere,
   guestRestore,
   backupRestore,
+  restoreTest,
   guestRestoreElsewhere,
   clusterExpected,
   corosyncEdit,

@@ -37,7 +37,7 @@ type Flow = {
   always?: true
   /** The id of an earlier step whose result this step removes. It is skipped if that step changed nothing. */
   reverts?: string
-  /** A failed verification is only a warning, and the run continues. */
+  /** A failed verification or a refused write is only a warning, and the run continues. */
   optional?: boolean
 }
 
@@ -112,6 +112,8 @@ type OnFailure = {
   isUnchanged?(pve: PveReader): Promise<boolean>
   /** A clearer message than PVE's own error, or null. */
   explainFailure?(end: TaskEndNow): TranslatableMessage | null
+  /** The same from the log of the failed task, where its last line does not tell the cause. */
+  explainLog?(log: readonly string[]): TranslatableMessage | null
   /** Volumes that a failed creation left on storages; PVE does not clean up after every failure. */
   leftoverVolumes?(pve: PveReader, sinceSec: number): Promise<readonly string[]>
 }

@@ -14,6 +14,8 @@ export const Outputs = z.object({
   address: Line,
   name: Line,
   digest: Line,
+  mark: Line,
+  evidence: Line,
 })
 export type Outputs = z.infer<typeof Outputs>
 export type OutputName = keyof Outputs

@@ -15,7 +15,7 @@ export type RunbookInputs = {
   'cluster-create': { name: string; link0: string; link1?: string | undefined }
   'cluster-expected': { node: string }
   'cluster-join': { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string } }
-  'cluster-update': { guests?: "migrate" | "shutdown" | undefined }
+  'cluster-update': { guests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
   'container-create': { node: string; from?: "list" | "file" | undefined; source: string; listed?: string | undefined; file?: string | undefined; name: string; newid?: number | undefined; password?: string | { secret: string; id: string } | undefined; keys?: ReadonlyArray<string> | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; network?: "dhcp" | "fixed" | undefined; address?: string | undefined; gateway?: string | undefined; privileged?: boolean | undefined; nesting?: boolean | undefined; start?: boolean | undefined }
   'corosync-edit': { members: ReadonlyArray<{ name: string; votes: number; links: { [key: string]: string } }> }
   'corosync-repair': { node: string }
@@ -63,6 +63,7 @@ export type RunbookInputs = {
   'guest-rollback': { vmid: number; name: string; start?: boolean | undefined }
   'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
   'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined }
+  'guest-snapshot-rotate': { vmid: number; series: string; label: string; keepCount?: number | null | undefined; keepDays?: number | null | undefined }
   'guest-start-elsewhere': { vmid: number; target: string; start?: boolean | undefined }
   'guest-system-drive': { vmid: number; drive: "efi" | "tpm" | "cloudinit"; storage: string; secureBoot?: boolean | undefined; reboot?: boolean | undefined }
   'guest-wanted': { digest?: unknown; node?: unknown; name?: unknown; description?: unknown; tags?: unknown; cores?: unknown; sockets?: unknown; memory?: unknown; swap?: unknown; onboot?: unknown; protection?: unknown; agent?: unknown; boot?: ReadonlyArray<unknown> | undefined; networks?: { [key: string]: { model?: unknown; mac?: unknown; name?: unknown; bridge?: unknown; tag?: unknown; firewall?: unknown; link_down?: unknown; rate?: unknown; mtu?: unknown; queues?: unknown; trunks?: unknown; ip?: unknown; gw?: unknown; ip6?: unknown; gw6?: unknown } } | undefined; disks?: { [key: string]: { volume?: unknown; storage?: unknown; size?: unknown; path?: unknown; discard?: unknown; ssd?: unknown; iothread?: unknown; cache?: unknown; backup?: unknown; replicate?: unknown } } | undefined; cdroms?: { [key: string]: unknown } | undefined; options?: { [key: string]: unknown } | undefined; vmid: number }
@@ -100,6 +101,7 @@ export type RunbookInputs = {
   'replication-edit': { id: string; schedule?: string | undefined; rate?: number | null | undefined; comment?: string | null | undefined; enabled?: boolean | undefined }
   'replication-remove': { id: string; keep?: boolean | undefined }
   'replication-run': { id: string }
+  'restore-test': { vmid: number; volume?: string | undefined; storage?: string | undefined }
   'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
   'save-point-remove': { name: string; vmids: ReadonlyArray<number> }
   'save-point-return': { name: string; vmids: ReadonlyArray<number> }

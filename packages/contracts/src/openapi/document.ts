@@ -19,6 +19,7 @@ const areaDescriptions: Readonly<Record<RouteArea, string>> = {
   clusters: 'Live data and history of a cluster.',
   diagnosis: 'Problems, and the rules that find them.',
   runs: 'Planning, starting and following changes.',
+  schedules: 'Recurring schedules and restore tests.',
   images: 'Templates, cloud images and package mirrors.',
   storage: 'Scans for new storages, encryption keys, and the files in backups.',
   forms: 'Drafts of forms, and uploads to a storage.',

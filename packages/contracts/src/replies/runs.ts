@@ -323,6 +323,10 @@ export const RunRow = z.object({
     .int()
     .exactOptional()
     .describe('The ID of the run after which this scheduled run cleans up. Absent otherwise.'),
+  schedule: z
+    .int()
+    .exactOptional()
+    .describe('The ID of the recurring schedule that creates this run. Absent otherwise.'),
   returnsAt: z
     .number()
     .exactOptional()

@@ -10,6 +10,7 @@ import { forms } from './forms.ts'
 import { images } from './images.ts'
 import { notifications } from './notifications.ts'
 import { runs } from './runs.ts'
+import { schedules } from './schedules.ts'
 import { server } from './server.ts'
 import { session } from './session.ts'
 import { storage } from './storage.ts'
@@ -19,6 +20,7 @@ export const routeAreas = {
   clusters,
   diagnosis,
   runs,
+  schedules,
   images,
   storage,
   forms,
@@ -38,6 +40,7 @@ export const contract = {
   ...clusters,
   ...diagnosis,
   ...runs,
+  ...schedules,
   ...images,
   ...storage,
   ...forms,

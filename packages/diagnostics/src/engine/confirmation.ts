@@ -60,6 +60,8 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   qemuAnswers: 'passing',
   quorum: 'passing',
   removedGuests: 'passing',
+  restoreTests: 'passing',
+  schedules: 'passing',
   stoppingNodes: 'passing',
   strangers: 'passing',
 }

@@ -200,6 +200,15 @@ export type RuleInput = {
   overload: InputReading<CapacityOverload | null>
   /** Scheduled changes that are waiting for a user or have failed. */
   plannedChanges: InputReading<readonly { id: number; state: string }[]>
+  /** Recurring schedules whose last time has failed, or that have stopped without a user pausing them. */
+  schedules: InputReading<
+    readonly { id: number; action: string; target: string; state: 'failed' | 'stopped'; reason: string }[]
+  >
+  /** Guests whose last conclusive restore test has failed, and the VMIDs of copies that no test is using. */
+  restoreTests: InputReading<{
+    failed: readonly { vmid: number; run: number; volume: string; reason: string }[]
+    leftovers: readonly number[]
+  }>
   /**
    * Guests that a change has removed in order to restore them, and that are not restored yet. `run` is the change's
    * number.
@@ -223,6 +232,8 @@ export type InternalRuleInput = Pick<
   | 'ownData'
   | 'overload'
   | 'plannedChanges'
+  | 'schedules'
+  | 'restoreTests'
   | 'removedGuests'
   | 'stoppingNodes'
   | 'pveMessages'

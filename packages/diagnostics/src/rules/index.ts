@@ -147,6 +147,10 @@ import { repositoryFileBroken } from './repository/repository-file-broken.ts'
 import { repositoryNoneEnabled } from './repository/repository-none-enabled.ts'
 import { repositorySuitesMixed } from './repository/repository-suites-mixed.ts'
 import { repositoryTestEnabled } from './repository/repository-test-enabled.ts'
+import { restoreTestFailed } from './backup/restore-test-failed.ts'
+import { restoreTestLeftover } from './steward/restore-test-leftover.ts'
+import { scheduleFailed } from './steward/schedule-failed.ts'
+import { scheduleStopped } from './steward/schedule-stopped.ts'
 import { scsiControllerLsi } from './guest/disks/scsi-controller-lsi.ts'
 import { shutdownStuck } from './power/shutdown-stuck.ts'
 import { snapshotOld } from './guest/disks/snapshot-old.ts'
@@ -333,6 +337,10 @@ export const rules: readonly AnyRule[] = [
   repositoryNoneEnabled,
   repositorySuitesMixed,
   repositoryTestEnabled,
+  restoreTestFailed,
+  restoreTestLeftover,
+  scheduleFailed,
+  scheduleStopped,
   scsiControllerLsi,
   shutdownStuck,
   snapshotOld,

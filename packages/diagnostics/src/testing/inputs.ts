@@ -127,6 +127,8 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'ownData',
     'overload',
     'plannedChanges',
+    'schedules',
+    'restoreTests',
     'removedGuests',
     'stoppingNodes',
     'pveMessages',

@@ -63,10 +63,19 @@ export type StepRecord = {
 }
 
 /**
- * Whose credentials send a run's writes; `RunRecord.user` is the name. A token has the permissions that PVE gives it,
- * and never uses SSH access. With `scope: 'power'` Steward only lets it start, reboot and shut down guests.
+ * Whose credentials send a run's writes; `RunRecord.user` is the name. A token has the permissions that PVE gives it.
  */
-export type RunActor = { kind: 'user' } | { kind: 'token'; scope: 'power' | 'all' }
+export type RunActor =
+  | { kind: 'user' }
+  | {
+      kind: 'token'
+      /** Steward only lets a `power` token start, reboot and shut down guests, and a `restore-test` token handle copies. */
+      scope: 'power' | 'restore-test' | 'all'
+      /** The user on whose behalf the token acts. They may decide about the run as if it were their own. */
+      owner?: string
+      /** The nodes on which it may use SSH access. Only a schedule that root@pam has confirmed has any. */
+      sshNodes?: readonly string[]
+    }
 
 /** The states in which a run stops: it has ended, or it waits for a decision. */
 export type StopState = Exclude<RunState, 'running' | 'paused'>
@@ -132,6 +141,8 @@ export type ScheduledStart = StartWindow & {
   hasBegun: boolean
   /** The run that this one cleans up after. */
   follows?: number
+  /** The recurring schedule that has created the run. */
+  schedule?: number
 }
 
 /** True for a scheduled change that has not started. */

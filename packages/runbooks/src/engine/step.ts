@@ -151,14 +151,12 @@ async function refused(doing: StepContext, words: string): Promise<StepResult> {
   record.untouched = ((await undoDefinitionOf(step)?.verify(ports.proof, record.before)) ?? null) === null
   await recordTargetAfterFailure(doing)
   const end: TaskEndNow = { outcome: 'failed', words, warnings: 0 }
-  return (
-    (await sendAgain(doing, end)) ??
-    failStep(doing, {
-      says: step.explainFailure?.(end) ?? explainPveError(words, 'engine.refused'),
-      words,
-      doubtful: false,
-    })
-  )
+  const again = await sendAgain(doing, end)
+  if (again) return again
+  const says = step.explainFailure?.(end) ?? explainPveError(words, 'engine.refused')
+  if (!step.optional) return failStep(doing, { says, words, doubtful: false })
+  updateStep(record, { problem: says, unanswered: true })
+  return completeStep(doing, 'done')
 }
 
 /** Repeats the step if the runbook has a reason for it; otherwise null. */
@@ -354,9 +352,16 @@ async function afterFailure(doing: StepContext, end: TaskEndNow): Promise<StepRe
   record.untouched = !lost && (step.atomic === true || (await isAsBefore(doing)))
   const says = lost
     ? say('engine.task-lost')
-    : (step.explainFailure?.({ ...end, words }) ?? explainPveError(words, 'engine.task-failed'))
+    : ((await explainByLog(doing)) ??
+      step.explainFailure?.({ ...end, words }) ??
+      explainPveError(words, 'engine.task-failed'))
   return failStep(doing, { says, words, doubtful: lost })
 }
+
+const explainByLog = async ({ step, record, ports }: StepContext): Promise<TranslatableMessage | null> =>
+  step.explainLog && record.upid !== null
+    ? step.explainLog(await ports.proof.task.log(record.upid).catch(nothingIfRefused))
+    : null
 
 /** Whether a failure has left everything as it was. The user then has nothing to decide. */
 async function isAsBefore({ step, record, ports }: StepContext): Promise<boolean> {

@@ -20,8 +20,10 @@ import { power } from './en/power.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
 import { replication } from './en/replication.ts'
+import { restoreTest } from './en/restore-test.ts'
 import { revert } from './en/revert.ts'
 import { safety } from './en/safety.ts'
+import { schedule } from './en/schedule.ts'
 import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
 import { storage } from './en/storage.ts'
@@ -43,6 +45,8 @@ export const en = {
     ...setting,
     ...migrate,
     ...backup,
+    ...restoreTest,
+    ...schedule,
     ...snapshot,
     ...fixes,
     ...network,

@@ -20,8 +20,10 @@ import { power } from './zh-CN/power.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
 import { replication } from './zh-CN/replication.ts'
+import { restoreTest } from './zh-CN/restore-test.ts'
 import { revert } from './zh-CN/revert.ts'
 import { safety } from './zh-CN/safety.ts'
+import { schedule } from './zh-CN/schedule.ts'
 import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
 import { storage } from './zh-CN/storage.ts'
@@ -42,6 +44,8 @@ export const zhCN = {
     ...setting,
     ...migrate,
     ...backup,
+    ...restoreTest,
+    ...schedule,
     ...snapshot,
     ...fixes,
     ...network,

@@ -7,7 +7,11 @@ import { say } from '../say.ts'
 import { ownNodeLast } from './node.ts'
 import { guestHandlingField } from './readings.ts'
 
-const Input = z.object({ guests: guestHandlingField() })
+const Input = z.object({
+  guests: guestHandlingField(),
+  /** The nodes to update; by default all. */
+  nodes: z.array(z.string().max(63)).min(1).max(64).optional(),
+})
 type Input = z.infer<typeof Input>
 type Readings = {
   quorate: boolean | null
@@ -44,9 +48,9 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   alternatives: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
 })
 
-async function readClusterUpdate(_: Input, pve: PveReader): Promise<Readings> {
+async function readClusterUpdate({ nodes: wanted }: Input, pve: PveReader): Promise<Readings> {
   const all = await pve.cluster.nodes()
-  const online = all.filter((node) => node.online)
+  const online = all.filter((node) => node.online && (wanted?.includes(node.name) ?? true))
   const read = await Promise.all(
     online.map(async ({ name, version }) => {
       const updates = await pve.node.updates(name)

@@ -6,11 +6,14 @@ import type { Actor } from './actor.ts'
 
 type TokenId = Omit<ActorToken, 'token'>
 
-/** Keeps a script's PVE API token for as long as one of its runs or schedules needs it. */
+/** Keeps the PVE API tokens of scripts, schedules and restore tests for as long as they are needed. */
 export type ActorTokens = {
   authOf(cluster: string, user: string): PveAuth | null
   /** Stores the actor's token and permissions. Does nothing for a user, or for a board, whose token is stored already. */
   keep(actor: Actor): Promise<void>
+  /** Stores a token that Steward has created. */
+  save(token: ActorToken): Promise<void>
+  remove(token: TokenId): Promise<void>
   /** Removes the token if PVE refuses it, so that a waiting run does not fill PVE's log with failed sign-ins. */
   removeIfRevoked(cluster: Cluster, user: string): Promise<void>
   /** Removes all tokens except the `needed` ones. */
@@ -32,7 +35,14 @@ export async function createActorTokens(clock: Clock, store: ActorTokenStore): P
     await store.remove(token)
   }
 
+  async function save(token: ActorToken) {
+    tokens.set(keyOf(token), { ...token, keptAtMs: clock.monotonic() })
+    await store.save(token)
+  }
+
   return {
+    save,
+    remove,
     authOf(cluster, user) {
       const token = tokens.get(keyOf({ cluster, user }))?.token
       return token === undefined ? null : { kind: 'token', token }
@@ -40,9 +50,7 @@ export async function createActorTokens(clock: Clock, store: ActorTokenStore): P
     async keep(actor) {
       const { cluster, user, auth } = actor
       if (actor.kind !== 'token' || actor.scope !== 'all' || auth.kind !== 'token') return
-      const token = { cluster: cluster.record.id, user, token: auth.token }
-      tokens.set(keyOf(token), { ...token, keptAtMs: clock.monotonic() })
-      await store.save(token)
+      await save({ cluster: cluster.record.id, user, token: auth.token })
       const access = cluster.userAccess.get(user)
       if (access) await cluster.setUserAccess(access, true)
     },

@@ -1,11 +1,11 @@
 import type { PveAuth } from '@steward/pve-client'
-import type { Permission, RunActor } from '@steward/runbooks'
+import type { Permission, RunActor, RunRecord } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { hasPrivilegeAt } from '../../users/access/visibility.ts'
+import { hasPrivilegeAt, type PermissionMap } from '../../users/access/visibility.ts'
 import { withVnetZone } from './plan/vnet-permissions.ts'
 
 /** A user or token that reads a cluster. */
@@ -17,15 +17,24 @@ export type Actor = Viewer &
     /** The IP address of the request. */
     address: string
     auth: PveAuth
+    /** For a token that has more permissions than its `owner`: those of the owner. */
+    ownerPermissions?: PermissionMap
     /** The same user in another connected cluster. Throws if they are not signed in there, and for every token. */
     elsewhere: (cluster: string) => Actor
   }
 
 /** The fields of an actor that are stored with runs and schedules. */
-export const toRunActor = (actor: RunActor): RunActor =>
-  actor.kind === 'user' ? { kind: 'user' } : { kind: 'token', scope: actor.scope }
+export function toRunActor(actor: RunActor): RunActor {
+  if (actor.kind === 'user') return { kind: 'user' }
+  const { scope, owner, sshNodes } = actor
+  return { kind: 'token', scope, ...(owner !== undefined && { owner }), ...(sshNodes && { sshNodes }) }
+}
 
-type TokenAccess = Viewer & { address: string; token: string; scope: 'power' | 'all' }
+/** The user or script that a run belongs to, which differs from its `user` if a token acts on their behalf. */
+export const ownerOf = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>): string =>
+  (actor.kind === 'token' ? actor.owner : undefined) ?? user
+
+type TokenAccess = Viewer & Omit<Extract<RunActor, { kind: 'token' }>, 'kind'> & { address: string; token: string }
 
 export const tokenActor = ({ token, ...access }: TokenAccess): Actor => ({
   ...access,
@@ -68,9 +77,13 @@ export function hasPrivilege(viewer: PermissionHolder, need: Permission): boolea
  */
 export const mayUseSsh = (user: string): boolean => user === 'root@pam'
 
+/** Whether a run may use SSH access on a node: root@pam's own, or one of a schedule that root@pam has confirmed for it. */
+export const mayUseSshOn = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>, node: string): boolean =>
+  actor.kind === 'user' ? mayUseSsh(user) : mayUseSsh(actor.owner ?? '') && (actor.sshNodes?.includes(node) ?? false)
+
 /** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
 export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
-  if (record.user === viewer.user || isAdmin(viewer)) return true
+  if (record.user === viewer.user || ownerOf(record) === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
   const seesAll =

@@ -4,9 +4,11 @@ import type { SecretCipher } from '../../data/store/secret-cipher.ts'
 import { actorTokenStore } from '../../data/store/tables/actor-tokens.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { clusterStore } from '../../data/store/tables/clusters.ts'
+import { restoreTestStore } from '../../data/store/tables/restore-tests.ts'
 import { runStore } from '../../data/store/tables/runs.ts'
-import { scheduleStore } from '../../data/store/tables/schedules.ts'
+import { isRecurring, scheduleStore } from '../../data/store/tables/schedules.ts'
 import { secretStore } from '../../data/store/tables/secrets.ts'
+import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { versionStore } from '../../data/store/tables/versions.ts'
 import type { ServerCertificate } from '../../http/certificate/service.ts'
 import { trustCommand } from '../../http/certificate/trust-command.ts'
@@ -17,6 +19,12 @@ import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { createRestoreTestResults } from '../restore-tests/results.ts'
+import { createRestoreTestToken } from '../restore-tests/token.ts'
+import { createAccessCheck } from '../schedules/access.ts'
+import { createScheduleMonitor } from '../schedules/monitor.ts'
+import { createScheduleService } from '../schedules/service.ts'
+import { createRecurringStartCheck } from '../schedules/start-check.ts'
 import { createActorTokens } from './actor-tokens.ts'
 import { createCredentials } from './credentials.ts'
 import { createRootTickets } from './execute/root-tickets.ts'
@@ -62,7 +70,10 @@ export async function createRuns(deps: Deps) {
   const secrets = createRunSecrets({ clock, store: keptSecrets, inputsInUse })
   const directConnections = createDirectConnections(clock)
   const findCluster = (id: string) => registry().find(id)
+  const testStore = restoreTestStore(database)
+  const testToken = createRestoreTestToken({ clock, database, tokens })
   const makePlan = createPlanner({
+    testActorFor: testToken.actorFor,
     versions: versionStore(database),
     clock,
     channel,
@@ -87,6 +98,7 @@ export async function createRuns(deps: Deps) {
     outside,
     store,
     findCluster,
+    saveScreenshot: (...screenshot) => testStore.saveScreenshot(...screenshot),
     authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
     startChild: (parent, child, shared) =>
@@ -97,13 +109,32 @@ export async function createRuns(deps: Deps) {
         override: parent.overrides,
       }),
   })
+  const clusters = () => registry().all()
+  const restoreTests = createRestoreTestResults({
+    clock,
+    executor,
+    clusters,
+    store: testStore,
+    runs: store,
+    token: testToken,
+  })
+  const checkAccess = createAccessCheck({ clock, credentials })
+  const checkOnce = createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan })
+  const checkRecurring = createRecurringStartCheck({
+    clock,
+    checkAccess,
+    makePlan,
+    findCluster,
+    restoreTests,
+    schedules: () => scheduler.all().filter(isRecurring),
+  })
   const scheduler: Scheduler = await createScheduler({
     clock,
     log,
     executor,
     store: scheduleStore(database),
     runs: store,
-    check: createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan }),
+    check: (schedule) => (isRecurring(schedule) ? checkRecurring(schedule) : checkOnce(schedule)),
     onChange(record) {
       findCluster(record.cluster)?.publishRun(record)
       checkScheduleProblems()
@@ -113,13 +144,19 @@ export async function createRuns(deps: Deps) {
   const service = createRunService({ clock, executor, roots, tokens, scheduler, scheduled, makePlan, store })
   const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
   const scheduleProblems = createScheduleProblems(clock, store, scheduler)
+  const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
+  const note = createSettingsAuditor({ clock, audit })
+  const schedules = createScheduleService({ clock, scheduler, monitor, tokens, testToken, checkAccess, channel, note })
 
   function checkScheduleProblems() {
-    scheduleProblems.check().catch((error: unknown) => log.error({ err: error }, 'schedules could not be checked'))
+    Promise.all([scheduleProblems.check(), monitor.check()]).catch((error: unknown) =>
+      log.error({ err: error }, 'schedules could not be checked'),
+    )
   }
 
   executor.onSettled((run) => {
     cleanUps.note(run)
+    restoreTests.note(run).catch((error: unknown) => log.error({ err: error }, 'a restore test could not be recorded'))
     checkScheduleProblems()
     const cluster = findCluster(run.cluster)
     if (cluster && run.pausedFor === 'sign-in')
@@ -137,6 +174,10 @@ export async function createRuns(deps: Deps) {
     executor,
     service,
     scheduleProblems,
+    schedules,
+    scheduleMonitor: monitor,
+    restoreTests,
+    testToken,
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {
       executor.wake()
@@ -150,7 +191,9 @@ export async function createRuns(deps: Deps) {
       const needed = await unfinished()
       cleanUps.note()
       await cleanUps.check()
-      await tokens.sweep([...needed, ...cleanUps.pending(), ...scheduler.all()])
+      const user = await testToken.idOf()
+      const testTokens = clusters().map(({ record }) => ({ cluster: record.id, user }))
+      await tokens.sweep([...testTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
     },
     /** Removes the credentials that runs would send to a cluster, after its address was changed. */
     async forgetCredentials(cluster: string) {
@@ -169,9 +212,11 @@ export async function createRuns(deps: Deps) {
       await tokens.forget(cluster)
       await store.forget(cluster)
       await keptSecrets.forget(cluster)
+      await restoreTests.forget(cluster)
     },
     async stop() {
       await cleanUps.stop()
+      await monitor.stop()
       await scheduler.stop()
       await executor.stop()
       await directConnections.close()

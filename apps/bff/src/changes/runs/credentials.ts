@@ -40,8 +40,7 @@ export function createCredentials({ sessions, tokens, boardTokens, registry }: D
       const clusterView = cluster.clusterView(user)
       if (!auth || !clusterView) throw new TicketExpired(`${user} is not signed in`)
       const common = { user, address, cluster, clusterView }
-      if (actor.kind === 'token' && auth.kind === 'token')
-        return tokenActor({ ...common, token: auth.token, scope: actor.scope })
+      if (actor.kind === 'token' && auth.kind === 'token') return tokenActor({ ...common, ...actor, token: auth.token })
       const elsewhere = (other: string) =>
         credentials.actorOf({ ...run, cluster: other, user: run.elsewhere[other] ?? '' })
       return { ...common, kind: 'user', auth, elsewhere }

@@ -11,7 +11,7 @@ import {
   type RunEvent,
   type RunRecord,
 } from '@steward/runbooks'
-import { hasPrivilege, toRunActor, type Actor, type Viewer } from './actor.ts'
+import { hasPrivilege, ownerOf, toRunActor, type Actor, type Viewer } from './actor.ts'
 import { needsNewPlan } from './schedule/obstacles.ts'
 
 /** The field of `RunReply.may` that allows each decision. */
@@ -64,12 +64,16 @@ export function permissionsToContinue(record: RunRecord): readonly Permission[] 
   return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
 }
 
-/** Whether the run uses another cluster. There it acts as the user who started it, so it cannot be taken over. */
-const goesElsewhere = ({ elsewhere }: RunRecord) => Object.keys(elsewhere).length > 0
+/**
+ * In another cluster a run acts as the user who started it. A token that Steward has made for a job is deliberately
+ * limited, so a user can only replace it for the clean-up after a cancel.
+ */
+const mayChangeActor = (record: RunRecord) =>
+  Object.keys(record.elsewhere).length === 0 && (ownerOf(record) === record.user || record.cancelling)
 
 /** The decisions that this user may make about the run now. */
 export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
-  const own = record.user === viewer.user
+  const own = ownerOf(record) === viewer.user
   const over = hasRunEnded(record)
   const stuck = record.state === 'needs-attention'
   const able = own || permissionsToContinue(record).every((need) => hasPrivilege(viewer, need))
@@ -86,7 +90,8 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
         : record.state === 'succeeded' && canUndoCompletedStep(record)),
     undoAnyway: own && stuck && Boolean(record.since),
     giveUp: stuck && able,
-    takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
+    takeOver:
+      !over && record.user !== viewer.user && able && mayChangeActor(record) && (stuck || record.state === 'paused'),
     signInAsRoot: record.pausedFor === 'root-sign-in' && own,
     startNow: mayStart,
     keepTime: mayStart && stuck,

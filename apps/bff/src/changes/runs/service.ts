@@ -16,7 +16,7 @@ import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../http/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { canSeeRun, toRunActor, type Actor, type Viewer } from './actor.ts'
+import { canSeeRun, ownerOf, toRunActor, type Actor, type Viewer } from './actor.ts'
 import type { ActorTokens } from './actor-tokens.ts'
 import type { StartedChild } from './batch/batch-deps.ts'
 import { decisionsFor, eventForDecision, mayDecide, permissionsToContinue, type Decision } from './decisions.ts'
@@ -87,10 +87,14 @@ export function createRunService(deps: Deps): RunService {
   async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
     const { plan } = recordFromPlan(made)
     const record = newRecord(actor, made, { ...from, at: unixSeconds(clock) })
+    const requester = actor.user
     // A child run uses the readings of its batch, and the batch's own changes since then.
-    let created = await store.create({ record, plan }, from.parent === null ? { since: made.since } : {})
+    let created = await store.create(
+      { record, plan },
+      { requester, ...(from.parent === null && { since: made.since }) },
+    )
     const reserved = created.kind === 'busy' ? await makeRoom(actor, created.id, made) : null
-    if (reserved !== null) created = await store.create({ record, plan }, { reserved })
+    if (reserved !== null) created = await store.create({ record, plan }, { requester, reserved })
     if (created.kind === 'touched') throw changedSince()
     if (created.kind === 'busy') throw busy(created.id)
     if (created.kind === 'created') {
@@ -162,7 +166,10 @@ export function createRunService(deps: Deps): RunService {
     if (!mayDecide(record, actor, what)) throw tooLate()
     // The new actor would inherit the run's overrides.
     if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
-    if (record.user !== actor.user && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
+    // A recurring schedule checks its owner's permissions itself, each time it fires.
+    const isExempt =
+      record.user === actor.user || (ownerOf(record) === actor.user && ['cancel', 'start-now'].includes(what))
+    if (!isExempt && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
       throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
         reason: { key: 'run-permissions' },
       })
@@ -172,6 +179,7 @@ export function createRunService(deps: Deps): RunService {
     store.note(id, unixSeconds(clock), actor.user, { step: null, kind: 'person', text: what })
 
   async function decideOnSchedule(actor: Actor, schedule: Schedule, what: Decision): Promise<boolean> {
+    if (schedule.recurring?.paused) throw tooLate()
     await assertMayDecide(actor, previewRunOf(schedule).record, what)
     if (!(await scheduled.decide(actor, schedule, what))) return false
     await logDecision(actor, schedule.run, what)
@@ -239,7 +247,7 @@ export function createRunService(deps: Deps): RunService {
       const cluster = viewer.cluster.record.id
       const previews = scheduler
         .all()
-        .flatMap((schedule) => (schedule.cluster === cluster ? previewRunOf(schedule) : []))
+        .flatMap((schedule) => (schedule.cluster === cluster && !schedule.recurring ? previewRunOf(schedule) : []))
       // A schedule may have fired between the two reads.
       const byId = new Map([...previews, ...(await store.list(cluster))].map((run) => [run.record.id, run]))
       const visible = [...byId.values()]
@@ -270,7 +278,7 @@ function newRecord(
   return {
     ...recordFromPlan(made).record,
     cluster: actor.cluster.record.id,
-    ...initialStatus(actor.user, toRunActor(actor)),
+    ...initialStatus(made.runAs?.user ?? actor.user, made.runAs?.actor ?? toRunActor(actor)),
     address: actor.address,
     key,
     startedAt: at,

@@ -23,7 +23,7 @@ import {
 } from '@steward/runbooks'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
-import { type Viewer } from './actor.ts'
+import { ownerOf, type Viewer } from './actor.ts'
 import { childIndexOf } from './batch/batch.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
@@ -44,7 +44,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     state: record.state,
     pausedFor: record.pausedFor,
     waitsOn: record.pausedFor === 'person' ? nodeByHand(record) : null,
-    user: record.user,
+    user: ownerOf(record),
     startedAt: record.startedAt,
     endedAt: record.endedAt,
     stepsDone: record.steps.filter((step) => step.state === 'done' || step.state === 'skipped').length,
@@ -62,6 +62,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     },
     planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
     ...(record.planned?.follows !== undefined && { follows: record.planned.follows }),
+    ...(record.planned?.schedule !== undefined && { schedule: record.planned.schedule }),
     ...timerOf(record),
     ...(againAt !== undefined && { againAt }),
   }

@@ -1,4 +1,4 @@
-import type { RunbookId } from '@steward/contracts'
+import type { RestoreTestResult, RunbookId } from '@steward/contracts'
 import type { Generated } from 'kysely'
 
 /** The tables. Times are Unix seconds; JSON columns contain data that is only read and written as a whole. */
@@ -58,13 +58,26 @@ export type Tables = {
   /** The objects that each run locks; `shared` if the run does not change them. */
   run_holds: { run: number; cluster: string; subject: string; shared: number }
   /** See `Schedule`. `input`, `selector`, `recurrence`, `actor`, `confirmed` and `status` are JSON. */
+  restore_tests: {
+    id: Generated<number>
+    cluster: string
+    vmid: number
+    at: number
+    run: number | null
+    volume: string | null
+    backup_at: number | null
+    result: RestoreTestResult
+    says: string
+    duration_sec: number | null
+    mark: string | null
+  }
+  restore_test_screenshots: { cluster: string; mark: string; png: Buffer }
   schedules: {
     id: Generated<number>
     cluster: string
     runbook: RunbookId
     input: string
-    selector: string | null
-    recurrence: string | null
+    recurring: string | null
     window_from: number
     window_until: number | null
     must_match: number

@@ -1,7 +1,7 @@
 import { backgroundRequestMarker, routes, type Session } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
 import type { FastifyRequest } from 'fastify'
-import type { Actor } from '../../changes/runs/actor.ts'
+import type { Actor, Viewer } from '../../changes/runs/actor.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
@@ -217,3 +217,12 @@ export function createRequestAuth({
   }
   return requestAuth
 }
+
+export function sessionViewer(requestAuth: RequestAuth, request: FastifyRequest, id: string): Viewer {
+  const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
+  return { cluster, clusterView, user: session.holders.get(id)?.user ?? 'terminal' }
+}
+
+/** The signed-in user, or the script's token if the route accepts one. */
+export const viewerOf = async (requestAuth: RequestAuth, request: FastifyRequest, id: string): Promise<Viewer> =>
+  (await requestAuth.scriptActor(request, id)) ?? sessionViewer(requestAuth, request, id)

@@ -54,6 +54,7 @@ import { ownDataHandlers } from './own-data.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { registerHandlers } from './register-handlers.ts'
 import { runHandlers } from './runs.ts'
+import { scheduleHandlers } from './schedules.ts'
 import { sessionHandlers } from './session.ts'
 import { installBackupFileRoute, storageHandlers } from './storage.ts'
 import { summaryHandlers } from './summary.ts'
@@ -122,6 +123,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),
     ...consoleHandlers(parts),
     ...nodeLogHandlers(parts),
+    ...scheduleHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
     ...storageHandlers(parts),

@@ -8,7 +8,7 @@ import {
   runbooks,
   guestsWrittenBy,
 } from '@steward/runbooks'
-import type { Actor, Viewer } from '../../changes/runs/actor.ts'
+import type { Actor } from '../../changes/runs/actor.ts'
 import { rootRunId } from '../../changes/runs/batch/root-run.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
 import { inEnglish } from '../../changes/runs/english-messages.ts'
@@ -21,7 +21,7 @@ import type { RunStore } from '../../data/store/tables/runs.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
-import { signedInActor, type RequestAuth } from './auth.ts'
+import { sessionViewer, signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Names =
@@ -57,12 +57,6 @@ export function runHandlers({
   audit,
   wake,
 }: Deps): Pick<Handlers, Names> {
-  const sessionViewer = (request: FastifyRequest, id: string): Viewer => {
-    const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
-    return { cluster, clusterView, user: session.holders.get(id)?.user ?? 'terminal' }
-  }
-  const viewerOf = async (request: FastifyRequest, id: string): Promise<Viewer> =>
-    (await requestAuth.scriptActor(request, id)) ?? sessionViewer(request, id)
   const actorOf = async (request: FastifyRequest, id: string): Promise<Actor> =>
     (await requestAuth.scriptActor(request, id)) ?? signedInActor(requestAuth, request, id)
 
@@ -91,7 +85,7 @@ export function runHandlers({
 
   return {
     listRunbooks: async ({ params }, { request }) => {
-      const { cluster, user } = await viewerOf(request, params.cluster)
+      const { cluster, user } = await viewerOf(requestAuth, request, params.cluster)
       const own = cluster.userAccess.get(user)?.permissions
       const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
       const has = (privilege: string) =>
@@ -99,7 +93,7 @@ export function runHandlers({
       return runbooks.filter((book) => isRunbookOffered(book, has)).map(({ id }) => id)
     },
     listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
-      const { clusterView } = sessionViewer(request, params.cluster)
+      const { clusterView } = sessionViewer(requestAuth, request, params.cluster)
       if (node !== undefined && service !== undefined)
         return offersFor({ guide, subject: { kind: 'node', id: node }, params: { service } }).map((offer) => ({
           ...offer,
@@ -116,7 +110,7 @@ export function runHandlers({
       })
       return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
     },
-    listRuns: async ({ params }, { request }) => runs.list(await viewerOf(request, params.cluster)),
+    listRuns: async ({ params }, { request }) => runs.list(await viewerOf(requestAuth, request, params.cluster)),
     planRun: async ({ params, body }, { request }) => runs.plan(await actorOf(request, params.cluster), body),
     exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
       const actor = await actorOf(request, params.cluster)
@@ -146,7 +140,8 @@ export function runHandlers({
       const auth = root && (await signInAsRoot(actor, root, body.runbook))
       return runs.start(actor, { ...body, ...(auth && { root: auth }) })
     },
-    readRun: async ({ params }, { request }) => runs.read(await viewerOf(request, params.cluster), Number(params.run)),
+    readRun: async ({ params }, { request }) =>
+      runs.read(await viewerOf(requestAuth, request, params.cluster), Number(params.run)),
     decideRun: async ({ params, body }, { request }) => {
       const actor = await actorOf(request, params.cluster)
       await runs.decide(actor, Number(params.run), body.what)

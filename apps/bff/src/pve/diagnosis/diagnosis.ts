@@ -58,6 +58,8 @@ export type Diagnosis = {
   rules(): RulesReply
   judgement(): DiagnosisStatus
   settings(): RuleSettings
+  /** Since when the guest has been seen stopped (Unix seconds). */
+  stoppedSince(guest: string): number | null
   /** Since when this lock has been seen on the guest (Unix seconds). */
   lockSince(guest: string, lock: string | null): number | null
   offlineSince(node: string): number | null
@@ -253,6 +255,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     judgement: () => ({ ...judgement, saveFailed, meters }),
     settings: () => settings,
     offlineSince: (node) => observed.nodeOfflineSince.get(node) ?? null,
+    stoppedSince: (guest) => observed.stateSince.get(`${guest}:stopped`) ?? null,
     lockSince: (guest, lock) => observed.lockSince.get(`${guest}:${lock}`) ?? null,
     rules: () => ({ checkedAt, settings, rules: rules.map((rule) => ruleRow(rule, outcomes.get(rule.id), settings)) }),
     async changeSettings(given) {

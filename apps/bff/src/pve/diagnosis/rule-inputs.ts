@@ -36,6 +36,8 @@ export const emptyInternalInput: InternalRuleInput = {
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },
   overload: { value: null, readAt: 0, call: 'seen by Steward' },
   plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },
+  schedules: { value: [], readAt: 0, call: 'seen by Steward' },
+  restoreTests: { value: { failed: [], leftovers: [] }, readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
   stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },

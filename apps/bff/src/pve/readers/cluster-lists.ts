@@ -19,6 +19,7 @@ import { createIntervalPicker, isClusterHealthy } from './scheduler/intervals.ts
 import type { SectionState, SectionStates } from './scheduler/section-states.ts'
 import { sectionReaders, type SectionReader } from './section-readers.ts'
 import { createLastBackups } from './sources/last-backups.ts'
+import { withoutTestCopies } from './test-copies.ts'
 import { createUnchangedGuestTracker } from './unchanged-guests.ts'
 
 /** These sections change within seconds. */
@@ -242,7 +243,7 @@ export function createClusterListReader(
     })
     try {
       const keepRow = reader.section === 'resources' && mayDeferMetrics() ? restingGuests.begin() : undefined
-      const brought = await reader.read({ api: noting, signal, nowSec, keepRow })
+      const brought = withoutTestCopies(await reader.read({ api: noting, signal, nowSec, keepRow }), gathered)
       const isSame = state.error === null && isSameAgain(brought)
       readings = { ...readings, ...brought }
       if (brought.resources) {

@@ -27,6 +27,8 @@ export type RoundResults = {
   /** How often each reading that others depend on has changed, by `name/target`. */
   readingChanges: Map<string, number>
   versioned: VersionedLists
+  /** The VMIDs of restore tests' copies, which the cluster state leaves out. */
+  testCopies: readonly number[]
   /** Guests whose configuration has the agent switched on. */
   agentEnabled: Set<string>
   nodeDetails: Map<string, PveNodeStatus>
@@ -77,6 +79,7 @@ export const emptyRoundResults = (): RoundResults => ({
     haRules: emptyReadingSet(),
     clusterConfigNodes: emptyReadingSet(),
   },
+  testCopies: [],
   agentEnabled: new Set(),
   nodeDetails: new Map(),
   detailsReadAt: new Map(),

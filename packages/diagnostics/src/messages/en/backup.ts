@@ -49,4 +49,8 @@ export const backup = {
   'backup-verification-failed.detail':
     'Damaged backups of: {{guests}}. Likely cause: a failing disk of the backup server.',
   'backup-verification-failed.cost': 'These backups may not be restorable',
+  'restore-test-failed.title': 'Restore test failed',
+  'restore-test-failed.says': 'Backup of {{name}} failed its restore test',
+  'restore-test-failed.detail': 'R-{{run}} could not restore or boot {{volume}}',
+  'restore-test-failed.cost': 'This backup would not bring the guest back',
 } as const

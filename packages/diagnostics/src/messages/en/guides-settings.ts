@@ -96,6 +96,15 @@ export const guidesSettings = {
   'update-steward.title': 'Update Steward',
   'update-steward.steps':
     'Open About Steward. It links to the release and what has changed.\nDownload a backup of Steward there.\nInstall the new version the way Steward was installed. The data is kept.',
+  'fix-schedule.title': 'Check the schedule',
+  'fix-schedule.steps':
+    'Open Schedules, and read the schedule’s last result.\nFix the cause. If the token or a permission is missing, edit and save the schedule.\nResume the schedule if it is paused, or run it now to check.',
+  'remove-test-copy.title': 'Remove the copy',
+  'remove-test-copy.steps':
+    'Open Restore tests on the Backups page, and remove the copy there. The original is not affected.',
+  'replace-untestable-backup.title': 'Make a new backup and test it',
+  'replace-untestable-backup.steps':
+    'Back up the guest now.\nTest the restore of the new backup. If that fails too, check the disks of the backup storage.',
   'continue-planned-change.title': 'Continue the planned change',
   'continue-planned-change.steps':
     'Open Changes and R-{{id}}. The headline says why the change has stopped.\nConfirm the start time, start it now, or abort it.',

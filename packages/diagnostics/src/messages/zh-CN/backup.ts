@@ -39,4 +39,8 @@ export const backup = {
   'backup-verification-failed.says': '{{storage}} 上有 {{count}} 个备份验证失败',
   'backup-verification-failed.detail': '备份已损坏的客户机：{{guests}}。可能原因：备份服务器的磁盘故障。',
   'backup-verification-failed.cost': '这些备份可能无法还原',
+  'restore-test-failed.title': '还原测试失败',
+  'restore-test-failed.says': '{{name}} 的备份未通过还原测试',
+  'restore-test-failed.detail': 'R-{{run}} 无法还原或启动 {{volume}}',
+  'restore-test-failed.cost': '该备份无法用来找回此客户机',
 } as const

@@ -98,6 +98,13 @@ export const guidesSettings = translationOf<typeof english>()({
   'update-steward.title': '更新 Steward',
   'update-steward.steps':
     '打开“关于 Steward”，其中有该版本及其更改的链接。\n在那里下载 Steward 的备份。\n按原来的安装方式安装新版本，数据会保留。',
+  'fix-schedule.title': '检查计划任务',
+  'fix-schedule.steps':
+    '打开“计划任务”，查看该计划任务的最近结果。\n解决原因。如果缺少令牌或权限，请编辑并保存计划任务。\n如已暂停请恢复计划任务，或立即运行以检查。',
+  'remove-test-copy.title': '删除副本',
+  'remove-test-copy.steps': '在“备份”页面打开“还原测试”，并在其中删除副本。原客户机不受影响。',
+  'replace-untestable-backup.title': '创建新备份并测试',
+  'replace-untestable-backup.steps': '立即备份该客户机。\n测试还原新备份。如果仍然失败，请检查备份存储的磁盘。',
   'continue-planned-change.title': '继续计划的操作',
   'continue-planned-change.steps':
     '打开“操作记录”中的 R-{{id}}，标题说明了停止的原因。\n确认开始时间、立即开始，或中止操作。',

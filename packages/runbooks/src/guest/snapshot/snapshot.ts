@@ -156,7 +156,7 @@ function memoryChecks({ guest, unsaved }: Readings): RunCheck[] {
   return unsaved.length > 0 ? [block('memory', say('snapshot.memory-devices', { devices: unsaved.join(', ') }))] : []
 }
 
-function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Take, { readAt }: Readings): Step {
+export function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Take, { readAt }: Readings): Step {
   const withMemory = memory && guest.status === 'running' && guest.kind === 'qemu'
   return {
     id: 'take',
@@ -227,6 +227,27 @@ export const deleteSnapshotChecks = (
   ...(force ? [warn('force', say('snapshot.force'))] : []),
 ]
 
+export const deleteStep = (guest: GuestNow, { name, force }: { name: string; force: boolean }): Step => ({
+  id: 'delete',
+  title: say('snapshot.step-delete'),
+  act: deleteAct(guest, name, force),
+  effects: [{ kind: 'deletes-snapshot', guest }],
+  explainFailure: ({ words }) =>
+    /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
+  isAlreadyDone: async (pve) => !(await isThere(pve, guest, name)),
+  targetState: {
+    says: say('snapshot.other', { snapshot: name }),
+    async now(pve) {
+      const is = takenAt(await pve.guest.snapshots(guest), name)
+      return is === null ? null : { is, by: null }
+    },
+  },
+  retry: retryAfterCleanUp(guest),
+  verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
+  isUnchanged: (pve) => isWhole(pve, guest, name),
+  undo: { notPossible: say('snapshot.undo-delete') },
+})
+
 export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings>({
   id: 'guest-snapshot-delete',
   input: Delete,
@@ -236,31 +257,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-delete', { ...guestTitleParams(vmid, guest), snapshot: name }),
   checks: deleteSnapshotChecks,
-  steps: ({ name, force }, readings) => {
-    const guest = requireGuest(readings)
-    return [
-      {
-        id: 'delete',
-        title: say('snapshot.step-delete'),
-        act: deleteAct(guest, name, force),
-        effects: [{ kind: 'deletes-snapshot', guest }],
-        explainFailure: ({ words }) =>
-          /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
-        isAlreadyDone: async (pve) => !(await isThere(pve, guest, name)),
-        targetState: {
-          says: say('snapshot.other', { snapshot: name }),
-          async now(pve) {
-            const is = takenAt(await pve.guest.snapshots(guest), name)
-            return is === null ? null : { is, by: null }
-          },
-        },
-        retry: retryAfterCleanUp(guest),
-        verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
-        isUnchanged: (pve) => isWhole(pve, guest, name),
-        undo: { notPossible: say('snapshot.undo-delete') },
-      },
-    ]
-  },
+  steps: (input, readings) => [deleteStep(requireGuest(readings), input)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
   permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })

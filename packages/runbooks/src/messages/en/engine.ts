@@ -39,7 +39,6 @@ export const engine = {
   'planned.missed': 'Not started: the scheduled time has passed',
   'planned.signed-out': 'Not started: the login session of {{user}} has ended',
   'planned.token-refused': 'Not started: the API token {{user}} is no longer valid',
-  'planned.no-guests': 'Not started: no guest matches',
   'engine.token-needs-root': 'Only root@pam can make this change, so an API token cannot',
   'planned.refused': 'Not started: {{words}}',
   'planned.missing': 'Not started: {{privilege}} on {{path}} is missing',
@@ -64,6 +63,8 @@ export const engine = {
   'output.address': 'address',
   'output.name': 'name',
   'output.digest': 'checksum',
+  'output.mark': 'mark',
+  'output.evidence': 'observation',
   'output.from-step': '‹{{what}} from step {{step}}›',
   'output.secret': '‹{{name}}›',
 } as const

@@ -12,6 +12,8 @@ export const snapshot = {
   'snapshot.memory-off': 'The VM is stopped, there is no memory to include',
   'snapshot.memory-devices': 'This snapshot cannot include memory: PVE cannot save the state of {{devices}}',
   'snapshot.memory-costs': 'The VM keeps running while its memory is saved, and pauses briefly at the end',
+  'snapshot.expired': 'Expired, and deleted after the new snapshot exists: {{names}}',
+  'snapshot.step-expire': 'Delete the expired snapshot {{snapshot}}',
   'snapshot.step-take': 'Take snapshot',
   'snapshot.step-delete': 'Remove snapshot',
   'snapshot.step-rollback': 'Roll back to the snapshot',

@@ -34,7 +34,6 @@ export const engine = translationOf<typeof english>()({
   'planned.missed': '未开始：已错过计划时间',
   'planned.signed-out': '未开始：{{user}} 的登录会话已结束',
   'planned.token-refused': '未开始：API 令牌 {{user}} 已失效',
-  'planned.no-guests': '未开始：没有符合条件的客户机',
   'engine.token-needs-root': '只有 root@pam 能执行此变更，API 令牌不能',
   'planned.refused': '未开始：{{words}}',
   'planned.missing': '未开始：缺少 {{path}} 上的 {{privilege}}',
@@ -58,6 +57,8 @@ export const engine = translationOf<typeof english>()({
   'output.address': '地址',
   'output.name': '名称',
   'output.digest': '校验和',
+  'output.mark': '标记',
+  'output.evidence': '观察结果',
   'output.from-step': '‹第 {{step}} 步的{{what}}›',
   'output.secret': '‹{{name}}›',
 })

@@ -17,13 +17,15 @@ import {
   type ShellAct,
   type CallTarget,
 } from '@steward/runbooks'
+import type { RestoreTestStore } from '../../../data/store/tables/restore-tests.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { mayBoardSend } from '../../../users/boards/account.ts'
 import type { SshAccessService } from '../../channel/service.ts'
-import { mayUseSsh } from '../actor.ts'
+import { mayTestSend } from '../../restore-tests/allowed-calls.ts'
+import { mayUseSshOn } from '../actor.ts'
 import { recountBatchResult } from '../batch/batch-end.ts'
 import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
@@ -46,6 +48,7 @@ export type PortDeps = {
   directConnections: DirectConnections
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
+  saveScreenshot: RestoreTestStore['saveScreenshot']
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
@@ -200,7 +203,8 @@ function readersOf(deps: PortDeps, { record, secrets }: Taken, { own, reach }: W
     clock,
     reach,
     outside,
-    shell: shellReads({ channel, cluster: record.cluster, user: record.user }),
+    shell: shellReads({ channel, cluster: record.cluster, user: record.user, actor: record.actor }),
+    saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
     promised: () => store.heldGuests(record.cluster),
     hide: secrets.hide,
     onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),
@@ -221,6 +225,8 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
   taken.overtaken.throwIfAborted()
   if (run.actor.kind === 'token' && run.actor.scope === 'power' && !mayBoardSend(act))
     return { kind: 'refused', words: 'A household board only starts, restarts and shuts down' }
+  if (run.actor.kind === 'token' && run.actor.scope === 'restore-test' && !mayTestSend(act))
+    return { kind: 'refused', words: 'A restore test only changes its own copy' }
   if (act.kind === 'shell') return sendShell(deps, run, act)
   if (act.kind === 'person') return { kind: 'by-hand' }
   const api = await ways.forWriting(act)
@@ -238,7 +244,7 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
  */
 async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<WriteResult> {
   // Another user may have taken over the run since it was planned.
-  if (!run.viaSsh.includes(act.node) || !mayUseSsh(run.user)) return { kind: 'by-hand' }
+  if (!run.viaSsh.includes(act.node) || !mayUseSshOn(run, act.node)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))
   const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)
   const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : responseText(sent)

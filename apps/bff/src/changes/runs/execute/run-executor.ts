@@ -28,7 +28,7 @@ import type { Credentials, RunOwner } from '../credentials.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
-import { createPorts } from './ports.ts'
+import { createPorts, type PortDeps } from './ports.ts'
 import type { RootTickets } from './root-tickets.ts'
 import type { DirectConnections } from './target-connections.ts'
 import { createTaskWatch } from './task-watch.ts'
@@ -44,6 +44,7 @@ export type ExecutorDeps = {
   directConnections: DirectConnections
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
+  saveScreenshot: PortDeps['saveScreenshot']
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
   /** Removes the sign-in that was kept for the run. */
@@ -72,6 +73,8 @@ export type RunExecutor = {
   forget(cluster: string): Promise<void>
   /** The current record of an active run. */
   live(id: number): RunRecord | null
+  /** The records of all unfinished runs in this process. */
+  all(): RunRecord[]
   /** The nodes of a cluster that runs are rebooting or shutting down. */
   stoppingNodes: ReturnType<typeof createStoppingNodes>
   /** Checks every waiting run again: a user has signed in, a pause has ended, or PVE may be back. */
@@ -234,6 +237,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     for (const listen of listeners) listen(record)
   }
 
+  const all = () => [...held.values()].map(({ record }) => record)
+
   function tell(record: RunRecord) {
     deps.findCluster(record.cluster)?.publishRun(record)
   }
@@ -286,7 +291,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
           await auditEnd({ ...record, state: 'given-up', endedAt: unixSeconds(clock) }, plan)
     },
     live: (id) => held.get(id)?.record ?? null,
-    stoppingNodes: createStoppingNodes(() => [...held.values()].map(({ record }) => record)),
+    all,
+    stoppingNodes: createStoppingNodes(all),
     wake() {
       for (const { record, plan } of held.values())
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')

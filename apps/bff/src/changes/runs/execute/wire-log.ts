@@ -10,6 +10,7 @@ import type { AuditLog } from '../../../data/store/tables/audit.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
+import { ownerOf } from '../actor.ts'
 
 const shellMethod = 'SHELL'
 
@@ -67,6 +68,7 @@ export function createWireLog({ clock, store, audit }: { clock: Clock; store: Ru
           `${subject.kind}/${subject.id}`,
           title.params?.['name'],
           run.state,
+          ownerOf(run) !== run.user && `for ${ownerOf(run)}`,
           run.overrides && `override: ${run.overrides.join(', ')}`,
         ]
           .filter(Boolean)

@@ -17,6 +17,7 @@ import {
   type PveReader,
   type BuiltPlan,
   type Runbook,
+  type RunRecord,
   type ShellModeOf,
 } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
@@ -28,7 +29,9 @@ import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.t
 import type { Clock } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
 import type { SshAccessService } from '../../channel/service.ts'
-import { isGuestHidden, mayUseSsh, type Actor } from '../actor.ts'
+import { planRestoreTest } from '../../restore-tests/plan.ts'
+import type { RestoreTestToken } from '../../restore-tests/token.ts'
+import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../actor.ts'
 import { smallBatchSize, planBatch } from '../batch/batch.ts'
 import { inEnglish } from '../english-messages.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
@@ -54,6 +57,8 @@ export type PreparedPlan = {
   children?: readonly PreparedChild[]
   /** The user's name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
+  /** The token that runs the plan, if that is not the actor who has asked for it. */
+  runAs?: Pick<RunRecord, 'user' | 'actor'>
   /** The moment before the first reading for the plan. */
   since: RunCheckpoint
 }
@@ -72,6 +77,7 @@ type Deps = {
   /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
   keyOf: (cluster: string) => Promise<string>
   trustFor: PveReader['trustFor']
+  testActorFor: RestoreTestToken['actorFor']
 }
 
 export function createPlanner({
@@ -84,11 +90,13 @@ export function createPlanner({
   outside,
   keyOf,
   trustFor,
+  testActorFor,
 }: Deps): Planner {
-  async function waysFor({ user, cluster }: Actor): Promise<ShellModeOf> {
-    if (!mayUseSsh(user)) return alwaysManual
-    const proven = await channel.provenNodes(cluster.record.id)
-    return (node) => (proven.has(node) ? 'ssh' : 'hand')
+  async function waysFor(actor: Actor): Promise<ShellModeOf> {
+    const run = { user: actor.user, actor }
+    if (!mayUseSsh(ownerOf(run))) return alwaysManual
+    const proven = await channel.provenNodes(actor.cluster.record.id)
+    return (node) => (proven.has(node) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
   }
 
   /** Users who may not change the cluster do not get the key, not even encrypted. */
@@ -134,6 +142,15 @@ export function createPlanner({
     const owner = { cluster: cluster.record.id, user }
     const parsed = await secrets.seal(owner, parse(book.input, await withOwnKey(actor, book, input)))
     await secrets.check(owner, parsed)
+    if (book.usesTestToken) {
+      const { made, runner } = await planRestoreTest(
+        { actor, book, input: parsed, overrides },
+        { clock, outside, testActorFor },
+      )
+      const plan = await finish(actor, book, { made, input: parsed })
+      const runAs = runner && { user: runner.user, actor: toRunActor(runner) }
+      return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
+    }
     const opened = await secrets.open(parsed)
     const elsewhere = new Map<string, Actor>()
     const reach = createTargetConnector({
@@ -147,7 +164,7 @@ export function createPlanner({
         return wayOf(there)
       },
     })
-    const shell = shellReads({ channel, cluster: cluster.record.id, user })
+    const shell = shellReads({ channel, cluster: cluster.record.id, user, actor })
     const promised = () => store.heldGuests(cluster.record.id)
     const reader = { ...wayOf(actor), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
     const savedWith = async (name: string) =>

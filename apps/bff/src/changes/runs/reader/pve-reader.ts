@@ -1,6 +1,7 @@
 import { ReadRefused, type PveReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../users/access/visibility.ts'
+import { restoreTestReader } from '../../restore-tests/reader.ts'
 import { toEngineError } from '../execute/errors.ts'
 import { backupReader } from './backup-jobs.ts'
 import { backupReads } from './backups.ts'
@@ -34,6 +35,7 @@ export function createPveReader({
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
   changesOf = () => Promise.resolve([]),
+  saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
 }: ReaderDeps): PveReader {
   const asked: ReaderContext['asked'] = async (read) => {
     try {
@@ -70,6 +72,7 @@ export function createPveReader({
     guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),
+    restoreTest: restoreTestReader(look, saveScreenshot),
     task: taskReader(look, hide),
     at: async (target) => createPveReader({ ...(await reach(target)), clock, hide, reach, outside }),
     may: look.may,

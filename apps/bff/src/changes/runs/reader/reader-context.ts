@@ -46,6 +46,8 @@ export type ReaderDeps = {
   trustFor?: PveReader['trustFor']
   /** VMIDs that other runs are about to use. */
   promised?: () => Promise<ReadonlySet<string>>
+  /** Stores the screenshot of a restore test. */
+  saveScreenshot?: (mark: string, png: Buffer) => Promise<void>
   savedWith?: PveReader['cluster']['savedWith']
   changesOf?: PveReader['cluster']['changesOf']
 }

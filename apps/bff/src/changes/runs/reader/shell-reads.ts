@@ -1,18 +1,21 @@
-import type { CommandOutput, ShellCommand } from '@steward/runbooks'
+import type { CommandOutput, RunRecord, ShellCommand } from '@steward/runbooks'
 import type { SshAccessService } from '../../channel/service.ts'
-import { mayUseSsh } from '../actor.ts'
+import { mayUseSsh, mayUseSshOn, ownerOf } from '../actor.ts'
 
 /** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */
 export type ShellReads = (command: ShellCommand, node?: string) => Promise<CommandOutput | null>
 
-type Asked = { channel: Pick<SshAccessService, 'ask' | 'provenNodes'>; cluster: string; user: string }
+type Asked = { channel: Pick<SshAccessService, 'ask' | 'provenNodes'>; cluster: string } & Pick<
+  RunRecord,
+  'user' | 'actor'
+>
 
 /** Read-only commands for users who may use SSH access. Without a given node, the first one that responds is used. */
 export const shellReads =
-  ({ channel, cluster, user }: Asked): ShellReads =>
+  ({ channel, cluster, ...run }: Asked): ShellReads =>
   async (command, node) => {
-    if (!mayUseSsh(user)) return null
-    const proven = await channel.provenNodes(cluster)
+    if (!mayUseSsh(ownerOf(run))) return null
+    const proven = new Set([...(await channel.provenNodes(cluster))].filter((one) => mayUseSshOn(run, one)))
     for (const one of node === undefined ? proven : [node]) {
       const end = proven.has(one) ? await channel.ask(cluster, one, command) : null
       if (end && !end.cut) return { node: one, status: end.status, output: end.output, digest: end.digest }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nextWindow } from './recurrence.ts'
+import { nextTime } from './recurrence.ts'
 
 const secondsAt = (iso: string) => Date.parse(iso) / 1000
 
@@ -13,11 +13,11 @@ test.each([
   const dayOf = new Intl.DateTimeFormat('en-CA', { timeZone })
   const days: string[] = []
   for (let at = secondsAt('2026-12-30T00:00:00Z'); at < secondsAt('2028-01-03T00:00:00Z');) {
-    const window = nextWindow({ cron, timeZone, windowSec: 600 }, at) ?? expect.fail('no next time')
-    expect(window.from).toBeGreaterThan(at)
-    days.push(dayOf.format(window.from * 1000))
+    const from = nextTime({ cron, timeZone }, at) ?? expect.fail('no next time')
+    expect(from).toBeGreaterThan(at)
+    days.push(dayOf.format(from * 1000))
     // The scheduler asks a little after the time.
-    at = window.from + 5
+    at = from + 5
   }
   const inYear = days.filter((day) => day.startsWith('2027'))
   expect([inYear.length, new Set(inYear).size]).toEqual([365, 365])

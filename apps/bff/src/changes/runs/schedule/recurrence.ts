@@ -1,11 +1,82 @@
-import type { StartWindow } from '@steward/contracts'
+import { tzOffset } from '@date-fns/tz'
+import type { Recurrence } from '@steward/contracts'
 import { Cron } from 'croner'
-import type { Recurrence } from '../../../data/store/tables/schedules.ts'
+import { AppError } from '../../../http/app-error.ts'
 
-/** The first start window that opens after `after` (Unix seconds); null if the recurrence has no further time. */
-export function nextWindow({ cron, timeZone, windowSec }: Recurrence, after: number): StartWindow | null {
-  const next = new Cron(cron, { timezone: timeZone }).nextRun(new Date(after * 1000))
-  if (!next) return null
-  const from = Math.floor(next.getTime() / 1000)
-  return { from, until: from + windowSec }
+const daySec = 86_400
+
+/** The cron expression is evaluated on local times written as UTC, where every day has the same 24 hours. */
+const patternOf = (cron: string): Cron => new Cron(cron, { utcOffset: 0, mode: '5-part' })
+const offsetSec = (timeZone: string, at: number): number => Math.round(tzOffset(timeZone, new Date(at * 1000)) * 60)
+
+/** A local time that daylight saving repeats is its first occurrence, and one that it skips is the end of the gap. */
+function instantOf(local: number, timeZone: string): number {
+  const offsets = [offsetSec(timeZone, local - daySec), offsetSec(timeZone, local + daySec)]
+  const candidates = offsets.map((offset) => local - offset).toSorted((a, b) => a - b)
+  const exact = candidates.find((at) => at + offsetSec(timeZone, at) === local)
+  if (exact !== undefined) return exact
+  let at = Math.min(...candidates)
+  while (at + offsetSec(timeZone, at) < local) at += 60
+  return at
+}
+
+type Range = { after: number; until?: number; most?: number }
+
+/** The times in a range, in Unix seconds. */
+export function timesBetween(
+  { cron, timeZone }: Recurrence,
+  { after, until = Infinity, most = Infinity }: Range,
+): number[] {
+  const pattern = patternOf(cron)
+  const times: number[] = []
+  let local = pattern.nextRun(new Date((after + offsetSec(timeZone, after)) * 1000))
+  for (; local && times.length < most; local = pattern.nextRun(local)) {
+    const at = instantOf(local.getTime() / 1000, timeZone)
+    if (at > until) break
+    if (at > (times.at(-1) ?? after)) times.push(at)
+  }
+  return times
+}
+
+export const nextTime = (recurrence: Recurrence, after: number): number | null =>
+  timesBetween(recurrence, { after, most: 1 })[0] ?? null
+
+const mostCounted = 100
+/** Steward may have been off for months, so the newest time is searched from the end. */
+const lookBackSec = [3600, daySec, 8 * daySec, 32 * daySec, Infinity]
+
+/** The newest time that is due, given that `first` is, and how many have passed before it. */
+export function dueTimes(recurrence: Recurrence, first: number, now: number): { dueAt: number; missedBefore: number } {
+  const later = timesBetween(recurrence, { after: first, until: now, most: mostCounted })
+  if (later.length < mostCounted) return { dueAt: later.at(-1) ?? first, missedBefore: later.length }
+  for (const sec of lookBackSec) {
+    const dueAt = timesBetween(recurrence, { after: Math.max(first, now - sec), until: now }).at(-1)
+    if (dueAt !== undefined) return { dueAt, missedBefore: mostCounted }
+  }
+  return { dueAt: first, missedBefore: mostCounted }
+}
+
+/** A time in the schedule's zone as `20261227-2300`. */
+export const localLabel = (at: number, timeZone: string): string =>
+  new Date((at + offsetSec(timeZone, at)) * 1000).toISOString().slice(0, 16).replaceAll(/[-:]/g, '').replace('T', '-')
+
+export function assertValidRecurrence({ cron, timeZone }: Recurrence): void {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone }).format()
+  } catch {
+    throw new AppError('bad-input', `"${timeZone}" is not a time zone. Use a name such as Europe/Berlin.`, {
+      fields: { timeZone: 'unknown' },
+      reason: { key: 'schedule-time-zone', params: { name: timeZone } },
+    })
+  }
+  try {
+    // The library would also accept a single date.
+    if (cron.trim().split(/\s+/).length !== 5) throw new RangeError('not five fields')
+    patternOf(cron)
+  } catch {
+    throw new AppError('bad-input', 'The cron expression needs five valid fields, such as "0 23 * * 1-5".', {
+      fields: { cron: 'invalid' },
+      reason: { key: 'schedule-cron' },
+    })
+  }
 }

@@ -1,11 +1,12 @@
 import { hasRunEnded, type RunRecord } from '@steward/runbooks'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
+import { createStableInputs } from '../../stable-inputs.ts'
 import { previewRunOf } from './next-run.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 
-/** Rule input: the scheduled changes of each cluster that wait for a user or have failed. */
+/** Rule input: the one-time scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {
   check(): Promise<void>
   /** The rule input for a cluster. It is the same object as long as nothing has changed. */
@@ -23,8 +24,7 @@ export function createScheduleProblems(
   store: Pick<RunStore, 'fromSchedules' | 'childrenOf' | 'hasSucceededAfter'>,
   scheduler: Pick<Scheduler, 'all'>,
 ): ScheduleProblems {
-  const found = new Map<string, InternalRuleInput['plannedChanges']>()
-  const none: InternalRuleInput['plannedChanges'] = { value: [], readAt: unixSeconds(clock), call: 'seen by Steward' }
+  const found = createStableInputs<InternalRuleInput['plannedChanges']['value']>(clock, [])
 
   const isStuck = ({ state, pausedFor }: RunRecord) =>
     state === 'needs-attention' || (state === 'paused' && waitsForUser.has(pausedFor))
@@ -36,10 +36,10 @@ export function createScheduleProblems(
   }
 
   return {
-    of: (cluster) => found.get(cluster) ?? none,
+    of: found.of,
     async check() {
       const now = new Map<string, { id: number; state: string }[]>()
-      const previews = scheduler.all().map(previewRunOf)
+      const previews = scheduler.all().flatMap((schedule) => (schedule.recurring ? [] : previewRunOf(schedule)))
       const started = await store.fromSchedules(unixSeconds(clock) - reportedSec)
       // A schedule may have fired between the two reads.
       const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
@@ -49,11 +49,7 @@ export function createScheduleProblems(
         if (state !== null && !(await store.hasSucceededAfter(run)))
           now.set(record.cluster, [...(now.get(record.cluster) ?? []), { id: record.id, state }])
       }
-      for (const cluster of new Set([...now.keys(), ...found.keys()])) {
-        const value = now.get(cluster) ?? []
-        if (JSON.stringify(value) !== JSON.stringify(found.get(cluster)?.value))
-          found.set(cluster, { ...none, value, readAt: unixSeconds(clock) })
-      }
+      for (const cluster of new Set([...now.keys(), ...found.clusters()])) found.set(cluster, now.get(cluster) ?? [])
     },
   }
 }

@@ -11,7 +11,8 @@ import type { Decision } from '../decisions.ts'
 import type { RootTickets } from '../execute/root-tickets.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
-import { waitingForTime, type NewSchedule, type ScheduleEdit, type Scheduler } from './scheduler.ts'
+import { waitingForTime } from './next-run.ts'
+import type { NewSchedule, ScheduleEdit, Scheduler } from './scheduler.ts'
 
 type Options = { key: string; window: StartWindow; follows: number | null; root?: TicketAuth | undefined }
 
@@ -36,7 +37,9 @@ const afterWindowSec = 12 * 3600
 
 export function createScheduledChanges({ clock, scheduler, sessions, tokens, roots }: Deps): ScheduledChanges {
   /** Keeps the actor's token, or the user's sign-in, until the run has ended. */
-  function keepCredentials(actor: Actor, run: number, { cluster, window, follows, confirmed }: NewSchedule) {
+  function keepCredentials(actor: Actor, run: number, { cluster, window, follows, confirmed, recurring }: NewSchedule) {
+    // A recurring schedule has its own token.
+    if (recurring) return Promise.resolve()
     if (actor.kind === 'token') return tokens.keep(actor)
     const users = Object.entries({ ...confirmed.record.elsewhere, [cluster]: actor.user })
     const until = (window.until ?? window.from) + (follows === null ? afterWindowSec : scheduleLimits.farthestSec)
@@ -59,11 +62,10 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
         cluster: actor.cluster.record.id,
         runbook: made.plan.runbook,
         input: made.input,
-        selector: null,
-        recurrence: null,
+        recurring: null,
         window,
         // No user confirms the plan of a clean-up; the run that it follows has announced it.
-        mustMatch: follows === null,
+        mustMatch: follows === null && !adaptsToState(made),
         user: actor.user,
         actor: toRunActor(actor),
         address: actor.address,
@@ -93,6 +95,9 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
     },
   }
 }
+
+const adaptsToState = (made: PreparedPlan): boolean =>
+  (made.children ?? [made]).every(({ plan }) => findRunbook(plan.runbook)?.adaptsToState)
 
 function childrenOf({ plan, children = [] }: PreparedPlan): ConfirmedPlan['children'] {
   if (plan.runbook !== batchRunbookId) return null

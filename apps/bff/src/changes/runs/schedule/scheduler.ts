@@ -1,20 +1,19 @@
-import type { StartWindow } from '@steward/contracts'
+import type { ScheduleResult } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import type { RunStore, Transaction } from '../../../data/store/tables/runs.ts'
-import type { Schedule, ScheduleStatus, ScheduleStore } from '../../../data/store/tables/schedules.ts'
+import { isRecurring, type Schedule, type ScheduleStore } from '../../../data/store/tables/schedules.ts'
 import type { RunCheckpoint, StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { RunExecutor } from '../execute/run-executor.ts'
-import { previewRunOf, skippedRun, startedRun, type SkipReason } from './next-run.ts'
-import { nextWindow } from './recurrence.ts'
+import { afterResult, previewRunOf, skippedRun, startedRun, waitingForTime, type SkipReason } from './next-run.ts'
 import type { StartCheck, StartDecision } from './start-check.ts'
 
 export type NewSchedule = Omit<Schedule, 'id' | 'run' | 'status'>
 
 /** The edits that a user can make to a schedule before it fires. */
-export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'confirmed' | 'status'>>
+export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'confirmed' | 'status' | 'recurring'>>
 
 /**
  * Fires schedules. They are kept in memory, because they are checked every few seconds. `edit` and `skip` return false
@@ -31,6 +30,8 @@ export type Scheduler = {
   edit(schedule: Schedule, edit: ScheduleEdit, prepare: () => Promise<void>): Promise<boolean>
   /** Ends the next run without starting it. */
   skip(schedule: Schedule, skip: SkipReason): Promise<boolean>
+  /** Removes a recurring schedule. The id of its next run is never used. */
+  remove(schedule: Schedule): Promise<boolean>
   /** Starts a check of every waiting schedule. */
   wake(): void
   forget(cluster: string): Promise<void>
@@ -48,7 +49,8 @@ type Deps = {
   onChange: (record: RunRecord) => void
 }
 
-export const waitingForTime: ScheduleStatus = { kind: 'waiting', reason: 'time' }
+/** `wake` is called at least this often. A time that comes sooner gets a timer of its own. */
+const wakeIntervalMs = 15_000
 
 export async function createScheduler({
   clock,
@@ -63,6 +65,9 @@ export async function createScheduler({
   /** Writes are made one at a time, so that a cancel and a start cannot both succeed. */
   const writes = new PQueue({ concurrency: 1 })
   const checks = new Map<number, Promise<void>>()
+  /** Many recurring schedules may be due at the same minute, and each plan takes several requests. */
+  const planning = new PQueue({ concurrency: 4 })
+  let timer: { at: number; end: AbortController } | null = null
   let isStopped = false
 
   const ifUnchanged = (schedule: Schedule, write: () => Promise<void>) =>
@@ -84,15 +89,18 @@ export async function createScheduler({
     await store.save(next)
     schedules.set(next.id, next)
     const { record } = previewRunOf(next)
-    if (edit.status) await logState(record)
+    if (edit.status && !next.recurring) await logState(record)
     onChange(record)
   }
 
   /** Stores the run and, in the same transaction, removes the schedule or moves it to its next time. */
-  async function createRun(schedule: Schedule, run: StoredRun, since?: RunCheckpoint): Promise<boolean> {
-    const { id, recurrence } = schedule
-    const window = recurrence && nextWindow(recurrence, Math.max(unixSeconds(clock), schedule.window.from))
-    const next = window && (await moveTo(schedule, window))
+  async function createRun(
+    schedule: Schedule,
+    run: StoredRun,
+    { since, result }: { since?: RunCheckpoint; result: ScheduleResult | undefined },
+  ): Promise<boolean> {
+    const { id } = schedule
+    const next = result && (await moveOn(schedule, { ...result, run: schedule.run }))
     const also = (transaction: Transaction) => (next ? store.save(next, transaction) : store.remove(id, transaction))
     const { kind } = await runs.create(run, {
       reserved: schedule.run,
@@ -106,14 +114,15 @@ export async function createScheduler({
     return true
   }
 
-  async function moveTo(schedule: Schedule, window: StartWindow): Promise<Schedule> {
+  async function moveOn(schedule: Schedule, result: ScheduleResult): Promise<Schedule | null> {
+    if (!isRecurring(schedule)) return null
     const run = await runs.reserveId()
-    return { ...schedule, window, run, key: `schedule:${run}`, status: waitingForTime }
+    return { ...schedule, ...afterResult(schedule, result, unixSeconds(clock)), run, key: `schedule:${run}` }
   }
 
-  async function skip(schedule: Schedule, why: SkipReason) {
+  async function skip(schedule: Schedule, why: SkipReason, result: ScheduleResult = skippedByUser(schedule)) {
     const run = skippedRun(schedule, why, unixSeconds(clock))
-    if (!(await createRun(schedule, run))) throw new Error(`run ${schedule.run} could not be stored`)
+    if (!(await createRun(schedule, run, { result }))) throw new Error(`run ${schedule.run} could not be stored`)
     await logState(run.record)
     await executor.close(run.record, run.plan)
     onChange(run.record)
@@ -127,13 +136,14 @@ export async function createScheduler({
       case 'skip':
         return skip(schedule, { state: 'cancelled', problem: decision.problem })
       case 'stop':
-        if (!schedule.recurrence) return update(schedule, { status: { kind: 'stopped', problem: decision.problem } })
-        // One failure must not end a recurring schedule, and must not use up times that have not come yet.
-        if (unixSeconds(clock) < schedule.window.from) return
-        return skip(schedule, { state: 'failed', problem: decision.problem })
+        return update(schedule, { status: { kind: 'stopped', problem: decision.problem } })
+      case 'fail':
+        return skip(schedule, { state: 'failed', problem: decision.result.says }, decision.result)
+      case 'edit':
+        return update(schedule, decision.edit)
       case 'start': {
         const run = startedRun(schedule, decision.made, unixSeconds(clock))
-        if (!(await createRun(schedule, run, decision.made.since)))
+        if (!(await createRun(schedule, run, { since: decision.made.since, result: decision.result })))
           return apply(schedule, { kind: 'wait', reason: 'busy' })
         executor.go(run.record, run.plan)
         onChange(run.record)
@@ -142,8 +152,22 @@ export async function createScheduler({
   }
 
   async function checkNow(schedule: Schedule) {
-    const decision = await check(schedule)
-    if (!isStopped) await ifUnchanged(schedule, () => apply(schedule, decision))
+    const decide = async () => (isStopped ? null : check(schedule))
+    const decision = await (schedule.recurring ? planning.add(decide) : decide())
+    if (decision && !isStopped) await ifUnchanged(schedule, () => apply(schedule, decision))
+  }
+
+  function wakeAt(at: number) {
+    const inMs = at * 1000 - clock.now()
+    if (inMs > wakeIntervalMs || timer?.at === at) return
+    timer?.end.abort()
+    const own = { at, end: new AbortController() }
+    timer = own
+    void clock.sleep(inMs, own.end.signal).then(() => {
+      if (timer !== own) return
+      timer = null
+      scheduler.wake()
+    })
   }
 
   const scheduler: Scheduler = {
@@ -165,7 +189,7 @@ export async function createScheduler({
         const schedule = await store.create({ ...wanted, run: reserved, status: waitingForTime })
         schedules.set(schedule.id, schedule)
         const { record } = previewRunOf(schedule)
-        await logState(record)
+        if (!schedule.recurring) await logState(record)
         onChange(record)
         return reserved
       })
@@ -178,19 +202,34 @@ export async function createScheduler({
         await update(schedule, edit)
       }),
     skip: (schedule, why) => ifUnchanged(schedule, () => skip(schedule, why)),
+    remove: (schedule) =>
+      ifUnchanged(schedule, async () => {
+        await store.remove(schedule.id)
+        schedules.delete(schedule.id)
+        onChange(previewRunOf(schedule).record)
+      }),
     wake() {
+      if (isStopped) return
+      const now = unixSeconds(clock)
+      let soonest = Infinity
       for (const schedule of schedules.values()) {
-        if (isStopped || schedule.status.kind === 'stopped' || checks.has(schedule.id)) continue
+        const { status, recurring, window } = schedule
+        if (status.kind === 'stopped' || recurring?.paused || checks.has(schedule.id)) continue
+        if (window.from > now) soonest = Math.min(soonest, window.from)
+        // A one-time schedule is checked before its time too, because it depends on its user's sign-in.
+        if (recurring && window.from > now) continue
         const checking = checkNow(schedule)
           .catch((error: unknown) => log.error({ err: error, run: schedule.run }, 'a schedule could not be checked'))
           .finally(() => checks.delete(schedule.id))
         checks.set(schedule.id, checking)
       }
+      wakeAt(soonest)
     },
     forget: (cluster) =>
       writes.add(async () => {
         for (const schedule of scheduler.all().filter((one) => one.cluster === cluster)) {
           schedules.delete(schedule.id)
+          if (schedule.recurring) continue
           const { record, plan } = skippedRun(schedule, { state: 'given-up', problem: null }, unixSeconds(clock))
           await executor.close(record, plan)
         }
@@ -198,9 +237,19 @@ export async function createScheduler({
       }),
     async stop() {
       isStopped = true
+      timer?.end.abort()
       await Promise.all(checks.values())
       await writes.onIdle()
     },
   }
   return scheduler
 }
+
+const skippedByUser = ({ window }: Schedule): ScheduleResult => ({
+  dueAt: window.from,
+  run: null,
+  state: 'skipped',
+  says: null,
+  lateSec: 0,
+  missedBefore: 0,
+})

@@ -1,4 +1,4 @@
-import type { PausedFor, TranslatableMessage } from '@steward/contracts'
+import type { PausedFor, ScheduleResult, TranslatableMessage } from '@steward/contracts'
 import { findRunbook, PveUnreachable, ReadRefused, say, TicketExpired } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import { AppError } from '../../../http/app-error.ts'
@@ -12,7 +12,7 @@ import { toEngineError } from '../execute/errors.ts'
 import type { PreparedPlan, Planner } from '../plan/plans.ts'
 import { previewRunOf } from './next-run.ts'
 import { findObstacle } from './obstacles.ts'
-import { requestForSchedule } from './selector.ts'
+import type { ScheduleEdit } from './scheduler.ts'
 
 export type StartDecision =
   | { kind: 'wait'; reason: PausedFor }
@@ -20,7 +20,11 @@ export type StartDecision =
   | { kind: 'stop'; problem: TranslatableMessage }
   /** There is nothing for the run to do. */
   | { kind: 'skip'; problem: TranslatableMessage }
-  | { kind: 'start'; made: PreparedPlan }
+  /** A recurring schedule cannot use this time. That is stored as a failed run, and the schedule goes on. */
+  | { kind: 'fail'; result: ScheduleResult }
+  /** A recurring schedule pauses, or goes on to its next time without a run. */
+  | { kind: 'edit'; edit: ScheduleEdit }
+  | { kind: 'start'; made: PreparedPlan; result?: ScheduleResult }
 
 /** Decides whether a schedule starts its run now. Once the time has come, this plans the change again. */
 export type StartCheck = (schedule: Schedule) => Promise<StartDecision>
@@ -44,6 +48,7 @@ const lockedGuestsWaitSec = 6 * 3600
 const wait = (reason: PausedFor): StartDecision => ({ kind: 'wait', reason })
 const stop = (problem: TranslatableMessage): StartDecision => ({ kind: 'stop', problem })
 
+/** The start check of one-time schedules. */
 export function createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan }: Deps): StartCheck {
   const plannedAtMs = new Map<number, number>()
 
@@ -63,9 +68,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     const actor = credentials.actorOf(record)
     // The last poll may be older than a guest's replacement, for example right after Steward's machine has slept.
     if (schedule.mustMatch) await actor.clusterView.poller.listsNow()
-    const request = requestForSchedule(schedule, actor.clusterView.view.rows('guests'))
-    if (!request) return { kind: 'skip', problem: say('planned.no-guests') }
-    const made = await makePlan(actor, request)
+    const made = await makePlan(actor, { runbook: schedule.runbook, input: schedule.input })
     if (schedule.follows !== null) {
       if (findRunbook(schedule.runbook)?.isNeedless?.(made.input, made.readings))
         return { kind: 'skip', problem: say('planned.needless') }

@@ -37,3 +37,9 @@ export async function createSchedules(db: Kysely<unknown>): Promise<void> {
   ]
   for (const change of changes) await change.execute(db)
 }
+
+/** Migration: no earlier release could create a recurring schedule, so the two columns that this replaces are empty. */
+export async function addRecurringSchedules(db: Kysely<unknown>): Promise<void> {
+  await sql`alter table schedules drop column selector`.execute(db)
+  await sql`alter table schedules rename column recurrence to recurring`.execute(db)
+}

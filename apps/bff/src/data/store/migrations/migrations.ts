@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Migration } from 'kysely/migration'
 import { createGuestIdentities } from './create-guest-identities.ts'
-import { createSchedules } from './create-schedules.ts'
+import { createRestoreTests } from './create-restore-tests.ts'
+import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
@@ -235,4 +236,6 @@ export const migrations: Record<string, Migration> = {
       for (const change of changes) await change.execute(db)
     },
   },
+  '0026-restore-tests': { up: createRestoreTests },
+  '0027-recurring-schedules': { up: addRecurringSchedules },
 }

@@ -45,7 +45,7 @@ export type RunStore = {
   /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
   touchedBy(cluster: string, locks: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
-  /** Runs from schedules that are unfinished or began after this time. */
+  /** Runs from one-time schedules that are unfinished or began after this time. */
   fromSchedules(since: number): Promise<StoredRun[]>
   /** True if a later run of the same runbook has succeeded on the same subject. */
   hasSucceededAfter(run: StoredRun): Promise<boolean>
@@ -204,6 +204,7 @@ export function runStore(database: Database): RunStore {
     async fromSchedules(since) {
       const rows = await select()
         .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
+        .where(sql<boolean>`json_extract(record, '$.planned.schedule') is null`)
         .where((where) => where.or([where('active', '!=', lockState.ended), where('started_at', '>', since)]))
         .execute()
       return rows.map(read)

@@ -1,4 +1,12 @@
-import type { PausedFor, RunbookId, TranslatableMessage, StartWindow } from '@steward/contracts'
+import type {
+  PausedFor,
+  RunbookId,
+  ScheduleDefinition,
+  SchedulePause,
+  ScheduleResult,
+  TranslatableMessage,
+  StartWindow,
+} from '@steward/contracts'
 import {
   findRunbook,
   newStepRecord,
@@ -14,11 +22,26 @@ import type { Tables } from '../schema.ts'
 import type { Transaction } from './runs.ts'
 import type { StoredPlan } from './stored-run.ts'
 
-/** The guests on which a schedule acts. A tag or a pool is resolved each time the schedule fires. */
-export type GuestSelector = { vmids: readonly number[] } | { tag: string } | { pool: string }
-
-/** A cron expression in an IANA time zone. A run that cannot start within `windowSec` of its time is skipped. */
-export type Recurrence = { cron: string; timeZone: string; windowSec: number }
+/** The settings and recent history of a schedule that repeats. It plans its run from them each time. */
+export type Recurring = Readonly<{
+  definition: ScheduleDefinition
+  /** The user who has saved it last, and whose permissions it depends on. */
+  owner: string
+  savedAt: number
+  /** The idempotency key of the request that saved it. */
+  savedKey: string
+  /** Marks the schedule's snapshots. Unlike its id, it is not reused after Steward's data was restored. */
+  series: string
+  /** For node updates: the guests that root@pam has agreed to migrate or shut down. */
+  confirmedGuests: readonly number[]
+  /** The ACL entries of the schedule's own token. */
+  grants: readonly { path: string; role: string; propagate: boolean }[]
+  paused: SchedulePause | null
+  /** When the next time was calculated. It lies in the future if the clock was set back. */
+  calculatedAt: number
+  /** Newest first. */
+  results: readonly ScheduleResult[]
+}>
 
 /** The fields of a run's record that come from its plan. */
 export type RecordFromPlan = Pick<
@@ -49,11 +72,9 @@ export type Schedule = Readonly<{
   id: number
   cluster: string
   runbook: RunbookId
-  /** With a `selector`, the input for each guest, without `vmid`. */
   input: Json
-  selector: GuestSelector | null
   /** null: the schedule fires once and is then removed. */
-  recurrence: Recurrence | null
+  recurring: Recurring | null
   /** When the next run may start. */
   window: StartWindow
   /** The run only starts if its plan equals `confirmed` and nothing new warns against it. Otherwise only blocks count. */
@@ -71,6 +92,9 @@ export type Schedule = Readonly<{
   confirmed: ConfirmedPlan
   status: ScheduleStatus
 }>
+
+export type RecurringSchedule = Schedule & { recurring: Recurring }
+export const isRecurring = (schedule: Schedule): schedule is RecurringSchedule => schedule.recurring !== null
 
 export type ScheduleStore = {
   list(): Promise<Schedule[]>
@@ -106,8 +130,7 @@ const toRow = (schedule: Omit<Schedule, 'id'>): Omit<Row, 'id'> => ({
   cluster: schedule.cluster,
   runbook: schedule.runbook,
   input: JSON.stringify(schedule.input),
-  selector: schedule.selector && JSON.stringify(schedule.selector),
-  recurrence: schedule.recurrence && JSON.stringify(schedule.recurrence),
+  recurring: schedule.recurring && JSON.stringify(schedule.recurring),
   window_from: schedule.window.from,
   window_until: schedule.window.until,
   must_match: Number(schedule.mustMatch),
@@ -129,8 +152,7 @@ function fromRow(row: Row): Schedule {
     cluster: row.cluster,
     runbook: row.runbook,
     input: JSON.parse(row.input),
-    selector: JSON.parse(row.selector ?? 'null'),
-    recurrence: JSON.parse(row.recurrence ?? 'null'),
+    recurring: JSON.parse(row.recurring ?? 'null'),
     window: { from: row.window_from, until: row.window_until },
     mustMatch: row.must_match === 1,
     user: row.user,

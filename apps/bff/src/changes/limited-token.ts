@@ -1,0 +1,102 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { TokenPlan } from '@steward/contracts'
+import { PveError } from '@steward/pve-client'
+import { shellWord } from '@steward/runbooks'
+import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
+import type { RolePrivileges } from '../users/access/grants.ts'
+
+/** `propagate`: the grant also covers everything below the path. */
+export type Grant = { path: string; role: string; propagate: boolean }
+
+/** An API token that has only the listed permissions, and only as long as its user has them too. */
+export type TokenSpec = {
+  /** `user@realm!name` */
+  token: string
+  comment: string
+  /** Steward's own roles, with their privileges. Other roles in `grants` are PVE's. */
+  roles: Readonly<Record<string, readonly string[]>>
+  grants: readonly Grant[]
+}
+
+export function splitTokenId(token: string): { userid: string; tokenid: string } {
+  const at = token.lastIndexOf('!')
+  return { userid: token.slice(0, at), tokenid: token.slice(at + 1) }
+}
+
+export function createTokenStep({ token, comment }: TokenSpec): AccountStep {
+  const { userid, tokenid } = splitTokenId(token)
+  return {
+    planned: describeAccountCall(
+      'create-token',
+      'POST',
+      `/access/users/${userid}/token/${tokenid}`,
+      { privsep: '1', comment },
+      `pveum user token add ${shellWord(userid)} ${tokenid} --privsep 1 --comment ${shellWord(comment)}`,
+    ),
+    async run(api) {
+      // PVE shows a secret only once, so a token from an earlier attempt is of no use.
+      const existing = (await api.call('tokens', { userid })).data
+      if (existing.some((one) => one.tokenid === tokenid)) await api.call('tokenDelete', { userid, tokenid })
+      const { data } = await api.call('tokenCreate', { userid, tokenid, privsep: true, comment })
+      return { message: null, token: `${data['full-tokenid']}=${data.value}` }
+    },
+  }
+}
+
+export const createRoleSteps = ({ roles }: TokenSpec, existing: RolePrivileges): AccountStep[] =>
+  Object.entries(roles)
+    .filter(([roleid]) => !existing.has(roleid))
+    .map(([roleid, privs]) => ({
+      planned: describeAccountCall(
+        'create-limited-role',
+        'POST',
+        '/access/roles',
+        { roleid, privs: privs.join(',') },
+        `pveum role add ${roleid} --privs ${privs.join(',')}`,
+      ),
+      run: (api) => withoutResultMessage(api.call('roleCreate', { roleid, privs: [...privs] })),
+    }))
+
+/** `user`: a user that exists only for this token, and needs the permission too. */
+export function grantStep({ path, role, propagate }: Grant, token: string, user?: string): AccountStep {
+  const to = `${user === undefined ? '' : `--users ${user} `}--tokens ${shellWord(token)}`
+  return {
+    planned: describeAccountCall(
+      'grant-path',
+      'PUT',
+      '/access/acl',
+      {
+        path,
+        ...(user !== undefined && { users: user }),
+        tokens: token,
+        roles: role,
+        propagate: propagate ? '1' : '0',
+      },
+      `pveum acl modify ${path} ${to} --roles ${role} --propagate ${Number(propagate)}`,
+    ),
+    run: (api) =>
+      withoutResultMessage(
+        api.call('aclUpdate', {
+          path,
+          tokens: [token],
+          roles: [role],
+          propagate,
+          ...(user !== undefined && { users: [user] }),
+        }),
+      ),
+  }
+}
+
+/** One of Steward's roles that was edited in PVE, and would give the token other permissions than the plan shows. */
+export const editedRole = ({ roles }: TokenSpec, existing: RolePrivileges): string | null =>
+  Object.entries(roles).find(
+    ([role, privileges]) => existing.has(role) && !isDeepStrictEqual(existing.get(role), new Set(privileges)),
+  )?.[0] ?? null
+
+export const permissionsOf = ({ roles, grants }: TokenSpec, existing: RolePrivileges): TokenPlan['permissions'] =>
+  grants.map(({ path, role }) => ({ path, privileges: [...(roles[role] ?? existing.get(role) ?? [])].toSorted() }))
+
+/** A token that was removed in PVE, with or without its user, needs no removal. */
+export function unlessTokenIsGone(error: unknown): void {
+  if (!(error instanceof PveError && /no such (?:token|user)/.test(error.reason))) throw error
+}

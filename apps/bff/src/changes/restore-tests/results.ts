@@ -1,0 +1,128 @@
+import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@steward/contracts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
+import { isConclusive, type RestoreTestStore } from '../../data/store/tables/restore-tests.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { canSeeGuest, hasPrivilege, isAdmin, type Viewer } from '../runs/actor.ts'
+import { inEnglish } from '../runs/english-messages.ts'
+import type { RunExecutor } from '../runs/execute/run-executor.ts'
+import { createStableInputs } from '../stable-inputs.ts'
+import type { RestoreTestToken } from './token.ts'
+
+/** Keeps the results of restore tests, and tells the rules about failures and copies that were left behind. */
+export type RestoreTestResults = {
+  /** Records the result of a run that has stopped, if it is a restore test. */
+  note(run: RunRecord): Promise<void>
+  noteSkipped(cluster: string, vmid: number, says: TranslatableMessage): Promise<void>
+  /** Records the tests that ended right before the process did. */
+  catchUp(): Promise<void>
+  /** The results of the guests that have their VMIDs now, newest first. */
+  ofCluster(cluster: Cluster): Promise<RestoreTestRow[]>
+  list(viewer: Viewer): Promise<RestoreTestsReply>
+  screenshot(viewer: Viewer, id: number): Promise<Buffer>
+  check(): Promise<void>
+  ruleInput(cluster: string): InternalRuleInput['restoreTests']
+  forget(cluster: string): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  store: RestoreTestStore
+  runs: Pick<RunStore, 'ofRunbooks'>
+  executor: Pick<RunExecutor, 'all'>
+  token: Pick<RestoreTestToken, 'isSetUp'>
+  clusters: () => readonly Cluster[]
+}
+
+const isTest = ({ runbook }: RunRecord): boolean => runbook === 'restore-test'
+const hasStopped = ({ state }: RunRecord): boolean => state !== 'running' && state !== 'paused'
+
+export function createRestoreTestResults({ clock, store, runs, executor, token, clusters }: Deps): RestoreTestResults {
+  const inputs = createStableInputs<InternalRuleInput['restoreTests']['value']>(clock, { failed: [], leftovers: [] })
+  const cached = new Map<string, RestoreTestRow[]>()
+
+  async function stored(cluster: string): Promise<RestoreTestRow[]> {
+    const tests = cached.get(cluster) ?? (await store.list(cluster))
+    cached.set(cluster, tests)
+    return tests
+  }
+
+  async function add(cluster: string, test: Parameters<RestoreTestStore['add']>[1]) {
+    await store.add(cluster, test)
+    cached.set(cluster, await store.list(cluster))
+    await results.check()
+    clusters()
+      .find(({ record }) => record.id === cluster)
+      ?.publishChange('runs')
+  }
+
+  const runningIn = ({ record }: Cluster) =>
+    executor.all().find((run) => isTest(run) && run.cluster === record.id && isActive(run))
+
+  function leftoversIn(cluster: Cluster): number[] {
+    const inUse = runningIn(cluster)?.steps[0]?.outputs.vmid
+    return (cluster.sharedPoller()?.gathered().testCopies ?? []).filter((vmid) => vmid !== inUse)
+  }
+
+  const results: RestoreTestResults = {
+    async note(run) {
+      const outcome = isTest(run) && hasStopped(run) ? outcomeOfTest(run) : null
+      if (outcome) await add(run.cluster, { ...outcome, run: run.id, at: run.startedAt })
+    },
+    noteSkipped(cluster, vmid, says) {
+      const nothing = { run: null, volume: null, backupAt: null, durationSec: null, mark: null }
+      return add(cluster, { ...nothing, vmid, at: unixSeconds(clock), result: 'skipped', says })
+    },
+    async catchUp() {
+      // Tests run one at a time, so only the last one of each cluster can be missing.
+      for (const [cluster, all] of Map.groupBy(await runs.ofRunbooks(['restore-test']), (run) => run.cluster)) {
+        const last = all.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)
+        if (last && !(await stored(cluster)).some(({ at }) => at >= last.startedAt)) await results.note(last)
+      }
+    },
+    ofCluster: async ({ record, identities }) =>
+      (await stored(record.id)).filter(({ vmid, at }) => at >= identities.originOf(String(vmid)).since),
+    async list(viewer) {
+      const { cluster, clusterView } = viewer
+      const isVisible = (vmid: number, at: number) =>
+        canSeeGuest(viewer, String(vmid)) && at >= clusterView.originOf(String(vmid)).since
+      const run = runningIn(cluster)
+      const vmid = Number(Object(run?.input).vmid)
+      return {
+        isSetUp: await token.isSetUp(cluster.record.id),
+        tests: (await stored(cluster.record.id)).filter((test) => isVisible(test.vmid, test.at)),
+        running: run && isVisible(vmid, run.startedAt) ? { run: run.id, vmid } : null,
+        leftovers: isAdmin(viewer) ? leftoversIn(cluster) : [],
+      }
+    },
+    async screenshot(viewer, id) {
+      const test = (await results.list(viewer)).tests.find((one) => one.id === id)
+      // The picture shows what the guest's console would.
+      const mayView =
+        test && hasPrivilege(viewer, { path: `/vms/${test.vmid}`, privilege: 'VM.Console', or: 'VM.Backup' })
+      const png = mayView ? await store.screenshot(viewer.cluster.record.id, id) : null
+      if (!png) throw new AppError('not-found', 'This test has no screenshot that you may see.')
+      return png
+    },
+    async check() {
+      for (const cluster of clusters()) {
+        const verdicts = Map.groupBy((await results.ofCluster(cluster)).filter(isConclusive), ({ vmid }) => vmid)
+        const failed = [...verdicts.values()].flatMap(([last]) =>
+          last?.result === 'failed'
+            ? [{ vmid: last.vmid, run: last.run ?? 0, volume: last.volume ?? '', reason: inEnglish(last.says) }]
+            : [],
+        )
+        inputs.set(cluster.record.id, { failed, leftovers: leftoversIn(cluster) })
+      }
+    },
+    ruleInput: (cluster) => inputs.of(cluster),
+    async forget(cluster) {
+      await store.forget(cluster)
+      cached.delete(cluster)
+    },
+  }
+  return results
+}

@@ -1,0 +1,81 @@
+import type { GuestRow, ScheduleAction } from '@steward/contracts'
+import { batchRunbookId, say } from '@steward/runbooks'
+import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
+import { canStart } from '../runs/batch/batch.ts'
+import { inEnglish } from '../runs/english-messages.ts'
+import type { PlanRequest } from '../runs/plan/plans.ts'
+import { localLabel } from '../runs/schedule/recurrence.ts'
+import { isHeldUp, nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { joinNames, selectedGuests, stopsSteward } from './guests.ts'
+import { isOvertaken } from './missed-times.ts'
+
+type GuestAction = Exclude<ScheduleAction, { kind: 'node-updates' }>
+
+/** Starts, shuts down, reboots or takes snapshots of the guests that need it. */
+export async function fireForGuests(
+  firing: Firing,
+  action: GuestAction,
+  others: readonly RecurringSchedule[],
+): Promise<FiringOutcome> {
+  const { schedule, actor, dueAt, now, mayWait, makePlan } = firing
+  const selected = selectedGuests(actor, action.guests, schedule.recurring.savedAt)
+  if (selected.length === 0) return { kind: 'failed', says: say('schedule.no-guests') }
+  const needed = selected.filter((guest) => !stopsSteward(action, guest) && needsAction(guest, action, firing))
+  const current = needed.filter((guest) => !isOvertaken(guest, { kind: action.kind, dueAt, now, others }))
+  if (current.length === 0)
+    return needed.length === 0 ? nothingToDo : { kind: 'missed', says: say('schedule.overtaken') }
+  // A plan for a guest on a node that is off would make all the others wait for that node.
+  const unknown = current.filter(({ state }) => state === 'unknown')
+  const guests = inStartOrder(
+    current.filter(({ state }) => state !== 'unknown'),
+    action,
+    firing,
+  )
+  const unknownSays = say('schedule.state-unknown', { names: joinNames(unknown) })
+  if (guests.length === 0) return mayWait ? { kind: 'wait' } : { kind: 'failed', says: unknownSays }
+  if (mayWait && guests.some(({ lock }) => lock !== null && lock !== 'suspended')) return { kind: 'wait' }
+
+  const runs = guests.map(({ vmid }) => requestFor(vmid, action, firing))
+  const [only] = runs
+  const perNode = action.kind === 'snapshot' || guests.some((guest) => startOrderOf(guest, firing) !== null) ? 1 : 4
+  const made = await makePlan(
+    actor,
+    only && runs.length === 1 ? only : { runbook: batchRunbookId, input: { runs, perNode } },
+  )
+  const unable = (made.children ?? [made]).filter((child) => !canStart(child))
+  if (mayWait && unable.some(isHeldUp)) return { kind: 'wait' }
+  const [first] = unable
+  if (!first) return { kind: 'start', made, omitted: unknown.length > 0 ? unknownSays : null }
+  if (!made.children) return { kind: 'failed', says: whyNotStarted(first) }
+  const names = joinNames([...guests.filter(({ id }) => unable.some(({ plan }) => plan.subject.id === id)), ...unknown])
+  const omitted = say('schedule.omitted', { names, words: inEnglish(whyNotStarted(first)) })
+  return made.plan.blocked ? { kind: 'failed', says: omitted } : { kind: 'start', made, omitted }
+}
+
+function needsAction({ id, state }: GuestRow, { kind }: GuestAction, { schedule, actor }: Firing): boolean {
+  if (state === 'unknown') return true
+  if (kind !== 'snapshot') return (kind === 'start') === (state === 'stopped')
+  // Identical snapshots of a stopped guest would push out the useful ones.
+  const last = schedule.recurring.results.find((one) => one.state === 'succeeded' || one.state === 'nothing-to-do')
+  const stoppedSince = state === 'stopped' ? actor.clusterView.diagnosis.stoppedSince(id) : null
+  return !last || stoppedSince === null || stoppedSince > last.dueAt + last.lateSec
+}
+
+function requestFor(vmid: number, action: GuestAction, { schedule: { recurring }, dueAt }: Firing): PlanRequest {
+  if (action.kind !== 'snapshot') return { runbook: 'guest-power', input: { vmid, action: action.kind } }
+  const { keepCount, keepDays } = action
+  const label = localLabel(dueAt, recurring.definition.recurrence.timeZone)
+  return { runbook: 'guest-snapshot-rotate', input: { vmid, series: recurring.series, label, keepCount, keepDays } }
+}
+
+function startOrderOf({ id }: GuestRow, { actor }: Firing): number | null {
+  const startup = actor.clusterView.poller.gathered().inputs.guestConfigs.read.get(id)?.value.values['startup']
+  const [, order] = /(?:^|order=)(\d+)/.exec(startup ?? '') ?? []
+  return order === undefined ? null : Number(order)
+}
+
+/** As in PVE: guests without a start order start last and shut down first. */
+function inStartOrder(guests: readonly GuestRow[], { kind }: GuestAction, firing: Firing): GuestRow[] {
+  const orderOf = (guest: GuestRow) => startOrderOf(guest, firing) ?? Number.MAX_SAFE_INTEGER
+  return guests.toSorted((a, b) => (orderOf(a) - orderOf(b)) * (kind === 'shutdown' ? -1 : 1))
+}

@@ -1,0 +1,45 @@
+import type { GuestSelector } from '@steward/contracts'
+import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
+import type { RestoreTestResults } from '../restore-tests/results.ts'
+import { canStart } from '../runs/batch/batch.ts'
+import { ownerHas } from './access.ts'
+import { isHeldUp, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
+import { selectedGuests } from './guests.ts'
+
+/** Each plan takes several requests. Guests that were skipped go to the end of the queue, so the next time gets further. */
+const mostTried = 50
+
+/** Tests the guest whose last test is oldest. One that cannot be tested is recorded as skipped, and the next is tried. */
+export async function fireRestoreTest(
+  { schedule, actor, makePlan }: Firing,
+  selector: GuestSelector,
+  results: Pick<RestoreTestResults, 'ofCluster' | 'noteSkipped'>,
+): Promise<FiringOutcome> {
+  const tests = await results.ofCluster(actor.cluster)
+  // The tests are listed newest first, so the map keeps the newest of each guest.
+  const lastTest = new Map(tests.toReversed().map(({ vmid, id }) => [vmid, id]))
+  const queue = selectedGuests(actor, selector, schedule.recurring.savedAt)
+    .filter(
+      ({ vmid, state }) => state !== 'unknown' && ownerHas(actor, { path: `/vms/${vmid}`, privilege: 'VM.Backup' }),
+    )
+    .toSorted((a, b) => (lastTest.get(a.vmid) ?? 0) - (lastTest.get(b.vmid) ?? 0))
+  let says = say('schedule.no-guests')
+  for (const { vmid } of queue.slice(0, mostTried)) {
+    const made = await makePlan(actor, { runbook: 'restore-test', input: { vmid } })
+    // Backups may run for hours. The wait ends when the time counts as missed.
+    if (isHeldUp(made)) return { kind: 'wait' }
+    const book = findRunbook('restore-test')
+    const needs = book && canStart(made) ? permissionsForPlan(book, made.input, made.readings) : []
+    const missing = needs.find((need) => !ownerHas(actor, need))
+    if (canStart(made) && !missing) return { kind: 'start', made, omitted: null }
+    says = missing
+      ? say('schedule.permission-lost', {
+          user: schedule.recurring.owner,
+          privilege: missing.privilege,
+          path: missing.path,
+        })
+      : whyNotStarted(made)
+    await results.noteSkipped(schedule.cluster, vmid, says)
+  }
+  return { kind: 'failed', says }
+}

@@ -1,0 +1,126 @@
+import type { ScheduleResult } from '@steward/contracts'
+import type { InternalRuleInput } from '@steward/diagnostics'
+import { outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
+import PQueue from 'p-queue'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import { isRecurring, type RecurringSchedule } from '../../data/store/tables/schedules.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { inEnglish } from '../runs/english-messages.ts'
+import { waitingAfter } from '../runs/schedule/next-run.ts'
+import type { ScheduleEdit, Scheduler } from '../runs/schedule/scheduler.ts'
+import { createStableInputs } from '../stable-inputs.ts'
+import type { AccessCheck } from './access.ts'
+import { joinNames, targetOf } from './guests.ts'
+import { problemOf } from './rows.ts'
+import { pausedBySteward } from './start-check.ts'
+
+/** Looks after recurring schedules between their times. */
+export type ScheduleMonitor = {
+  /** Copies the results of ended runs into their schedules, and updates the rule input. */
+  check(): Promise<void>
+  /** Asks PVE about the permissions of one schedule, so that the number of requests does not grow with the schedules. */
+  checkNextOwner(): Promise<void>
+  ruleInput(cluster: string): InternalRuleInput['schedules']
+  stop(): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  scheduler: Pick<Scheduler, 'all' | 'edit' | 'wake'>
+  runs: Pick<RunStore, 'find' | 'childrenOf'>
+  checkAccess: AccessCheck
+  findCluster: (id: string) => Cluster | null
+}
+
+/** A smaller step back keeps the next time, so that nothing runs twice. */
+const clockSetBackSec = 86_400
+
+export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, findCluster }: Deps): ScheduleMonitor {
+  const inputs = createStableInputs<InternalRuleInput['schedules']['value']>(clock, [])
+  const checks = new PQueue({ concurrency: 1 })
+  const all = () => scheduler.all().filter(isRecurring)
+  let lastChecked = 0
+  let isStopped = false
+
+  async function edit(schedule: RecurringSchedule, changes: ScheduleEdit) {
+    // An edit cancels a start check that is in progress.
+    if (await scheduler.edit(schedule, changes, () => Promise.resolve())) scheduler.wake()
+  }
+
+  async function withEnd(result: ScheduleResult, cluster: string): Promise<ScheduleResult> {
+    if (result.state !== 'running' || result.run === null) return result
+    const run = (await runs.find(cluster, result.run))?.record
+    if (!run) return { ...result, state: 'failed' }
+    const children = (await runs.childrenOf(run.id)).map(({ record }) => record)
+    // A schedule has nobody who could sign in again or type a command.
+    if (run.pausedFor === 'sign-in' || children.some(({ pausedFor }) => pausedFor === 'person'))
+      return { ...result, state: 'failed', says: say('schedule.run-waits', { id: run.id }) }
+    return run.state === 'running' || run.state === 'paused' ? result : { ...result, ...endOf(run, children, result) }
+  }
+
+  async function update(schedule: RecurringSchedule) {
+    const { recurring, cluster } = schedule
+    const now = unixSeconds(clock)
+    if (recurring.calculatedAt > now + clockSetBackSec) return edit(schedule, waitingAfter(recurring, now, now))
+    if (!recurring.results.some(({ state }) => state === 'running')) return
+    const results = await Promise.all(recurring.results.map((result) => withEnd(result, cluster)))
+    if (results.some((result, at) => result !== recurring.results[at]))
+      await edit(schedule, { recurring: { ...recurring, results } })
+  }
+
+  function problemsIn(cluster: string, schedules: readonly RecurringSchedule[]) {
+    const guests = findCluster(cluster)?.sharedPoller()?.clusterState().guests
+    return schedules.flatMap((schedule) => {
+      const problem = problemOf(schedule, unixSeconds(clock))
+      if (!problem) return []
+      const { action } = schedule.recurring.definition
+      const target =
+        targetOf(action, (vmid) => guests?.get(vmid)?.name ?? null) || joinNames([...(guests?.values() ?? [])], 2)
+      return [{ id: schedule.id, action: action.kind, target, state: problem.kind, reason: inEnglish(problem.says) }]
+    })
+  }
+
+  async function check() {
+    if (isStopped) return
+    for (const schedule of all()) await update(schedule)
+    const byCluster = Map.groupBy(all(), ({ cluster }) => cluster)
+    for (const cluster of new Set([...byCluster.keys(), ...inputs.clusters()]))
+      inputs.set(cluster, problemsIn(cluster, byCluster.get(cluster) ?? []))
+  }
+
+  return {
+    // A check that has not begun yet will see the change too.
+    check: () => (checks.size > 0 ? checks.onIdle() : checks.add(check)),
+    async checkNextOwner() {
+      const active = all().filter(({ recurring }) => !recurring.paused)
+      const schedule = active.find(({ id }) => id > lastChecked) ?? active[0]
+      const cluster = schedule && findCluster(schedule.cluster)
+      if (!schedule || cluster?.sharedPoller()?.status().connection.state !== 'connected') return
+      lastChecked = schedule.id
+      // If PVE does not answer, the schedule is checked again at its time.
+      const access = await checkAccess(schedule, cluster).catch(() => null)
+      if (access && 'lost' in access) await edit(schedule, pausedBySteward(schedule, access.lost, unixSeconds(clock)))
+    },
+    ruleInput: inputs.of,
+    stop() {
+      isStopped = true
+      return checks.onIdle()
+    },
+  }
+}
+
+function endOf(
+  run: RunRecord,
+  children: readonly RunRecord[],
+  { says: omitted }: ScheduleResult,
+): Pick<ScheduleResult, 'state' | 'says'> {
+  const test = run.runbook === 'restore-test' ? outcomeOfTest(run) : null
+  if (run.state === 'cancelled') return { state: 'skipped', says: run.problem }
+  if (run.state === 'succeeded') return { state: omitted ? 'failed' : 'succeeded', says: omitted ?? test?.says ?? null }
+  // The copy was restored, and rightly not started.
+  if (test?.result === 'restored' && run.state === 'failed') return { state: 'succeeded', says: test.says }
+  const failed = children.filter(({ state }) => state !== 'succeeded')
+  const cause = run.state === 'failed' ? test?.says : failed.length === 1 ? failed[0]?.problem : null
+  return { state: 'failed', says: cause ?? run.problem }
+}

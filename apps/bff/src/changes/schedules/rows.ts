@@ -1,0 +1,53 @@
+import type { ScheduleRow, TranslatableMessage } from '@steward/contracts'
+import { blamesBackup, say } from '@steward/runbooks'
+import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
+import { isAdmin, mayUseSsh, type Viewer } from '../runs/actor.ts'
+import { titleOf } from './guests.ts'
+import { catchUpSec } from './missed-times.ts'
+
+export const maySee = (viewer: Viewer, { cluster, recurring }: RecurringSchedule): boolean =>
+  cluster === viewer.cluster.record.id && (recurring.owner === viewer.user || isAdmin(viewer))
+
+export const mayEdit = ({ user }: Viewer, { recurring }: RecurringSchedule): boolean =>
+  recurring.definition.action.kind !== 'node-updates' || mayUseSsh(user)
+
+export type ScheduleProblem = { kind: 'failed' | 'stopped'; says: TranslatableMessage }
+
+/** A time that still waits after this long is reported, although it may yet be caught up. */
+const overdueSec = 2 * 3600
+/** A run that takes this long has probably been waiting for something that does not come. */
+const longestRunSec = 24 * 3600
+
+export function problemOf({ window, recurring }: RecurringSchedule, now: number): ScheduleProblem | null {
+  const { paused, results, definition } = recurring
+  if (paused) return paused.reason && { kind: 'stopped', says: paused.reason }
+  const { kind } = definition.action
+  const last = results.find(
+    ({ state, dueAt }) => state !== 'skipped' && (state !== 'running' || now - dueAt > longestRunSec),
+  )
+  const waitSec = kind === 'restore-test' ? catchUpSec[kind] + overdueSec : overdueSec
+  if (now - window.from > waitSec || last?.state === 'running')
+    return { kind: 'stopped', says: say('schedule.overdue') }
+  // Editing the schedule is the usual fix, and the next time may be weeks away.
+  if (!last || last.dueAt + last.lateSec < recurring.savedAt || (last.state !== 'failed' && last.state !== 'missed'))
+    return null
+  // A test that finds a damaged backup has done its job, and that is a problem of its own.
+  return last.says && blamesBackup(last.says) ? null : { kind: 'failed', says: last.says ?? say('schedule.missed') }
+}
+
+export function toScheduleRow(schedule: RecurringSchedule, viewer: Viewer, now: number): ScheduleRow {
+  const { id, user, window, run, recurring } = schedule
+  const { definition, owner, paused, results } = recurring
+  return {
+    id,
+    title: titleOf(definition.action, viewer),
+    definition,
+    owner,
+    token: user,
+    paused,
+    next: paused ? null : { at: window.from, run },
+    results: [...results],
+    problem: problemOf(schedule, now)?.says ?? null,
+    mayEdit: mayEdit(viewer, schedule),
+  }
+}

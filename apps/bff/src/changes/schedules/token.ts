@@ -1,0 +1,86 @@
+import { createHash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import type { TokenPlan } from '@steward/contracts'
+import type { AccountStep } from '../../pve/connections/reader-account.ts'
+import { readRoles } from '../../users/access/grants.ts'
+import {
+  createRoleSteps,
+  createTokenStep,
+  editedRole,
+  grantStep,
+  permissionsOf,
+  type Grant,
+  type TokenSpec,
+} from '../limited-token.ts'
+import { hasPrivilege, type Actor } from '../runs/actor.ts'
+import type { AccessCheck } from './access.ts'
+import { tokenPermissionsFor } from './permissions.ts'
+import type { ScheduleRequest } from './plan.ts'
+
+/** `steps` are those that the user may send. */
+export type TokenSetUp = { plan: TokenPlan; steps: AccountStep[]; grants: readonly Grant[]; editedRole: string | null }
+
+/** The same for planning and saving, so that the plan can show the token's name. */
+export const shortIdOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 6)
+
+/** pve-access-control: src/PVE/RPCEnvironment.pm, check_perm_modify */
+function mayGrant(actor: Actor, path: string): boolean {
+  const or = path.startsWith('/vms/') ? 'VM.Allocate' : path.startsWith('/pool/') ? 'Pool.Allocate' : null
+  return hasPrivilege(actor, { path, privilege: 'Permissions.Modify', ...(or && { or }) })
+}
+
+/**
+ * Plans the token of a schedule. It belongs to the user, so PVE itself takes from it whatever the user loses
+ * (docs/dev/decisions/0025-schedules-have-their-own-tokens.md).
+ */
+export async function planToken(
+  actor: Actor,
+  { action, key, replaces, confirmedGuests }: ScheduleRequest & { confirmedGuests: readonly number[] },
+  checkAccess: AccessCheck,
+): Promise<TokenSetUp> {
+  const { cluster, user, clusterView } = actor
+  const existing = await readRoles(cluster.api(actor.auth))
+  const hasCeph = [...clusterView.poller.clusterState().storages.values()].some(
+    ({ kind }) => kind === 'rbd' || kind === 'cephfs',
+  )
+  const wanted = tokenPermissionsFor(action, {
+    confirmedGuests,
+    hasCeph,
+    mayGrantOnStorages: mayGrant(actor, '/storage'),
+  })
+  const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, wanted.grants)
+  // Saving again confirms a guest that has taken over a listed VMID, and PVE has dropped the token's permission for it.
+  const access = isSame
+    ? await checkAccess({ ...replaces, recurring: { ...replaces.recurring, savedAt: Infinity } }, cluster)
+    : null
+  const isWorking = access !== null && 'actor' in access && action.kind !== 'node-updates'
+  const isKept = isSame && access !== null && !('lost' in access && access.lost.key === 'schedule.token-refused')
+  const spec: TokenSpec = {
+    ...wanted,
+    token: isKept ? replaces.user : `${user}!steward-schedule-${shortIdOf(key)}`,
+    comment: `Steward schedule: ${action.kind}`,
+  }
+  const mayCreateRoles = hasPrivilege(actor, { path: '/access', privilege: 'Sys.Modify' })
+  const steps = isWorking
+    ? []
+    : [
+        ...(isKept ? [] : [{ step: createTokenStep(spec), isAllowed: true }]),
+        ...createRoleSteps(spec, existing).map((step) => ({ step, isAllowed: mayCreateRoles })),
+        ...spec.grants.map((grant) => ({
+          step: grantStep(grant, spec.token),
+          isAllowed: (mayCreateRoles || existing.has(grant.role)) && mayGrant(actor, grant.path),
+        })),
+      ]
+  const own = steps.flatMap(({ step, isAllowed }) => (isAllowed ? step : []))
+  return {
+    steps: own,
+    grants: spec.grants,
+    editedRole: editedRole(spec, existing),
+    plan: {
+      token: spec.token,
+      permissions: permissionsOf(spec, existing),
+      calls: own.map(({ planned }) => planned),
+      adminCommands: steps.flatMap(({ step, isAllowed }) => (isAllowed ? [] : step.planned.command)),
+    },
+  }
+}

@@ -1,0 +1,79 @@
+import type { RestoreTestRow } from '@steward/contracts'
+import type { Database } from '../database.ts'
+
+export type NewRestoreTest = Omit<RestoreTestRow, 'id' | 'hasScreenshot'> & { mark: string | null }
+
+/** The results of restore tests, and their screenshots. */
+export type RestoreTestStore = {
+  /** Newest first. */
+  list(cluster: string): Promise<RestoreTestRow[]>
+  /** Replaces an earlier result of the same run, and drops the guest's oldest results. */
+  add(cluster: string, test: NewRestoreTest): Promise<void>
+  saveScreenshot(cluster: string, mark: string, png: Buffer): Promise<void>
+  screenshot(cluster: string, id: number): Promise<Buffer | null>
+  forget(cluster: string): Promise<void>
+}
+
+const keptPerGuest = 5
+
+/** Whether the test has reached a verdict on the backup. */
+export const isConclusive = ({ result }: Pick<RestoreTestRow, 'result'>): boolean =>
+  result !== 'skipped' && result !== 'unchecked'
+
+export function restoreTestStore(database: Database): RestoreTestStore {
+  const tests = (cluster: string) => database.selectFrom('restore_tests').where('restore_tests.cluster', '=', cluster)
+  const withScreenshots = (cluster: string) =>
+    tests(cluster).leftJoin('restore_test_screenshots as shots', (join) =>
+      join.onRef('shots.mark', '=', 'restore_tests.mark').on('shots.cluster', '=', cluster),
+    )
+
+  /** A series of skipped tests must not push out the last verdict. */
+  async function dropOldest(cluster: string, vmid: number) {
+    const rows = await tests(cluster).selectAll().where('vmid', '=', vmid).orderBy('id', 'desc').execute()
+    const verdict = rows.find(isConclusive)
+    for (const { id, mark } of rows.slice(keptPerGuest).filter((row) => row !== verdict)) {
+      await database.deleteFrom('restore_tests').where('id', '=', id).execute()
+      await database
+        .deleteFrom('restore_test_screenshots')
+        .where('cluster', '=', cluster)
+        .where('mark', '=', mark)
+        .execute()
+    }
+  }
+
+  return {
+    async list(cluster) {
+      const rows = await withScreenshots(cluster)
+        .selectAll('restore_tests')
+        .select('shots.mark as shot')
+        .orderBy('id', 'desc')
+        .execute()
+      return rows.map(({ id, vmid, at, run, volume, result, ...row }) => ({
+        id,
+        vmid,
+        at,
+        run,
+        volume,
+        result,
+        backupAt: row.backup_at,
+        says: JSON.parse(row.says),
+        durationSec: row.duration_sec,
+        hasScreenshot: row.shot !== null,
+      }))
+    },
+    async add(cluster, { backupAt, durationSec, says, ...test }) {
+      const row = { ...test, cluster, backup_at: backupAt, duration_sec: durationSec, says: JSON.stringify(says) }
+      await database.replaceInto('restore_tests').values(row).execute()
+      await dropOldest(cluster, test.vmid)
+    },
+    async saveScreenshot(cluster, mark, png) {
+      await database.replaceInto('restore_test_screenshots').values({ cluster, mark, png }).execute()
+    },
+    screenshot: async (cluster, id) =>
+      (await withScreenshots(cluster).select('png').where('id', '=', id).executeTakeFirst())?.png ?? null,
+    async forget(cluster) {
+      await database.deleteFrom('restore_tests').where('cluster', '=', cluster).execute()
+      await database.deleteFrom('restore_test_screenshots').where('cluster', '=', cluster).execute()
+    },
+  }
+}

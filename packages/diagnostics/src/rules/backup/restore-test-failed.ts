@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** The last restore test that reached a verdict has found the guest's backup unusable. */
+export const restoreTestFailed = defineRule({
+  id: 'restore-test-failed',
+  area: 'backup',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'restoreTests'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no restore tests of Steward',
+  fix: 'replace-untestable-backup',
+  check: ({ guests, restoreTests }) =>
+    restoreTests.value.failed.flatMap(({ vmid, run, volume, reason }) => {
+      const guest = guests.value.find((one) => one.vmid === vmid)
+      if (!guest) return []
+      return [
+        {
+          subject: guestSubject(guest),
+          params: { ...guestParams(guest), run, volume },
+          evidence: [evidenceFrom(restoreTests, volume, reason)],
+        },
+      ]
+    }),
+})

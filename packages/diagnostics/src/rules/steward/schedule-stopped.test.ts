@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest'
+import { testReading, subjectsOf } from '../../testing/inputs.ts'
+import { scheduleStopped } from './schedule-stopped.ts'
+
+test('only a schedule that has stopped is reported', () => {
+  const schedule = { action: 'snapshot', target: 'web', reason: 'No guest matches' }
+  const schedules = testReading([
+    { ...schedule, id: 1, state: 'failed' as const },
+    { ...schedule, id: 2, state: 'stopped' as const },
+  ])
+  expect(subjectsOf(scheduleStopped, { schedules })).toEqual(['schedules/2'])
+})

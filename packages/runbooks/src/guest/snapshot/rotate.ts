@@ -1,0 +1,99 @@
+import * as z from 'zod'
+import { defineRunbook, ok } from '../../define-runbook.ts'
+import { guestAclPath } from '../../permissions.ts'
+import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { requireGuest, guestTitleParams, Vmid } from '../shared/read-guest.ts'
+import {
+  deleteStep,
+  guestSubject,
+  readForSnapshot,
+  takeSnapshotChecks,
+  takeStep,
+  type SnapshotReadings,
+} from './snapshot.ts'
+
+const Input = z
+  .object({
+    vmid: Vmid,
+    /** Identifies the snapshots that belong together. */
+    series: z.string().regex(/^[a-z0-9]{4,12}$/),
+    /** Makes the new snapshot's name unique, such as `20261227-2300`. */
+    label: z.string().regex(/^[0-9-]{1,20}$/),
+    keepCount: z.int().min(1).max(1000).nullable().default(null),
+    keepDays: z.int().min(1).max(3650).nullable().default(null),
+  })
+  .refine(({ keepCount, keepDays }) => keepCount !== null || keepDays !== null, { path: ['keepCount'] })
+type Input = z.infer<typeof Input>
+type Readings = SnapshotReadings & { expired: readonly string[] }
+
+const nameOf = ({ series, label }: Pick<Input, 'series' | 'label'>): string => `auto-${series}-${label}`
+const descriptionOf = ({ series }: Pick<Input, 'series'>): string =>
+  `Steward schedule ${series}. Edit this text to keep the snapshot.`
+
+/** A name alone could be anybody's. PVE adds a line break to the description. */
+const isInSeries = ({ name, description = '' }: SnapshotNow, input: Input): boolean =>
+  name.startsWith(`auto-${input.series}-`) && description.trim() === descriptionOf(input)
+
+/** The snapshots of the series that exceed either limit once the new one exists, oldest first. */
+export function expiredSnapshots(snapshots: readonly SnapshotNow[], input: Input, now: number): string[] {
+  const { keepCount, keepDays } = input
+  return snapshots
+    .filter((one) => isInSeries(one, input) && one.name !== nameOf(input) && one.state === null)
+    .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
+    .filter(
+      ({ takenAt }, newer) =>
+        (keepCount !== null && newer + 1 >= keepCount) ||
+        (keepDays !== null && takenAt !== null && now - takenAt > keepDays * 86_400),
+    )
+    .map(({ name }) => name)
+    .toReversed()
+}
+
+const snapshotOf = (input: Input) => ({
+  vmid: input.vmid,
+  name: nameOf(input),
+  description: descriptionOf(input),
+  memory: false,
+})
+
+/** Takes the next snapshot of a series, and only then deletes those that have expired. */
+export const guestSnapshotRotate = defineRunbook<Input, Readings>({
+  id: 'guest-snapshot-rotate',
+  input: Input,
+  subject: guestSubject,
+  async read(input, pve) {
+    const readings = await readForSnapshot(snapshotOf(input), pve)
+    return { ...readings, expired: expiredSnapshots(readings.snapshots, input, pve.now()) }
+  },
+  title: (input, { guest }) =>
+    say('snapshot.title-take', { ...guestTitleParams(input.vmid, guest), snapshot: nameOf(input) }),
+  checks(input, readings) {
+    // After Steward's data was restored, a schedule may repeat a time that it has already used.
+    const snapshots = readings.snapshots.filter((one) => !isInSeries(one, input))
+    const { expired } = readings
+    return [
+      ...takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
+      ...(expired.length > 0 ? [ok('expired', say('snapshot.expired', { names: expired.join(', ') }))] : []),
+    ]
+  },
+  steps(input, readings) {
+    const guest = requireGuest(readings)
+    return [
+      // The new snapshot stays, also if an old one cannot be deleted.
+      { ...takeStep(guest, snapshotOf(input), readings), undo: 'nothing-to-undo' },
+      ...readings.expired.map((name) => ({
+        ...deleteStep(guest, { name, force: false }),
+        id: `delete-${name}`,
+        title: say('snapshot.step-expire', { snapshot: name }),
+        guard: async (pve: PveReader) =>
+          (await pve.guest.snapshots(guest)).some((one) => one.name === name && isInSeries(one, input))
+            ? null
+            : say('snapshot.other', { snapshot: name }),
+        undo: 'nothing-to-undo' as const,
+      })),
+    ]
+  },
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
+})

@@ -1,0 +1,99 @@
+import { parseDisks, printProperty, type ConfigValues, type Disk } from '@steward/pve-format'
+import type { GuestKind } from '@steward/contracts'
+import { isExcludedFromBackup } from '../guest/backup/backup-contents.ts'
+
+/** The only pool in which the token of restore tests may create and remove guests. */
+export const testPool = 'steward-restore-tests'
+
+/** Far above the VMIDs that PVE suggests, so that a copy never takes one that a user is about to use. */
+export const testVmids = { first: 999_000_001, last: 999_000_099 }
+export const isTestVmid = (vmid: number): boolean => vmid >= testVmids.first && vmid <= testVmids.last
+
+export const copyName = (original: number): string => `restore-test-${original}`
+
+/** Whether a guest is a test's copy. While PVE restores one, it has no name or PVE's default one. */
+export const isTestCopy = ({ vmid, name }: { vmid: number; name?: string | undefined }): boolean =>
+  isTestVmid(vmid) && (name === undefined || /^(?:restore-test-|VM |CT)\d+$/.test(name))
+
+/**
+ * A resource mapping that does not exist. A restore can replace a line but not delete it, and only root may restore
+ * a line that names a real device, so devices are pointed here first.
+ */
+export const emptyMapping = 'steward-restore-test'
+
+const gibibyte = 1024 ** 3
+
+/** The volumes that a restore creates. */
+export const restoredDisks = (kind: GuestKind, config: ConfigValues): Disk[] =>
+  parseDisks(config).filter(
+    (disk) => disk.role !== 'cdrom' && !isExcludedFromBackup(kind)(disk) && (kind === 'qemu' || disk.storage !== null),
+  )
+
+/**
+ * Settings that replace those in the backup, so that the copy is never connected to anything, not even between the
+ * restore and the next step (docs/dev/pve-behaviour.md, "Restore tests").
+ */
+export function replacedSettings(kind: GuestKind, config: ConfigValues, storage: string): Record<string, string> {
+  const replaced = Object.entries(config).flatMap(([key, value]) => {
+    const harmless = harmlessValue(kind, key, value)
+    return harmless === null ? [] : [[key, harmless] as const]
+  })
+  const common = { onboot: '0', protection: '0', ...(config['tags'] && { tags: '' }), ...Object.fromEntries(replaced) }
+  if (kind === 'qemu') return common
+  // With `rootfs`, PVE takes no mount point from the backup, and so no bind mount either.
+  const volumes = restoredDisks(kind, config).map(({ key, size, options: { mp } }) => {
+    const first = `${storage}:${Number(((size ?? 0) / gibibyte).toFixed(15))}`
+    return [key, printProperty({ first, options: mp === undefined ? {} : { mp } })] as const
+  })
+  // `cmode` lets the test list the container's processes without a password.
+  return { ...common, ...Object.fromEntries(volumes), unprivileged: '1', cmode: 'shell' }
+}
+
+function harmlessValue(kind: GuestKind, key: string, value: string): string | null {
+  const [, family, index] = /^([a-z]+)(\d+)$/.exec(key) ?? []
+  // Without a MAC address PVE generates one, so removing the copy cannot release the original's IP address in SDN.
+  if (family === 'net') return kind === 'lxc' ? `name=eth${index},link_down=1` : 'virtio,link_down=1'
+  if (family === 'usb') return 'spice'
+  if (family === 'hostpci') return `mapping=${emptyMapping}`
+  if (family === 'virtiofs') return `dirid=${emptyMapping}`
+  if (family === 'serial' && value !== 'socket') return 'socket'
+  return family === 'rng' && value.includes('/dev/hwrng') ? 'source=/dev/urandom' : null
+}
+
+const connection = /^(?:net|usb|hostpci|virtiofs)\d+$/
+const isCloudInit = ({ volume }: Disk): boolean => volume.includes('cloudinit')
+
+/** The settings that are deleted after the restore. */
+export const settingsToDelete = (config: ConfigValues): string[] => [
+  ...Object.keys(config).filter((key) => connection.test(key)),
+  ...parseDisks(config).flatMap((disk) => (disk.role === 'cdrom' && !isCloudInit(disk) ? [disk.key] : [])),
+]
+
+/** Settings that only root@pam may remove, and with which a start would reach outside the copy. */
+export const irremovableSettings = (config: ConfigValues): string[] =>
+  Object.keys(config).filter((key) => /^(?:hookscript|args|ivshmem|parallel\d+|dev\d+)$/.test(key))
+
+/** Settings that only concern the guest itself. One that a later PVE adds is not in this list, and prevents the start. */
+const selfContained = new RegExp(
+  `^(?:${[
+    'acpi affinity agent allow-ksm amd-sev arch audio0 autostart balloon bios boot bootdisk ci[a-z]+ cmode console',
+    'cores cpu cpulimit cpuunits debug description digest entrypoint env features freeze hostname hotplug hugepages',
+    String.raw`intel-tdx ipconfig\d+ keephugepages keyboard kvm localtime machine memory meta migrate_[a-z]+ name`,
+    String.raw`nameserver numa\d* onboot ostype protection reboot rng0 scsihw searchdomain shares smbios1 smp sockets`,
+    'spice_enhancements sshkeys startdate startup swap tablet tags tdf template timezone tty unprivileged vcpus vga',
+    'vmgenid vmstatestorage watchdog lock',
+  ]
+    .join(' ')
+    .replaceAll(' ', '|')})$`,
+)
+
+/** The settings of a restored copy through which it could reach the network, the node or another guest's data. */
+export function unsafeSettings(vmid: number, config: ConfigValues): string[] {
+  const disks = new Map(parseDisks(config).map((disk) => [disk.key, disk]))
+  const ownVolume = new RegExp(`^[^:/]+:(?:${vmid}/)?(?:vm|subvol|base)-${vmid}-[^/]+$`)
+  return Object.keys(config).filter((key) => {
+    const disk = disks.get(key)
+    if (disk) return disk.volume !== 'none' && !ownVolume.test(disk.volume)
+    return /^serial\d+$/.test(key) ? config[key] !== 'socket' : !selfContained.test(key)
+  })
+}

@@ -1,0 +1,99 @@
+import type { RunCheck, RunLock } from '@steward/contracts'
+import { formatDisplaySize, parseVolume } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { guest as guestField } from '../form/fields.ts'
+import { quorateCheck } from '../guest/shared/checks.ts'
+import { guestTitleParams } from '../guest/shared/read-guest.ts'
+import { guestAclPath } from '../permissions.ts'
+import type { FileNow, GuestNow } from '../pve-reader.ts'
+import { ageWithUnit } from '../repair/age.ts'
+import { say } from '../say.ts'
+import { testPool } from './copy.ts'
+import { hasMemoryFor, isStartable, readForTest, type CopyPlan, type TestInput, type TestReadings } from './readings.ts'
+import { testSteps } from './steps.ts'
+
+const Input = z.object({
+  vmid: guestField(),
+  /** The backup to test; by default the guest's newest. */
+  volume: z.string().max(400).optional(),
+  /** The storage for the copy's disks; by default one with enough space. */
+  storage: z.string().max(100).optional(),
+})
+
+/** All tests share one lock, so they run one at a time. The original is not locked, because a test never changes it. */
+const restoreTestLock = { kind: 'bulk', id: 'restore-test' } as const satisfies RunLock
+
+/** Restores a backup as an isolated copy, starts it, sees whether it works, and removes it. */
+export const restoreTest = defineRunbook<TestInput, TestReadings>({
+  id: 'restore-test',
+  input: Input,
+  form: { title: 'restore-test.form' },
+  usesTestToken: true,
+  adaptsToState: true,
+  subject: () => restoreTestLock,
+  read: readForTest,
+  title: ({ vmid }, { guest }) => say('restore-test.title', guestTitleParams(vmid, guest)),
+  checks({ vmid, volume }, readings) {
+    const { guest, backup, copy } = readings
+    if (!guest) return [block('guest', say('schedule.guest-unknown', { vmid }))]
+    if (!backup || !copy)
+      return [block('backup', say(volume === undefined ? 'restore-test.no-backup' : 'restore.gone'))]
+    return [
+      quorateCheck(readings),
+      backupCheck(backup, readings.readAt),
+      ...(copy.isFromBackup ? [] : [warn('config', say('restore-test.config-unreadable'))]),
+      ok('isolated', say('restore-test.isolated', { pool: testPool })),
+      ...resourceChecks(guest, copy, readings),
+      ...backupHourChecks(backup, readings),
+      proofCheck(guest, copy),
+      ...(copy.isAltered ? [ok('altered', say('restore-test.altered'))] : []),
+    ]
+  },
+  steps: testSteps,
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  permissions: [
+    { privilege: 'VM.Backup', on: guestAclPath, beforeReading: true },
+    (_, { backup, copy }) =>
+      [...new Set([parseVolume(backup?.volid ?? '')?.storage, copy?.storage])].flatMap((storage) =>
+        storage ? [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }] : [],
+      ),
+  ],
+})
+
+function backupCheck({ takenAt }: FileNow, now: number): RunCheck {
+  const { unit, count } = ageWithUnit(Math.max(0, now - (takenAt ?? now)))
+  return ok('backup', say(`restore.age-${unit}`, { count }))
+}
+
+function resourceChecks({ node }: GuestNow, copy: CopyPlan, { memoryFree }: TestReadings): RunCheck[] {
+  const size = formatDisplaySize(copy.diskBytes)
+  const memory = { node, needed: formatDisplaySize(copy.memoryBytes), free: formatDisplaySize(memoryFree ?? 0) }
+  const noMemory = say(memoryFree === null ? 'restore-test.memory-unknown' : 'restore-test.no-memory', memory)
+  return [
+    ...(copy.storage === null ? [block('space', say('restore-test.no-space', { node, size }))] : []),
+    ...(!isStartable(copy) || hasMemoryFor(copy, memoryFree) ? [] : [block('memory', noMemory)]),
+  ]
+}
+
+/** A slow disk's speed, to estimate how long the test takes. */
+const bytesPerSec = 50 * 1024 ** 2
+const leastMarginSec = 600
+const mostMarginSec = 3 * 3600
+
+/** PVE cannot throttle a restore from a Backup Server, and a job for all guests would back up the copy too. */
+function backupHourChecks({ bytes }: FileNow, { backups, readAt }: TestReadings): RunCheck[] {
+  if (backups?.isRunning) return [{ ...block('backup-hours', say('restore-test.backup-running')), passes: true }]
+  const marginSec = Math.min(mostMarginSec, leastMarginSec + (bytes ?? 0) / bytesPerSec)
+  const inSec = (backups?.nextAt ?? Infinity) - readAt
+  if (inSec > marginSec) return []
+  const says = say('restore-test.backup-soon', { count: Math.max(1, Math.ceil(inSec / 60)) })
+  return [{ ...block('backup-hours', says), passes: true }]
+}
+
+function proofCheck({ kind }: GuestNow, { irremovable, isTemplate, hasAgent }: CopyPlan): RunCheck {
+  if (isTemplate) return ok('proof', say('restore-test.will-template'))
+  if (irremovable.length > 0) return ok('proof', say('restore-test.will-not-start', { names: irremovable.join(', ') }))
+  if (kind === 'lxc') return ok('proof', say('restore-test.will-list-services'))
+  return ok('proof', say(hasAgent ? 'restore-test.will-ask-agent' : 'restore-test.will-take-screenshot'))
+}
