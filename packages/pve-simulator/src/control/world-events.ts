@@ -21,7 +21,7 @@ import { runStates } from '../world/description.ts'
 import { isRunning, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { installUpdates } from '../world/packages.ts'
-import { addUsedBytes } from '../world/storage.ts'
+import { addUsedBytes, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 
@@ -319,6 +319,12 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     storage.volumes.push({ name, content: 'import', format: 'raw', size, ctime: world.seconds() })
     addUsedBytes(storage, '', size)
     world.touch()
+  },
+  // Damages all backups of a guest, so that their restore fails.
+  'backups-damage': (world, body) => {
+    const isHit = ({ content, vmid }: Volume) => content === 'backup' && vmid === numberField(body, 'vmid')
+    for (const storage of world.storages.values())
+      storage.volumes = storage.volumes.map((volume) => (isHit(volume) ? { ...volume, damaged: true } : volume))
   },
   // Writes a snippet as in a shell, on one node or on a shared storage.
   'snippet-write': (world, body) => {

@@ -3,7 +3,12 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
 /** The host of a simulated shell: its name, and the output of its commands. */
-export type ShellHost = { readonly name: string; readonly commands: ReadonlyMap<string, () => string> }
+export type ShellHost = {
+  readonly name: string
+  readonly commands: ReadonlyMap<string, () => string>
+  /** The names of the running processes, by id. Only set where a console is a shell that needs no password. */
+  readonly processes?: ReadonlyMap<number, string>
+}
 
 type Facts = { name: string; kernel: string; memory: number; uptime: () => number }
 
@@ -25,8 +30,17 @@ function machineOf(world: World, facts: Facts, more: Record<string, () => string
 export function guestShellHost(world: World, guest: Guest): ShellHost {
   const { kernel } = world.node(guest.node)
   const uptime = () => uptimeOf(guest, world.now())
-  return machineOf(world, { name: nameOf(guest), kernel, memory: maxMemory(guest), uptime }, {})
+  const machine = machineOf(world, { name: nameOf(guest), kernel, memory: maxMemory(guest), uptime }, {})
+  return guest.config.cmode === 'shell' ? { ...machine, processes: containerProcesses } : machine
 }
+
+const containerProcesses = new Map([
+  [1, 'systemd'],
+  [48, 'systemd-journal'],
+  [112, 'cron'],
+  [131, 'sshd'],
+  [140, 'agetty'],
+])
 
 export function nodeShellHost(world: World, node: Node): ShellHost {
   const list = (type: Guest['type']) => () =>

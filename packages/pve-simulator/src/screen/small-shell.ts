@@ -9,6 +9,9 @@ const longestLine = 4096
 // oxlint-disable-next-line no-control-regex -- the sequence of a special key begins with ESC
 const keys = /\u001b[[O][\d;]*[A-Z~]|./gsu
 
+/** The only script that this shell knows: the one with which a restore test lists the processes. */
+const processLoop = /^\/bin\/sh -c 'for p in \/proc\/.*\/comm /
+
 /** The 8 basic colours, and a gradient in true colour. */
 const colours = [
   Array.from({ length: 8 }, (_, index) => `${csi}4${index}m   `).join(''),
@@ -31,6 +34,8 @@ export function startShell(machine: ShellHost, output: Output): Shell {
     const [name = '', ...words] = command.split(/\s+/)
     if (name === 'help') return `Commands: ${names.join(', ')}`
     if (name === 'echo') return words.join(' ')
+    if (machine.processes && processLoop.test(command))
+      return [...[...machine.processes].map(([pid, comm]) => `@@ /proc/${pid} ${comm}`), '@@ END'].join('\n')
     return (commands.get(command) ?? commands.get(name))?.() ?? `${name}: command not found`
   }
 

@@ -91,6 +91,8 @@ const Volume = z.strictObject({
       upid: z.string(),
     })
     .exactOptional(),
+  /** A backup that cannot be restored. */
+  damaged: z.boolean().exactOptional(),
   /** The content of a snippet. */
   text: z.string().exactOptional(),
 })

@@ -120,7 +120,7 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   const backup = backupOf(call)
   // The backup may belong to the guest that is being replaced.
   const saved = backup && configInBackup(world, backup)
-  const held = saved && allowedOf(call, type === 'qemu' ? withoutHostDisks(saved) : saved, worker)
+  const held = saved && allowedOf(call, { saved: type === 'qemu' ? withoutHostDisks(saved) : saved, config }, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
   guest.config = { ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) }
   guest.config.lock = 'create'
@@ -131,6 +131,7 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   try {
     needMedia(call, config)
     await unpack(call, worker)
+    if (backup?.damaged) failToUnpack(type, worker)
     const { lock: _lock, ...own } = guest.config
     const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withGeneratedMacs(config, vmid) }
     guest.config = {
@@ -140,13 +141,16 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
     enrolKeys(call, guest.config)
     await worker.sleep(1)
   } catch (error) {
-    world.guests.delete(vmid)
+    // PVE leaves an empty VM, which is not in the pool (seen on 9.2).
+    if (type === 'qemu' && backup?.damaged) guest.config = { memory: 128 }
+    else world.guests.delete(vmid)
     world.touch()
     const text = error instanceof Error ? error.message : String(error)
     if (type === 'lxc') worker.log(text)
     throw new Error(`unable to create ${kind} ${vmid} - ${text}`)
   }
   delete guest.config.lock
+  if (guest.config.tags === '') delete guest.config.tags
   const pool = call.text('pool')
   if (pool !== undefined) world.access.pools.get(pool)?.guests.add(vmid)
   world.access.changed()
@@ -217,10 +221,13 @@ function backupOf(call: ApiCall) {
 const withoutHostDisks = (saved: Config): Config =>
   Object.fromEntries(Object.entries(saved).filter(([, line]) => !/^\/dev\/.*\bbackup=0/.test(String(line))))
 
-/** Devices and raw LXC lines in a backup are only restored for root@pam (seen on 9.2). */
-function allowedOf(call: ApiCall, saved: Config, worker: TaskWorker): Config {
+/**
+ * Devices and raw LXC lines in a backup are only restored for root@pam. The request's settings replace the backup's
+ * before permissions are checked (seen on 9.2).
+ */
+function allowedOf(call: ApiCall, { saved, config }: { saved: Config; config: Config }, worker: TaskWorker): Config {
   if (call.authid === 'root@pam') return saved
-  for (const [key, value] of Object.entries(saved)) {
+  for (const [key, value] of Object.entries({ ...saved, ...config })) {
     if (/^(?:usb|hostpci)\d+$/.test(key)) requireDeviceAccess(call, key, String(value))
     if (/^net\d+$/.test(key)) requireBridgeAccess(call, String(value))
   }
@@ -289,6 +296,12 @@ async function unpack(call: ApiCall, worker: TaskWorker): Promise<void> {
     await worker.sleep(0.3 + size / (40 * 1024 ** 2))
     worker.log('Total bytes read: 530104320 (506MiB, 180MiB/s)')
   }
+}
+
+/** The output for an archive that was cut short (seen on 9.2). */
+function failToUnpack(type: Guest['type'], worker: TaskWorker): never {
+  worker.log('/*stdin*\\ : Read error (39) : premature end')
+  throw new Error(`command '${type === 'qemu' ? 'vma extract' : 'tar xpf -'}' failed: exit code 2`)
 }
 
 function destroy(call: ApiCall, guest: Guest): string {
