@@ -156,6 +156,13 @@ const clusterPages = [
   ),
   clusterPage('cluster/{-$tab}', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
   clusterPage('backups/{-$tab}', () => import('./pages/backups/BackupsPage.tsx'), 'BackupsPage'),
+  clusterPage('schedules', () => import('./pages/schedules/SchedulesPage.tsx'), 'SchedulesPage'),
+  clusterPage(
+    'schedules/edit',
+    () => import('./pages/schedules/ScheduleFormPage.tsx'),
+    'ScheduleFormPage',
+    search.scheduleSearch,
+  ),
   clusterPage(
     'backups/setup',
     () => import('./pages/first-backup/FirstBackupPage.tsx'),

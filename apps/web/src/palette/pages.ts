@@ -29,6 +29,7 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
       .map(({ key, icon, link }) => page(t(`shell:${key}`), icon, link)),
     setting(t('shell:language'), paths.settings()),
     setting(t('shell:theme'), paths.settings()),
+    ...(hasOwnGuests ? [page(t('shell:schedules'), 'calendar', paths.schedules(cluster))] : []),
     page(t('shell:permissions'), 'lock', paths.permissions(cluster)),
     page(t('shell:about'), 'paper', paths.about()),
   ]
@@ -57,6 +58,7 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
       paths.askRun(cluster, { runbook: 'backup-job-create' }),
     ),
     ...run('backup-job-create', t('actions:first-backup'), paths.firstBackup(cluster)),
+    ...run('guest-power', t('actions:schedule'), paths.scheduleForm(cluster)),
     ...run('storage-add', t('actions:storage-add'), paths.askRun(cluster, { runbook: 'storage-add' })),
     ...run(
       'replication-create',

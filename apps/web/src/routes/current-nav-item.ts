@@ -13,6 +13,7 @@ const bySegment = new Map<string, NavItemKey>([
   ['backups', 'backups'],
   ['backup-files', 'backups'],
   ['updates', 'updates'],
+  ['schedules', 'schedules'],
   ['history', 'history'],
   ['runs', 'history'],
   ['activity', 'history'],
@@ -24,7 +25,7 @@ const bySegment = new Map<string, NavItemKey>([
 const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(template-|guest-clones$)/, 'templates'],
   [/^(node-update|cluster-update|packages-)/, 'updates'],
-  [/^(backup|replication)-/, 'backups'],
+  [/^(backup-|replication-|restore-test)/, 'backups'],
   [/^(node-|network-)/, 'nodes'],
   [/^storage-/, 'storage'],
   [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],

@@ -12,6 +12,7 @@ export type NavItemKey =
   | 'cluster'
   | 'backups'
   | 'updates'
+  | 'schedules'
   | 'history'
   | 'boards'
   | 'notifications'
@@ -52,6 +53,7 @@ export function navItemGroupsOf(cluster: string | null, hasOwnGuests: boolean): 
     [
       { key: 'backups', icon: 'backup', link: paths.backups(cluster) },
       { key: 'updates', icon: 'download', link: paths.updates(cluster) },
+      { key: 'schedules', icon: 'calendar', link: paths.schedules(cluster) },
       { key: 'history', icon: 'clock', link: paths.history(cluster) },
     ],
     [

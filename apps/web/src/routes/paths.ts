@@ -1,5 +1,6 @@
 import type { VersionKind, RunbookId } from '@steward/contracts'
 import type { planSearch } from './search.ts'
+import type { ScheduleSearch } from './search.ts'
 import type { BackupTab, GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
@@ -38,6 +39,9 @@ export const paths = {
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
   backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
+  schedules: (cluster: string) => ({ to: '/c/$cluster/schedules', params: { cluster } }) as const,
+  scheduleForm: (cluster: string, search: ScheduleSearch = {}) =>
+    ({ to: '/c/$cluster/schedules/edit', params: { cluster }, search }) as const,
   firstBackup: (cluster: string) => ({ to: '/c/$cluster/backups/setup', params: { cluster } }) as const,
   backupFiles: (cluster: string, search: { node?: string; volume?: string; path?: string }) =>
     ({ to: '/c/$cluster/backup-files', params: { cluster }, search }) as const,

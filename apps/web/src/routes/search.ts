@@ -17,6 +17,9 @@ export const activitySearch = picked('q', 'state', 'node', 'type', 'user', 'gues
 export const nodesSearch = picked('q', 'state', 'sort')
 export const storageSearch = picked('q', 'state', 'node', 'kind', 'content', 'sort', 'group')
 export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'span', 'days', 'do')
+/** `id`: the schedule to edit. The others are the initial values of a new one; `vmids` and `nodes` are lists with commas. */
+export const scheduleSearch = pickedUpTo(2000)('id', 'action', 'vmids', 'nodes', 'guests')
+export type ScheduleSearch = ReturnType<typeof scheduleSearch>
 export const firstBackupSearch = picked('storage', 'vmid')
 /** `path`: a directory in the backup, in base64. */
 export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')

@@ -4,7 +4,7 @@ export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backup
 export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'log', 'activity'] as const
 export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
 export const clusterTabs = ['quorum', 'health', 'ha', 'pools', 'options'] as const
-export const backupTabs = ['jobs', 'removed', 'replication'] as const
+export const backupTabs = ['jobs', 'removed', 'tests', 'replication'] as const
 export const updateTabs = ['available', 'packages', 'repositories', 'history'] as const
 
 export type BackupTab = (typeof backupTabs)[number]

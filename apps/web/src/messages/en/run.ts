@@ -99,6 +99,17 @@ export const run = {
   startNow: 'Start now',
   keepTime: 'Start at {{time}}',
   later: 'Schedule',
+  repeatedly: 'Repeatedly',
+  tokenPermissions: 'Permissions of {{token}}',
+  tokenCommands: 'Commands that create the token',
+  tokenAdmin: 'An administrator has to run this on a node:',
+  testTokenWhy:
+    'Restore tests use an API token of their own, whichever user starts them. The token can create and remove guests only in the pool steward-restore-tests.',
+  testTokenRisk:
+    'To read backups the token needs VM.Backup, with which PVE would also let it restore over any guest. Steward never sends such a request.',
+  testTokenCreate: 'Create token',
+  testTokenAdmin: 'An administrator has to create it once, under Backups › Restore tests',
+  testTokenFailed: 'The token was not created: {{words}}',
   laterNot: 'Start now instead',
   laterFrom: 'Start',
   laterUntil: 'Latest start',

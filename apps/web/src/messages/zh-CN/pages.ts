@@ -19,6 +19,8 @@ import { ownData } from './pages/own-data.ts'
 import { palette } from './pages/palette.ts'
 import { permissions } from './pages/permissions.ts'
 import { refusals } from './pages/refusals.ts'
+import { restoreTests } from './pages/restore-tests.ts'
+import { schedules } from './pages/schedules.ts'
 import { session } from './pages/session.ts'
 import { settings } from './pages/settings.ts'
 import { setup } from './pages/setup.ts'
@@ -50,6 +52,8 @@ export const pages = {
   nodeLog,
   storage,
   firstBackup,
+  restoreTests,
+  schedules,
   replication,
   backupFiles,
   storageSetup,

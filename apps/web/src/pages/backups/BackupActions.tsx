@@ -5,6 +5,7 @@ import { paths } from '../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 import { ButtonLink } from '../../ui/index.ts'
 import { SingleFilesLink } from '../backup-files/index.ts'
+import { TestButton } from '../restore-tests/index.ts'
 import { BackupMenu } from './BackupMenu.tsx'
 
 /** What can be done with one backup. `guest` is null if it has been removed. */
@@ -38,6 +39,7 @@ export function BackupActions({ backup, guest }: { backup: GuestBackup; guest: G
           {t('actions:restore-over')}
         </ButtonLink>
       )}
+      {guest && formerVmid === undefined && <TestButton guest={guest} volume={archive} />}
       <BackupMenu backup={backup} />
     </div>
   )

@@ -4,6 +4,7 @@ import { useT } from '../../messages/index.ts'
 import { type BackupTab, backupTabs, tabsOfBackups, useTab } from '../../routes/index.ts'
 import { PageTabs } from '../../ui/index.ts'
 import { ReplicationList } from '../replication/index.ts'
+import { RestoreTests } from '../restore-tests/index.ts'
 import { BackupsHead } from './BackupsHead.tsx'
 import { BackupsTable } from './BackupsTable.tsx'
 import { RemovedGuests } from './RemovedGuests.tsx'
@@ -12,6 +13,7 @@ import { useBackupHistory } from './use-backup-history.ts'
 const tabContents: Readonly<Record<BackupTab, () => ReactNode>> = {
   jobs: BackupsTable,
   removed: RemovedGuests,
+  tests: RestoreTests,
   replication: ReplicationList,
 }
 

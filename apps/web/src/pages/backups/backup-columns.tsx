@@ -4,6 +4,7 @@ import { sizeQuantity } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, QuantityText, UntrustedText } from '../../ui/index.ts'
+import { TestedCell } from '../restore-tests/index.ts'
 import { LastGood, RowActions, Verified } from './backup-cells.tsx'
 import type { BackupRow } from './backup-rows.ts'
 import { AddToJob } from './jobs/AddToJob.tsx'
@@ -70,6 +71,13 @@ export function backupColumns({ t, cluster, nights, jobs, open, onOpen }: Contex
       from: 'md',
       onPhone: 'never',
       cell: ({ newest }) => newest && <Verified backup={newest} />,
+    },
+    {
+      id: 'tested',
+      head: t('restoreTests:tested'),
+      from: 'lg',
+      onPhone: 'never',
+      cell: ({ guest }) => <TestedCell vmid={guest.vmid} />,
     },
     {
       id: 'actions',

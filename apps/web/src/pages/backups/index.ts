@@ -1,1 +1,3 @@
 export { BackupMenu } from './BackupMenu.tsx'
+export { jobNameOf, scheduleText } from './jobs/job-text.ts'
+export { useBackupHistory } from './use-backup-history.ts'

@@ -6,7 +6,17 @@ import { paths } from '../../routes/index.ts'
 import type { RunRequest } from '../../runs/index.ts'
 
 type Own = 'fix' | 'startService' | 'apply' | 'clearError' | 'regenerate' | 'setUpAgent' | 'freeRepositories'
-type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' | 'change' | 'permissions'
+type Place =
+  | 'wayOut'
+  | 'freeSpace'
+  | 'snapshots'
+  | 'log'
+  | 'settings'
+  | 'jobs'
+  | 'change'
+  | 'permissions'
+  | 'schedules'
+  | 'restoreTests'
 type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 
 /** The fix button of a problem. `runbook`: the runbook that the user must be allowed to use. */
@@ -50,6 +60,7 @@ export function problemFixOf(row: FindingRow, cluster: string): ProblemFix | nul
   const { fix: guide, subject, rule, params } = row
   const [offer] = investigateFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
   if (offer) return { label: labelOf(offer, rule), plan: offer }
+  if (rule === 'restore-test-failed') return page('restoreTests', paths.backups(cluster, 'tests'))
   if (subject.kind === 'guest') return guestVerb(row, cluster)
   if (subject.kind === 'steward') return stewardVerb(row, cluster)
   return (subject.kind === 'node' ? nodeVerb(row, cluster) : null) ?? clusterVerb(row, cluster)
@@ -135,6 +146,8 @@ function stewardVerb({ subject }: FindingRow, cluster: string): ProblemFix | nul
   const [detail, id = ''] = subject.id.split('/')
   if (detail === 'notifications') return page('settings', paths.notificationTarget(id))
   if (detail === 'boards') return page('settings', paths.boards())
+  if (detail === 'schedules') return page('schedules', paths.schedules(cluster))
+  if (detail === 'restore-tests') return page('restoreTests', paths.backups(cluster, 'tests'))
   if (detail === 'data') return page('settings', paths.ownBackup())
   return detail === 'runs' ? page('change', paths.run(cluster, Number(id))) : null
 }

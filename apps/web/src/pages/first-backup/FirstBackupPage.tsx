@@ -7,15 +7,18 @@ import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { confirmRun, isRunFinished, useOfferedRunbooks } from '../../runs/index.ts'
 import { Button, PageHead, sanitizeInlineName, SelectField, StatusLabel, Step, Steps } from '../../ui/index.ts'
+import { useRestoreTests } from '../restore-tests/index.ts'
 import { LatestRun, useLatestRun } from './LatestRun.tsx'
 import { StorageStep } from './StorageStep.tsx'
+import { TestStep } from './TestStep.tsx'
 import { type Progress, useProgress } from './use-progress.ts'
 
 /** Leads from no backups at all to a backup whose restore has been tested. */
 export function FirstBackupPage() {
   const t = useT()
   const progress = useProgress()
-  const { source, storages, chosen, storage, job, backup, change } = progress
+  const { source, storages, chosen, storage, job, guest, backup, change } = progress
+  const [test] = useRestoreTests().testsOf(guest?.vmid ?? 0)
   const steps: { title: string; isDone: boolean; content: ReactNode }[] = [
     {
       title: t('firstBackup:storage'),
@@ -24,6 +27,7 @@ export function FirstBackupPage() {
     },
     { title: t('firstBackup:job'), isDone: job !== undefined, content: <JobStep {...progress} /> },
     { title: t('firstBackup:backup'), isDone: backup !== undefined, content: <BackupStep {...progress} /> },
+    { title: t('firstBackup:test'), isDone: test?.result === 'proven', content: <TestStep {...progress} /> },
   ]
   const current = steps.findIndex(({ isDone }) => !isDone)
   return (

@@ -1,4 +1,4 @@
-import type { RunRow } from '@steward/contracts'
+import type { RunRow, ScheduleRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import { apiQuery } from '../../api/index.ts'
@@ -164,20 +164,21 @@ function RecentLines({ now, since, days, atMost, runs }: Props) {
   )
 }
 
-/** The next runs of backup jobs, and the scheduled changes. */
+/** The next runs of backup jobs, schedules and scheduled changes. */
 export function ComingUp({ now }: { now: number }) {
-  const hasPlanned = useRuns().rows.some(({ planned }) => planned !== null)
+  const schedules = useQuery(apiQuery('listSchedules', { params: { cluster: useClusterId() } })).data ?? []
+  const hasPlanned = useRuns().rows.some(({ planned }) => planned !== null) || schedules.length > 0
   // The strings of runs are a large download, so load them only if needed.
   return hasPlanned ? (
     <WithRunStrings>
-      <PlannedLines now={now} />
+      <PlannedLines now={now} schedules={schedules} />
     </WithRunStrings>
   ) : (
-    <PlannedLines now={now} />
+    <PlannedLines now={now} schedules={schedules} />
   )
 }
 
-function PlannedLines({ now }: { now: number }) {
+function PlannedLines({ now, schedules }: { now: number; schedules: readonly ScheduleRow[] }) {
   const t = useT()
   const cluster = useClusterId()
   const { summary, hasFailed } = useSummary()
@@ -206,6 +207,22 @@ function PlannedLines({ now }: { now: number }) {
         ]
       : [],
   )
-  const lines = [...jobs, ...planned].toSorted((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE))
+  const repeated = schedules.flatMap(({ id, next, title, owner }): Line[] => {
+    const aside = sanitizeInlineName(owner.replace(/@[^@]*$/, ''), 30)
+    return next
+      ? [
+          {
+            key: `schedule ${id}`,
+            at: next.at,
+            text: translateRunMessage(t, title),
+            aside,
+            link: paths.schedules(cluster),
+          },
+        ]
+      : []
+  })
+  const lines = [...jobs, ...planned, ...repeated].toSorted(
+    (a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE),
+  )
   return <Lines lines={lines} now={now} empty={t(summary?.jobs ? 'overview:nothingPlanned' : 'overview:jobsUnknown')} />
 }

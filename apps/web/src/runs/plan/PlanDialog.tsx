@@ -9,6 +9,7 @@ import { translateRunMessage } from '../run-strings.ts'
 import { needsFullPlan } from './needs-full-plan.ts'
 import { PlanChoice, PlanField } from './PlanOptions.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
+import { scheduleSearchOf } from './schedule-search.ts'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
 
@@ -33,7 +34,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
           <PlanSummary plan={plan} showsValues={plan.runbook.endsWith('-put-back')} />
           <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
-          <StartBar plan={plan} view={view} formId={formId} stacked>
+          <StartBar plan={plan} view={view} formId={formId} mayWait={scheduleSearchOf(plan) !== null} stacked>
             {cancel}
           </StartBar>
           <Link {...fullPlan} className="link-action tap justify-self-center text-sm">

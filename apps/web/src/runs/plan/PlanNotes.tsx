@@ -5,6 +5,7 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Card, CodeLine, Notice, UntrustedText, StatusLabel } from '../../ui/index.ts'
 import { runLabel, translateRunMessage, joinSentences } from '../run-strings.ts'
+import { needsTestToken, TestTokenSetUp } from '../tokens/TestTokenSetUp.tsx'
 
 /** Describes the downtime and data loss of a run. */
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
@@ -39,6 +40,7 @@ export function PlanNotes({ plan }: { plan: RunPlan }) {
           </Link>
         </Notice>
       )}
+      {needsTestToken(plan.checks) && <TestTokenSetUp />}
       {plan.rollback && <Notice>{translateRunMessage(t, plan.rollback)}</Notice>}
       {needsRoot && <Notice>{t('run:needsRoot')}</Notice>}
       {missing.length > 0 && (

@@ -2,15 +2,16 @@ import type { RunPlan } from '@steward/contracts'
 import { Link, useLocation } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { serverNow, useSession, openSignInDialog } from '../../api/index.ts'
-import { FormError, useCluster } from '../../cluster/index.ts'
+import { FormError, useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { type T, useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, TextField } from '../../ui/index.ts'
+import { Button, ButtonLink, TextField } from '../../ui/index.ts'
 import { translateRunMessage } from '../run-strings.ts'
 import { validateScheduleTimes, type ScheduleTimes } from './check-times.ts'
 import { nextNight } from './next-night.ts'
 import { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from './RootFields.tsx'
+import { scheduleSearchOf } from './schedule-search.ts'
 import type { PlanView } from './use-plan.ts'
 
 const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.ScheduleFields })))
@@ -41,6 +42,8 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
   const from = useLocation({ select: ({ href }) => href })
   const frozen = useCluster().clusterStatus?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
+  const cluster = useClusterId()
+  const repeated = mayWait && signedIn ? scheduleSearchOf(plan) : null
   const { mayOverride } = plan
   const isOverridden = plan.checks.some(({ overridden }) => overridden)
   const off =
@@ -92,15 +95,22 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
             : (label ?? translateRunMessage(t, plan.title))}
         </Button>
         {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
-        {mayWait && !plan.blocked && !isOverridden && (
-          <Button
-            icon={later ? 'play' : 'clock'}
-            off={needsPresence(plan) ? t(plan.declares === null ? 'run:laterOff' : 'run:laterDeclares') : null}
-            onClick={() => setLater(later ? null : nextNight(serverNow()))}
-          >
-            {t(later ? 'run:laterNot' : 'run:later')}
-          </Button>
-        )}
+        <div className={stacked ? 'grid auto-cols-fr grid-flow-col gap-2 empty:hidden *:[span]:grid' : 'contents'}>
+          {mayWait && !plan.blocked && !isOverridden && (
+            <Button
+              icon={later ? 'play' : 'clock'}
+              off={needsPresence(plan) ? t(plan.declares === null ? 'run:laterOff' : 'run:laterDeclares') : null}
+              onClick={() => setLater(later ? null : nextNight(serverNow()))}
+            >
+              {t(later ? 'run:laterNot' : 'run:later')}
+            </Button>
+          )}
+          {repeated && (
+            <ButtonLink icon="calendar" {...paths.scheduleForm(cluster, repeated)}>
+              {t('run:repeatedly')}
+            </ButtonLink>
+          )}
+        </div>
         {children}
         {!signedIn && (
           <Link {...paths.signIn({ from })} onClick={openSignInDialog} className="link text-sm">

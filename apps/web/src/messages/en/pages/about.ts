@@ -14,6 +14,11 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
+  newBackups: 'The Backups page shows 14 nights of every guest, and edits, runs and prunes backup jobs',
+  newRestoreTests: 'Restore tests start a backup as an isolated copy, to prove that it works',
+  newSchedules: 'Schedules repeat starts, shutdowns, snapshots, restore tests and node updates',
+  newStorages:
+    'Storages and replication jobs can be added and edited, and single files downloaded from a Backup Server',
   newInstall: 'Steward is installed from the shell of a node, and set up with a code and one password',
   newOwnBackup: 'Steward can back itself up every night, once you set a password',
   newResilience:

@@ -9,6 +9,9 @@ export const firstBackup = {
   jobWhy: 'PVE runs the job by itself, also while Steward is off',
   jobDone: 'A job writes to {{storage}}, schedule {{schedule}}.',
   backup: 'Back up a first guest',
+  test: 'Test the restore',
+  testWhy:
+    'Steward restores the backup as an isolated copy, starts it and removes it again. The guest itself is not touched.',
   backupWhy: 'This proves that PVE can write to the storage. The smallest guest is the quickest.',
   backupDone: 'Backup from {{time}} on {{storage}}',
   noGuests: 'No guest can reach this storage yet',

@@ -74,6 +74,8 @@ export const actions = {
   'storage-edit': 'Edit options',
   'storage-remove': 'Remove',
   'replication-create': 'Add replication job',
+  'restore-test': 'Test restore',
+  schedule: 'Create schedule',
   'first-backup': 'Set up backups',
   'storage-upload': 'Upload file',
 } as const

@@ -120,6 +120,8 @@ export const shell = {
   'tab-pools': 'Pools',
   'tab-jobs': 'Guests and jobs',
   'tab-removed': 'Removed guests',
+  schedules: 'Schedules',
+  'tab-tests': 'Restore tests',
   'tab-replication': 'Replication',
   'tab-available': 'Available',
   'tab-packages': 'Packages',

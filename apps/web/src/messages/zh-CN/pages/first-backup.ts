@@ -12,6 +12,8 @@ export const firstBackup = translationOf<typeof english>()({
   jobWhy: '作业由 PVE 自行运行，Steward 未运行时也不受影响',
   jobDone: '已有作业写入 {{storage}}，计划为 {{schedule}}。',
   backup: '备份第一台客户机',
+  test: '测试还原',
+  testWhy: 'Steward 将备份还原为隔离的副本，启动后再将其删除。客户机本身不受影响。',
   backupWhy: '这可以证明 PVE 能写入该存储。最小的客户机用时最短。',
   backupDone: '{{storage}} 上 {{time}} 的备份',
   noGuests: '尚无客户机可以使用此存储',

@@ -118,6 +118,8 @@ export const shell = translationOf<typeof english>()({
   'tab-pools': '资源池',
   'tab-jobs': '客户机与作业',
   'tab-removed': '已删除的客户机',
+  schedules: '计划任务',
+  'tab-tests': '还原测试',
   'tab-replication': '复制',
   'tab-available': '可用更新',
   'tab-packages': '软件包',

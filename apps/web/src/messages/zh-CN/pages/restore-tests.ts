@@ -1,0 +1,31 @@
+import { translationOf } from '@steward/messages'
+import type { restoreTests as english } from '../../en/pages/restore-tests.ts'
+
+export const restoreTests = translationOf<typeof english>()({
+  lead: '测试会将最新备份还原为没有网络的副本，启动并查看其是否正常，然后将其删除。原客户机继续运行。',
+  tested: '还原测试',
+  never: '从未',
+  result: '结果',
+  when: '测试时间',
+  backup: '备份时间',
+  duration: '用时',
+  'result-proven': '已验证',
+  'result-started': '已启动，未检查',
+  'result-restored': '已还原，未启动',
+  'result-failed': '失败',
+  'result-skipped': '已跳过',
+  'result-unchecked': '无法检查',
+  running: '测试中',
+  testOf: '测试还原 {{name}}',
+  schedule: '定期测试',
+  screenshot: '屏幕截图',
+  screenshotOf: '{{name}} 副本的屏幕',
+  earlier_other: '{{count}} 次较早的测试',
+  leftover: '测试遗留了客户机 {{vmid}}。还原失败后，PVE 会保留一台空虚拟机，而测试令牌无权将其删除。',
+  leftoverStop: '停止 {{vmid}}',
+  leftoverRemove: '删除 {{vmid}}',
+  token: 'API 令牌',
+  tokenRemove: '删除令牌',
+  tokenRemoveWhy: '在创建新令牌之前，还原测试及其计划任务将停止',
+  noGuests: '没有客户机',
+})

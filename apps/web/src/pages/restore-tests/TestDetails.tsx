@@ -1,0 +1,70 @@
+import type { RestoreTestRow } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
+import { apiQuery, toApiError } from '../../api/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { runLabel, translateRunMessage } from '../../runs/index.ts'
+import { Button, Dialog, Disclosure, Loading } from '../../ui/index.ts'
+
+/** What a guest's tests have seen, newest first. */
+export function TestDetails({ name, tests: [last, ...earlier] }: { name: string; tests: readonly RestoreTestRow[] }) {
+  const { t, locale } = useLocale()
+  if (!last) return null
+  return (
+    <div className="grid grid-cols-1 gap-1 text-xs text-ink-2">
+      <TestLine name={name} test={last} />
+      {earlier.length > 0 && (
+        <Disclosure summary={<span className="text-xs">{t('restoreTests:earlier', { count: earlier.length })}</span>}>
+          {earlier.map((test) => (
+            <TestLine key={test.id} name={name} test={test} prefix={`${formatDateTime(test.at, locale)} · `} />
+          ))}
+        </Disclosure>
+      )}
+    </div>
+  )
+}
+
+function TestLine({ name, test, prefix = '' }: { name: string; test: RestoreTestRow; prefix?: string }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <p className="relative z-1 flex flex-wrap items-baseline gap-x-3">
+      <span className="min-w-0 wrap-anywhere">{prefix + translateRunMessage(t, test.says)}</span>
+      {test.run !== null && (
+        <Link {...paths.run(cluster, test.run)} className="link tap">
+          {runLabel(test.run)}
+        </Link>
+      )}
+      {test.hasScreenshot && (
+        <button type="button" className="link tap" onClick={() => setOpen(true)}>
+          {t('restoreTests:screenshot')}
+        </button>
+      )}
+      {isOpen && <Screenshot name={name} test={test.id} onClose={() => setOpen(false)} />}
+    </p>
+  )
+}
+
+function Screenshot({ name, test, onClose }: { name: string; test: number; onClose: () => void }) {
+  const t = useT()
+  const params = { cluster: useClusterId(), test: String(test) }
+  const { data, error } = useQuery({ ...apiQuery('readRestoreTestScreenshot', { params }), gcTime: 0 })
+  const title = t('restoreTests:screenshotOf', { name })
+  return (
+    <Dialog open onClose={onClose} title={title}>
+      {data ? (
+        <img src={`data:image/png;base64,${data.png}`} alt={title} className="w-full" />
+      ) : error ? (
+        <FormError error={toApiError(error)} />
+      ) : (
+        <Loading rows={3} />
+      )}
+      <Button onClick={onClose}>{t('close')}</Button>
+    </Dialog>
+  )
+}

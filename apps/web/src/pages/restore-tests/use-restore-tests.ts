@@ -1,0 +1,29 @@
+import type { RestoreTestRow, RestoreTestsReply } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { apiQuery, toApiError } from '../../api/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
+
+/** Cached, because each row of a long table asks for its guest. */
+const grouped = new WeakMap<RestoreTestsReply, ReadonlyMap<number, RestoreTestRow[]>>()
+
+function testsByGuest(reply: RestoreTestsReply): ReadonlyMap<number, RestoreTestRow[]> {
+  const tests = grouped.get(reply) ?? Map.groupBy(reply.tests, ({ vmid }) => vmid)
+  grouped.set(reply, tests)
+  return tests
+}
+
+export function useRestoreTests() {
+  const query = useQuery({
+    ...apiQuery('listRestoreTests', { params: { cluster: useClusterId() } }),
+    staleTime: 30_000,
+  })
+  const { data } = query
+  return {
+    data,
+    /** Newest first. */
+    testsOf: (vmid: number): readonly RestoreTestRow[] => (data && testsByGuest(data).get(vmid)) ?? [],
+    isLoading: data === undefined,
+    error: data === undefined && query.error ? toApiError(query.error) : null,
+    again: () => void query.refetch(),
+  }
+}

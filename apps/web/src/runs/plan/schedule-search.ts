@@ -1,0 +1,24 @@
+import type { RunPlan } from '@steward/contracts'
+import type { search } from '../../routes/index.ts'
+
+type Request = { runbook?: unknown; input?: unknown }
+const fieldOf = (input: unknown, name: string): unknown => Reflect.get(Object(input), name)
+
+function guestActionOf({ runbook, input }: Request): string | null {
+  if (runbook === 'guest-snapshot') return 'snapshot'
+  if (runbook === 'restore-test') return runbook
+  const action = runbook === 'guest-power' ? fieldOf(input, 'action') : null
+  return action === 'start' || action === 'shutdown' || action === 'reboot' ? action : null
+}
+
+/** The initial values of a schedule that repeats a plan; null if such a change cannot be repeated. */
+export function scheduleSearchOf({ runbook, input }: Pick<RunPlan, 'runbook' | 'input'>): search.ScheduleSearch | null {
+  if (runbook === 'cluster-update') return { action: 'node-updates', guests: String(fieldOf(input, 'guests')) }
+  if (runbook === 'node-update')
+    return { action: 'node-updates', nodes: String(fieldOf(input, 'node')), guests: String(fieldOf(input, 'guests')) }
+  const children = runbook === 'many' ? fieldOf(input, 'runs') : null
+  const requests: Request[] = Array.isArray(children) ? children : [{ runbook, input }]
+  const [action, ...others] = new Set(requests.map(guestActionOf))
+  if (!action || others.length > 0) return null
+  return { action, vmids: requests.map((request) => String(fieldOf(request.input, 'vmid'))).join() }
+}

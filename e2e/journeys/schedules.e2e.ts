@@ -1,0 +1,36 @@
+import { expect, test } from '../world.ts'
+
+test('a nightly shutdown is made from its plan, run once, paused and removed', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/110')
+  await page.getByRole('button', { name: 'Shutdown', exact: true }).click()
+  await page.getByRole('link', { name: 'Repeatedly' }).click()
+  await expect(page.getByRole('heading', { name: 'Shut down minecraft', level: 2 })).toBeVisible()
+  await expect(page.getByText('VM.Audit, VM.PowerMgmt')).toBeVisible()
+  await page.getByRole('button', { name: 'Save schedule' }).click()
+
+  const row = page.getByRole('row', { name: /Shut down minecraft/ })
+  await expect(row).toContainText('daily 23:00')
+  const choose = async (name: string) => {
+    await row.getByRole('button', { name: /^Actions for/ }).click()
+    await page.getByRole('menuitem', { name }).click()
+  }
+  await choose('Run now')
+  await page.getByRole('dialog').getByRole('button', { name: 'Run now' }).click()
+  await expect(row).toContainText('done', { timeout: 60_000 })
+  await choose('Pause')
+  await expect(row).toContainText('Paused by root@pam')
+  await choose('Remove schedule')
+  await page.getByRole('dialog').getByRole('button', { name: 'Remove schedule' }).click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await expect(row).toBeHidden()
+})
+
+test('a restore test creates its token, and shows what it has proven', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/backups/tests')
+  await expect(page.getByText(/restore over any guest/)).toBeVisible()
+  await page.getByRole('button', { name: 'Create token' }).click()
+  await expect(page.getByRole('button', { name: 'Remove token' })).toBeVisible()
+  const row = page.getByRole('row', { name: /pihole/ })
+  await row.getByRole('button', { name: 'Test restore' }).click()
+  await expect(row).toContainText('Proven: the copy booted', { timeout: 120_000 })
+})
