@@ -326,6 +326,14 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     for (const storage of world.storages.values())
       storage.volumes = storage.volumes.map((volume) => (isHit(volume) ? { ...volume, damaged: true } : volume))
   },
+  'backup-jobs-remove': (world) => {
+    world.jobs = []
+  },
+  'pool-add': (world, body) => {
+    const pool = { comment: undefined, guests: new Set<number>(), storages: new Set<string>() }
+    world.access.pools.set(stringField(body, 'pool') ?? '', pool)
+    world.access.changed()
+  },
   // Writes a snippet as in a shell, on one node or on a shared storage.
   'snippet-write': (world, body) => {
     const storage = world.storages.get(stringField(body, 'storage') ?? '')

@@ -11,7 +11,10 @@ const damage =
   /checksum|corrupt|decoding error|premature end|unexpected (?:eof|end of)|truncated|unsupported format|unknown header|not in \w+ format|crc error|wrong (?:vma|magic|signature|digest)|short vma|vma.*(?:header|missing clusters)|does not look like a tar|skipping to next header|(?:missing|load|read) chunk|contains no configuration/i
 
 /** Why a restore has failed. Only an error that is known to mean damage blames the backup. */
-export function explainRestoreLog(log: readonly string[], { isAltered }: CopyPlan): TranslatableMessage | null {
+export function explainRestoreLog(
+  log: readonly string[],
+  { isAltered }: Pick<CopyPlan, 'isAltered'>,
+): TranslatableMessage | null {
   const quote = (pattern: RegExp) => log.find((line) => pattern.test(line))?.slice(-300)
   const outside = quote(environment)
   if (outside !== undefined) {

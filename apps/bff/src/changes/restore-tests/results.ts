@@ -40,8 +40,11 @@ type Deps = {
 const isTest = ({ runbook }: RunRecord): boolean => runbook === 'restore-test'
 const hasStopped = ({ state }: RunRecord): boolean => state !== 'running' && state !== 'paused'
 
+const copiesIn = (cluster: Cluster): readonly number[] => cluster.sharedPoller()?.gathered().testCopies ?? []
+
 export function createRestoreTestResults({ clock, store, runs, executor, token, clusters }: Deps): RestoreTestResults {
   const inputs = createStableInputs<InternalRuleInput['restoreTests']['value']>(clock, { failed: [], leftovers: [] })
+  const goneSince = new WeakMap<readonly number[], number>()
   const cached = new Map<string, RestoreTestRow[]>()
 
   async function stored(cluster: string): Promise<RestoreTestRow[]> {
@@ -64,12 +67,23 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
 
   function leftoversIn(cluster: Cluster): number[] {
     const inUse = runningIn(cluster)?.steps[0]?.outputs.vmid
-    return (cluster.sharedPoller()?.gathered().testCopies ?? []).filter((vmid) => vmid !== inUse)
+    const copies = copiesIn(cluster)
+    return copies.filter((vmid) => vmid !== inUse && vmid !== goneSince.get(copies))
+  }
+
+  /** The last reading of the guests still lists a copy that its test has just removed. */
+  function noteRemoval({ cluster: id, steps }: RunRecord) {
+    const cluster = clusters().find(({ record }) => record.id === id)
+    const vmid = steps[0]?.outputs.vmid
+    const isGone = steps.some((step) => step.id === 'remove' && step.state !== 'failed' && step.problem === null)
+    if (cluster && vmid !== undefined && isGone) goneSince.set(copiesIn(cluster), vmid)
   }
 
   const results: RestoreTestResults = {
     async note(run) {
-      const outcome = isTest(run) && hasStopped(run) ? outcomeOfTest(run) : null
+      if (!isTest(run) || !hasStopped(run)) return
+      noteRemoval(run)
+      const outcome = outcomeOfTest(run)
       if (outcome) await add(run.cluster, { ...outcome, run: run.id, at: run.startedAt })
     },
     noteSkipped(cluster, vmid, says) {

@@ -4,6 +4,7 @@ import { guestCases } from './harness-cases/guests.ts'
 import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
+import { restoreTestCases } from './harness-cases/restore-tests.ts'
 import { settingCases } from './harness-cases/settings.ts'
 import { storageCases } from './harness-cases/storages.ts'
 import type { HarnessCase } from './harness-rig.ts'
@@ -15,6 +16,7 @@ export const cases: readonly HarnessCase[] = [
   ...settingCases,
   ...storageCases,
   ...copyCases,
+  ...restoreTestCases,
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,

@@ -17,6 +17,11 @@ export const guestCases: readonly HarnessCase[] = [
     input: { vmid: 104, after: 'start' },
     refusesTwice: 'rescue.started-anew',
   },
+  {
+    runbook: 'guest-snapshot-rotate',
+    scenario: 'healthy',
+    input: { vmid: 101, series: 'a1b2', label: '20261227-2300', keepCount: 3 },
+  },
   { runbook: 'guest-clear-lock', scenario: 'stale-locks', input: { vmid: 101 } },
   {
     runbook: 'guest-clear-lock',

@@ -64,6 +64,12 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     const [vmid, names] = draw.one([...world.snapshots])
     return { vmid: Number(vmid), name: draw.one(names) }
   },
+  'guest-snapshot-rotate': (draw, world) => ({
+    vmid: anyGuest(draw, world),
+    series: 'a1b2',
+    label: draw.one(['20261226-2300', '20261227-2300']),
+    keepCount: 1,
+  }),
   'guest-disk-delete': (draw, world) => unusedDisk(draw, world),
   'guest-disk-attach': (draw, world) => unusedDisk(draw, world),
   'guest-restore': (draw, world) => {

@@ -1,0 +1,138 @@
+import { afterEach, expect, test } from 'vitest'
+import { callAsRoot, eventually, guestsOf, passTime, type TestBrowser } from '../../testing/steward.ts'
+import { cluster, openWorld, params, pressKey, type RunWorld } from '../runs/testing/world.ts'
+import type { WorldDump } from '../runs/testing/harness-rig.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+
+const copy = 999_000_001
+
+/** Tests are refused around the time of a backup job, so the jobs are removed. */
+async function open(scenario = 'healthy') {
+  world = await openWorld(scenario)
+  await world.simulator.event('backup-jobs-remove', {})
+}
+
+async function openWithToken(scenario?: string) {
+  await open(scenario)
+  expect(await world.root.call('createRestoreTestToken', { params })).toMatchObject({ ok: true })
+}
+
+const guestsInPve = async () =>
+  (await world.simulator.ask<WorldDump>('/world')).guests.map(({ vmid, state, config }) => ({ vmid, state, config }))
+const listed = (browser: TestBrowser = world.root) => browser.call('listRestoreTests', { params })
+
+async function press(vmid: number, browser: TestBrowser = world.root): Promise<number> {
+  const input = { vmid }
+  const { hash } = await eventually(async () => {
+    const plan = await world.plan('restore-test', input, browser)
+    return !plan.checks.some(({ id }) => id === 'backup-hours') && plan
+  }, 'running backups to end')
+  const body = { runbook: 'restore-test', input, hash, key: pressKey() }
+  return (await browser.call('startRun', { params, body })).id
+}
+
+async function resultOf(run: number) {
+  await world.settled(run)
+  return eventually(async () => (await listed()).tests.find((one) => one.run === run), 'the result')
+}
+
+async function protectedBackups() {
+  const path = '/nodes/ash/storage/nas/content'
+  const files: { protected?: number }[] = Object(await callAsRoot(world.simulator, { method: 'GET', path, args: {} }))
+  return files.filter((file) => file.protected)
+}
+
+test.each([
+  ['VM', 101, 'restore-test.result-agent'],
+  ['container', 106, 'restore-test.result-services'],
+])('a %s of the demo is proven, and nothing stays behind', async (_, vmid, key) => {
+  await openWithToken('home-lab')
+  const before = await guestsInPve()
+  expect(await resultOf(await press(vmid))).toMatchObject({ vmid, result: 'proven', says: { key } })
+  expect((await guestsInPve()).map((one) => one.vmid)).toEqual(before.map((one) => one.vmid))
+  expect((await listed()).leftovers).toEqual([])
+})
+
+test('without the token, the plan is blocked and names it', async () => {
+  await open()
+  const plan = await world.plan('restore-test', { vmid: 101 })
+  expect(plan).toMatchObject({ blocked: true, checks: [{ id: 'restore-test-token' }] })
+  expect((await listed()).isSetUp).toBe(false)
+})
+
+test('a container with a hook script is restored, but not started', async () => {
+  await openWithToken()
+  await world.simulator.event('guest-set', { vmid: 102, config: { hookscript: 'local:snippets/hook.sh' } })
+  const run = await press(102)
+  expect(await resultOf(run)).toMatchObject({ result: 'restored', says: { params: { names: 'hookscript' } } })
+  expect((await world.read(run)).steps.map(({ id }) => id)).not.toContain('start')
+})
+
+test('a damaged backup fails, and an administrator removes the empty VM that PVE leaves', async () => {
+  await openWithToken()
+  await world.simulator.event('backups-damage', { vmid: 101 })
+  expect(await resultOf(await press(101))).toMatchObject({ result: 'failed', says: { key: 'restore-test.damaged' } })
+  expect(await protectedBackups()).toEqual([])
+  await eventually(async () => (await listed()).leftovers.includes(copy), 'the leftover', { withinSec: 90 })
+
+  const { confirm } = await world.plan('guest-delete', { vmid: copy })
+  expect(await world.run('guest-delete', { vmid: copy }, { confirm })).toMatchObject({ state: 'succeeded' })
+  expect((await guestsInPve()).map(({ vmid }) => vmid)).not.toContain(copy)
+})
+
+test('a pool user tests the guests of the pool, and no others', async () => {
+  await openWithToken()
+  const asRoot = (method: 'POST' | 'PUT', path: string, args: Record<string, string>) =>
+    callAsRoot(world.simulator, { method, path, args })
+  await asRoot('POST', '/access/users', { userid: 'tom@pve', password: 'steward-demo' })
+  await asRoot('POST', '/pools', { poolid: 'team' })
+  await asRoot('PUT', '/pools', { poolid: 'team', vms: '101' })
+  await asRoot('PUT', '/access/acl', { path: '/pool/team', users: 'tom@pve', roles: 'PVEVMUser' })
+  await asRoot('PUT', '/access/acl', { path: '/storage', users: 'tom@pve', roles: 'PVEDatastoreUser' })
+  const tom = world.steward.browser()
+  await tom.signIn(cluster, 'tom@pve')
+
+  const other = await world.plan('restore-test', { vmid: 102 }, tom)
+  expect(other).toMatchObject({ blocked: true, steps: [], missing: [{ privilege: 'VM.Backup' }] })
+  expect(JSON.stringify(other)).not.toContain('pihole')
+  expect(await resultOf(await press(101, tom))).toMatchObject({ result: 'proven' })
+  expect((await listed(tom)).tests).toMatchObject([{ vmid: 101 }])
+})
+
+test('the running copy is isolated, and is removed after a restart without a signed-in user', async () => {
+  await openWithToken()
+  await world.simulator.event('guest-set', { vmid: 102, config: { mp0: '/srv/media,mp=/media' } })
+  const before = await guestsInPve()
+  const run = await press(102)
+  const started = await eventually(
+    async () => (await guestsInPve()).find(({ vmid, state }) => vmid === copy && state === 'running'),
+    'the copy to start',
+  )
+  expect(Object.keys(started.config).filter((key) => /^(?:net|mp)\d/.test(key))).toEqual([])
+  expect(await protectedBackups()).toHaveLength(1)
+
+  await world.restart()
+  await eventually(async () => (await guestsInPve()).length === before.length, 'the removal', { withinSec: 90 })
+  await world.root.signIn(cluster)
+  expect(await resultOf(run)).toMatchObject({ result: 'proven' })
+  expect(await guestsInPve()).toEqual(before)
+  expect(await protectedBackups()).toEqual([])
+})
+
+test('a copy is hidden from the guests and the rules, and an administrator can stop it', async () => {
+  await open()
+  const args = { vmid: String(copy), name: 'restore-test-101', onboot: '0', start: '1' }
+  await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/ash/qemu', args })
+  await eventually(async () => (await listed()).leftovers.includes(copy), 'the leftover', { withinSec: 90 })
+  await passTime(world, 60)
+  expect(await guestsOf(world.root, cluster)).toHaveLength(5)
+  expect(JSON.stringify(await world.root.call('listTasks', { params }))).not.toContain(String(copy))
+  expect(JSON.stringify(await world.root.call('listFindings', { params }))).not.toContain('restore-test-101')
+
+  const input = { vmid: copy, action: 'stop' }
+  const { confirm } = await world.plan('guest-power', input)
+  expect(await world.run('guest-power', input, { ...(confirm && { confirm }) })).toMatchObject({ state: 'succeeded' })
+  expect(await guestsInPve()).toContainEqual(expect.objectContaining({ vmid: copy, state: 'stopped' }))
+})
