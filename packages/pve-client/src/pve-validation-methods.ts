@@ -42,6 +42,7 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/lxc/{vmid}/status/start': 'pve-container: src/PVE/API2/LXC/Status.pm, vm_start',
   'POST /nodes/{node}/lxc/{vmid}/status/stop': 'pve-container: src/PVE/API2/LXC/Status.pm, vm_stop',
   'POST /nodes/{node}/lxc/{vmid}/template': 'pve-container: src/PVE/API2/LXC.pm, template',
+  'POST /nodes/{node}/lxc/{vmid}/termproxy': 'pve-container: src/PVE/API2/LXC.pm, termproxy',
   'POST /nodes/{node}/network': 'pve-manager: PVE/API2/Network.pm, create_network',
   'POST /nodes/{node}/qemu': 'qemu-server: src/PVE/API2/Qemu.pm, create_vm, with check_vm_modify_config_perm',
   'POST /nodes/{node}/qemu/{vmid}/agent/exec': 'qemu-server: src/PVE/API2/Qemu/Agent.pm, exec',
