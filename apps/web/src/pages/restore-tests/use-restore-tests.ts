@@ -16,6 +16,8 @@ export function useRestoreTests() {
   const query = useQuery({
     ...apiQuery('listRestoreTests', { params: { cluster: useClusterId() } }),
     staleTime: 30_000,
+    // A copy that a user has removed leaves the list only with the next reading of the guests.
+    refetchInterval: ({ state }) => (state.data?.leftovers.length ? 10_000 : false),
   })
   const { data } = query
   return {

@@ -1,6 +1,6 @@
 import type { RunPlan } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
-import { CodeLines, sanitizeInlineName } from '../../ui/index.ts'
+import { CodeLines, Disclosure, sanitizeInlineName } from '../../ui/index.ts'
 import { formatPlannedText } from '../run-strings.ts'
 import { StepCall } from '../StepCall.tsx'
 import { Checks } from './Checks.tsx'
@@ -14,6 +14,8 @@ export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; show
   const commands = steps.flatMap(({ act }) =>
     act.kind === 'pve' && act.shell !== null ? [formatPlannedText(t, act.shell)] : [],
   )
+  // Many commands that depend on each other cannot be pasted, and would push the button off the screen.
+  const isScript = commands.length > 3 && steps.some(({ act }) => act.kind === 'pve' && Array.isArray(act.shell))
   const values = steps.flatMap(({ change }) => change)
   const withoutCommand = steps.filter(({ act }) => act.kind !== 'look' && (act.kind !== 'pve' || act.shell === null))
   return (
@@ -32,7 +34,16 @@ export function PlanSummary({ plan, showsValues = false }: { plan: RunPlan; show
       {plan.checks.length > 0 && <Checks checks={plan.checks} {...includedGuestsOf(plan)} small />}
       <PlanNotes plan={plan} />
       <div className="-mt-2 empty:hidden">
-        {commands.length > 0 && <CodeLines commands={commands} />}
+        {commands.length > 0 &&
+          (isScript ? (
+            <div className="pt-2">
+              <Disclosure summary={t('run:commands')}>
+                <CodeLines commands={commands} />
+              </Disclosure>
+            </div>
+          ) : (
+            <CodeLines commands={commands} />
+          ))}
         {withoutCommand.map(({ id, act }) => (
           <StepCall key={id} act={act} />
         ))}

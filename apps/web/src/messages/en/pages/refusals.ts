@@ -49,7 +49,7 @@ export const refusals = {
   'role-edited': 'The role {{role}} has other privileges than Steward gave it. Restore or remove it in PVE.',
   'schedule-cron': 'A cron expression needs five valid fields, such as 0 23 * * 1-5',
   'schedule-gone': 'Schedule not found',
-  'schedule-limit': 'At most {{max}} schedules can be stored',
+  'schedule-limit': 'The number of schedules is limited to {{max}}',
   'schedule-root-only': 'Only root@pam can edit or resume a schedule that uses SSH access',
   'schedule-time-zone': '{{name}} is not a time zone. Use a name such as Europe/Berlin.',
   'schedule-token': 'The API token could not be created: {{words}}',
