@@ -16,6 +16,7 @@ import { quorumViewsBenchmark } from './figures/quorum-views.ts'
 import { cloningBenchmark, runOverheadBenchmark, savePointBenchmark } from './figures/runs.ts'
 import { manyClustersBenchmark, memoryGrowthBenchmark, metricsScrapeBenchmark } from './figures/scale.ts'
 import { scenarioChangeBenchmark } from './figures/scenario.ts'
+import { scheduleDelayBenchmark } from './figures/schedules.ts'
 import { uploadBenchmark } from './figures/uploads.ts'
 import { versionStoreBenchmark } from './figures/versions.ts'
 import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './figures/web.ts'
@@ -47,6 +48,7 @@ const all = [
   quorumViewsBenchmark,
   cloningBenchmark,
   savePointBenchmark,
+  scheduleDelayBenchmark,
   uploadBenchmark,
   historyBenchmark,
   versionStoreBenchmark,
