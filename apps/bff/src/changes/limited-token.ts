@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TokenPlan } from '@steward/contracts'
-import { PveError } from '@steward/pve-client'
+import { PveError, type PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
 import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
 import type { RolePrivileges } from '../users/access/grants.ts'
@@ -95,6 +95,22 @@ export const editedRole = ({ roles }: TokenSpec, existing: RolePrivileges): stri
 
 export const permissionsOf = ({ roles, grants }: TokenSpec, existing: RolePrivileges): TokenPlan['permissions'] =>
   grants.map(({ path, role }) => ({ path, privileges: [...(roles[role] ?? existing.get(role) ?? [])].toSorted() }))
+
+/**
+ * PVE keeps the ACL entries of a removed token until the next change of permissions, and warns about them each time it
+ * reads them (seen on 9.2). So they are removed first, as far as the user may.
+ */
+export async function removeGrants(api: PveApi, token: string, grants: readonly Grant[]): Promise<void> {
+  for (const { path, role } of grants) {
+    try {
+      await api.call('aclUpdate', { path, tokens: [token], roles: [role], delete: true })
+    } catch (error) {
+      if (!(error instanceof PveError)) throw error
+      // The other entries would fail in the same way, perhaps each after a time-out.
+      return
+    }
+  }
+}
 
 /** A token that was removed in PVE, with or without its user, needs no removal. */
 export function unlessTokenIsGone(error: unknown): void {

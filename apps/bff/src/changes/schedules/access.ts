@@ -58,11 +58,14 @@ export function createAccessCheck({ clock, credentials }: Deps): AccessCheck {
       if (!permissions) return { lost: say('schedule.owner-gone', { user: owner }) }
       actor.ownerPermissions = permissions
     }
-    const { guests } = actor.clusterView.poller.clusterState()
+    const { poller } = actor.clusterView
+    const { identities } = cluster
     // PVE removes a guest's permissions together with the guest.
     const isOfRemovedGuest = ({ path }: Permission) => {
       const [, vmid] = /^\/vms\/(\d+)$/.exec(path) ?? []
-      return vmid !== undefined && (!guests.has(vmid) || cluster.identities.originOf(vmid).since > savedAt)
+      if (vmid === undefined) return false
+      const isReplaced = identities.originOf(vmid).since > savedAt || identities.isSuspect(poller, vmid)
+      return isReplaced || !poller.clusterState().guests.has(vmid)
     }
     const missing = permissionsFor(definition.action).find((need) => !isOfRemovedGuest(need) && !ownerHas(actor, need))
     if (!missing) return { actor }

@@ -12,7 +12,7 @@ import { AppError } from '../../http/app-error.ts'
 import { runAccountSteps } from '../../pve/connections/reader-account.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
-import { splitTokenId, unlessTokenIsGone } from '../limited-token.ts'
+import { removeGrants, splitTokenId, unlessTokenIsGone } from '../limited-token.ts'
 import { toRunActor, type Actor, type Viewer } from '../runs/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { inEnglish } from '../runs/english-messages.ts'
@@ -38,6 +38,8 @@ export type ScheduleService = {
 }
 
 type Deps = PlanDeps & { scheduler: Scheduler; monitor: ScheduleMonitor; tokens: ActorTokens; note: SettingsAuditor }
+
+type ScheduleToken = Pick<RecurringSchedule, 'user' | 'actor'> & { recurring: Pick<Recurring, 'grants'> }
 
 const mostSchedules = 2000
 
@@ -102,10 +104,12 @@ export function createScheduleService(deps: Deps): ScheduleService {
   }
 
   /** Returns whether the token is gone in PVE too. */
-  async function removeToken({ cluster, auth }: Actor, { user, actor }: Pick<RecurringSchedule, 'user' | 'actor'>) {
+  async function removeToken({ cluster, auth }: Actor, { user, actor, recurring }: ScheduleToken) {
     if (actor.kind === 'token' && actor.scope === 'restore-test') return true
     await tokens.remove({ cluster: cluster.record.id, user })
-    const removal = cluster.api(auth).call('tokenDelete', splitTokenId(user)).catch(unlessTokenIsGone)
+    const api = cluster.api(auth)
+    await removeGrants(api, user, recurring.grants)
+    const removal = api.call('tokenDelete', splitTokenId(user)).catch(unlessTokenIsGone)
     return removal.then(
       () => true,
       () => false,
@@ -130,7 +134,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
     const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
     const failed = results.find(({ outcome }) => outcome === 'failed')
     if (failed) {
-      if (user !== replaces?.user) await removeToken(actor, { user, actor: runActor })
+      if (user !== replaces?.user) await removeToken(actor, { user, actor: runActor, recurring: setUp })
       const words = `${failed.call.command}: ${failed.message}`
       throw new AppError('pve-refused', `The token could not be created. ${words}`, {
         reason: { key: 'schedule-token', params: { words } },

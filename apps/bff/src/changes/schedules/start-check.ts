@@ -48,8 +48,13 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
   const attempts = new Map<number, { from: number; firstMs: number; lastMs: number }>()
 
   function fire(firing: Firing): Promise<FiringOutcome> {
-    const { schedule } = firing
-    const { action } = schedule.recurring.definition
+    const { schedule, actor, mayWait } = firing
+    const { definition, confirmedGuests } = schedule.recurring
+    const { action } = definition
+    const listed = 'guests' in action && 'vmids' in action.guests ? action.guests.vmids : confirmedGuests
+    // The VMID may have passed to another guest. Its configuration is about to be read, which will decide.
+    if (mayWait && listed.some((vmid) => actor.cluster.identities.isSuspect(actor.clusterView.poller, String(vmid))))
+      return Promise.resolve({ kind: 'wait' })
     if (action.kind === 'node-updates') return fireNodeUpdates(firing, action)
     if (action.kind === 'restore-test') return fireRestoreTest(firing, action.guests, deps.restoreTests)
     return fireForGuests(

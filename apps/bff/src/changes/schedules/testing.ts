@@ -35,7 +35,9 @@ export const resultFrom = (world: RunWorld, id: number, dueAt: number): Promise<
   eventually(
     async () => {
       await passTime(world, 2)
-      const [result] = (await readSchedule(world, id)).results
+      const { results, paused } = await readSchedule(world, id)
+      if (paused) throw new Error(`schedule ${id} is paused: ${JSON.stringify(paused)}`)
+      const [result] = results
       return result && result.dueAt >= dueAt && result.state !== 'running' ? result : null
     },
     `a result of schedule ${id}`,
