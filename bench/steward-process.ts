@@ -16,22 +16,29 @@ export type RunningSteward = {
   stop(): Promise<void>
 }
 
-type Options = { demo?: boolean; script?: string; stored?: readonly string[] }
+type Options = {
+  demo?: boolean
+  script?: string
+  stored?: readonly string[]
+  fill?: (dataDir: string) => Promise<void>
+}
 
 /**
  * Starts the bundled Steward, connected to the simulator with its read token.
  * - `demo` starts it in demo mode, which knows all node addresses immediately.
  * - `script` starts it with another entry point.
  * - `stored` lists the IDs of stored connections, which also know all addresses; `cluster` always exists.
+ * - `fill` writes other data before the start.
  */
 export async function startSteward(
   simulator: Simulator,
-  { demo = false, script = 'dist/steward/steward.mjs', stored = [] }: Options = {},
+  { demo = false, script = 'dist/steward/steward.mjs', stored = [], fill }: Options = {},
 ): Promise<RunningSteward> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-bench-'))
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   if (stored.length > 0) await storeConnections(simulator, stored, dataDir)
+  await fill?.(dataDir)
   const node = simulator.nodes[0]
   const child = spawn(process.execPath, [join(root, script)], {
     env: {

@@ -1,12 +1,64 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { RunReply, SchedulePlan, ScheduleRow } from '@steward/contracts'
+import type { RunReply, ScheduleDefinition, SchedulePlan, ScheduleRow } from '@steward/contracts'
+import { placeholderPlan } from '../../apps/bff/src/changes/schedules/service.ts'
+import { waitingAfter } from '../../apps/bff/src/changes/runs/schedule/next-run.ts'
+import { openDatabase } from '../../apps/bff/src/data/store/database.ts'
+import { runStore } from '../../apps/bff/src/data/store/tables/runs.ts'
+import { scheduleStore, type Recurring } from '../../apps/bff/src/data/store/tables/schedules.ts'
 import { median, resultWithMaximum, type Benchmark } from '../result.ts'
 import { startSteward } from '../steward-process.ts'
 import { withSimulator } from '../world.ts'
 
 const stored = 1000
 const due = [201, 202, 203, 204, 205]
+
+function dailyAt(vmid: number, atMs: number): ScheduleDefinition {
+  const at = new Date(atMs)
+  return {
+    action: { kind: 'snapshot', guests: { vmids: [vmid] }, keepCount: 3, keepDays: null },
+    recurrence: { cron: `${at.getUTCMinutes()} ${at.getUTCHours()} * * *`, timeZone: 'UTC' },
+  }
+}
+
+/** Stores the schedules that are not due during the measurement, and so need no token. */
+async function storeOthers(dataDir: string) {
+  const database = await openDatabase(dataDir)
+  const now = Math.floor(Date.now() / 1000)
+  const owner = 'root@pam'
+  for (let index = due.length; index < stored; index += 1) {
+    const key = `stored${index}`
+    const recurring: Recurring = {
+      definition: dailyAt(101, (now + (120 + index) * 60) * 1000),
+      owner,
+      savedAt: now,
+      savedKey: key,
+      series: key,
+      confirmedGuests: [],
+      grants: [],
+      paused: null,
+      calculatedAt: now,
+      results: [],
+    }
+    const confirmed = placeholderPlan(owner, { key: 'schedule.title-snapshot_all' }, key)
+    await scheduleStore(database).create({
+      ...waitingAfter(recurring, now, now),
+      cluster: 'cluster',
+      runbook: confirmed.record.runbook,
+      input: confirmed.record.input,
+      mustMatch: false,
+      user: `${owner}!${key}`,
+      actor: { kind: 'token', scope: 'all', owner },
+      address: '127.0.0.1',
+      createdAt: now,
+      follows: null,
+      run: await runStore(database).reserveId(),
+      key,
+      confirmed,
+    })
+  }
+  await database.destroy()
+}
 
 /** Measures the time from a schedule's due time until its run exists. Five of the stored schedules are due together. */
 export const scheduleDelayBenchmark: Benchmark = {
@@ -20,7 +72,7 @@ export const scheduleDelayBenchmark: Benchmark = {
         config: { scsi0: `local-lvm:vm-${vmid}-disk-0,size=8G` },
       }))
       await simulator.ask('/world', { guests })
-      const steward = await startSteward(simulator)
+      const steward = await startSteward(simulator, { fill: storeOthers })
       const cookie = await steward.cookie()
 
       async function ask<T>(path: string, body?: object): Promise<T> {
@@ -34,12 +86,7 @@ export const scheduleDelayBenchmark: Benchmark = {
       }
 
       async function save(vmid: number, atMs: number): Promise<ScheduleRow> {
-        const at = new Date(atMs)
-        const request = {
-          action: { kind: 'snapshot', guests: { vmids: [vmid] }, keepCount: 3, keepDays: null },
-          recurrence: { cron: `${at.getUTCMinutes()} ${at.getUTCHours()} * * *`, timeZone: 'UTC' },
-          key: randomBytes(16).toString('hex'),
-        }
+        const request = { ...dailyAt(vmid, atMs), key: randomBytes(16).toString('hex') }
         const { hash } = await ask<SchedulePlan>('/schedules/plan', request)
         return ask('/schedules', { ...request, hash })
       }
@@ -52,10 +99,9 @@ export const scheduleDelayBenchmark: Benchmark = {
         return Date.now() / 1000 - next.at
       }
 
-      for (let count = due.length; count < stored; count += 1)
-        await save(due[count % due.length] ?? 0, Date.now() + (120 + count) * 60_000)
-      const dueMs = Math.ceil((Date.now() + 10_000) / 60_000) * 60_000
-      const rows = await Promise.all(due.map((vmid) => save(vmid, dueMs)))
+      const dueMs = Math.ceil((Date.now() + 20_000) / 60_000) * 60_000
+      const rows: ScheduleRow[] = []
+      for (const vmid of due) rows.push(await save(vmid, dueMs))
       const delays = await Promise.all(rows.map(delayOf))
       const { length: started } = (await ask<ScheduleRow[]>('/schedules')).filter(({ results: [result] }) =>
         ['running', 'succeeded'].includes(result?.state ?? ''),

@@ -232,7 +232,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
 }
 
 /** A recurring schedule has no plan until it fires. This one names its next run, and each run that it could not start. */
-const placeholderPlan = (by: string, title: TranslatableMessage, key: string): ConfirmedPlan => ({
+export const placeholderPlan = (by: string, title: TranslatableMessage, key: string): ConfirmedPlan => ({
   by,
   hash: '',
   plan: {
