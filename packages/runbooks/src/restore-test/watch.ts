@@ -50,7 +50,7 @@ function watchVm(test: Test): Watch {
 
 /** Processes that every booting or broken system has, so they prove nothing. Linux cuts names at 15 characters. */
 const systemProcess =
-  /^(?:init|systemd.*|\(.*\)|dbus.*|a?getty|login|sulogin|(?:a|ba|da|z)?sh|busybox|sleep|ifup.*|dhclient|dhcpcd|udhcpc6?|networking|open-?rc.*|rc|cloud-init|mount.*|lxc-attach|runsv.*|s6-.*)$/
+  /^(?:init|systemd.*|\(.*\)|dbus.*|a?getty|login|sulogin|(?:a|ba|da|z)?sh|busybox|sleep|ifup.*|.*wait-online.*|dhclient|dhcpcd|udhcpc6?|networking|open-?rc.*|rc|cloud-init|mount.*|lxc-attach|runsv.*|s6-.*)$/
 
 /** The names of the services among the processes that were seen both times. */
 export function steadyServices(before: readonly ProcessNow[], now: readonly ProcessNow[]): string[] {
