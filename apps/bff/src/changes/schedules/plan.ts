@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
-import type { GuestRow, RunCheck, ScheduleAction, ScheduleDefinition, SchedulePlan } from '@steward/contracts'
+import type { GuestRow, RunCheck, ScheduleAction, SchedulePlan } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
-import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../channel/service.ts'
@@ -14,9 +13,8 @@ import type { AccessCheck } from './access.ts'
 import { guestsOnNodes } from './fire-node-updates.ts'
 import { joinNames, selectedGuests, stopsSteward, titleOf } from './guests.ts'
 import { permissionsFor } from './permissions.ts'
-import { planToken, type TokenSetUp } from './token.ts'
+import { planToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
 
-export type ScheduleRequest = ScheduleDefinition & { key: string; replaces: RecurringSchedule | null }
 export type PreparedSchedule = { plan: SchedulePlan; setUp: TokenSetUp | null; confirmedGuests: number[] }
 
 export type PlanDeps = {

@@ -20,9 +20,9 @@ import { waitingAfter } from '../runs/schedule/next-run.ts'
 import type { ScheduleEdit, Scheduler } from '../runs/schedule/scheduler.ts'
 import { titleOf } from './guests.ts'
 import type { ScheduleMonitor } from './monitor.ts'
-import { permissionChecks, planSchedule, type PlanDeps, type PreparedSchedule, type ScheduleRequest } from './plan.ts'
+import { permissionChecks, planSchedule, type PlanDeps, type PreparedSchedule } from './plan.ts'
 import { mayEdit, maySee, toScheduleRow } from './rows.ts'
-import { shortIdOf } from './token.ts'
+import { shortIdOf, type ScheduleRequest } from './token.ts'
 
 type Request = ScheduleDefinition & { key: string; id?: number | undefined }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { TokenPlan } from '@steward/contracts'
+import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
+import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { AccountStep } from '../../pve/connections/reader-account.ts'
 import { readRoles } from '../../users/access/grants.ts'
 import {
@@ -15,7 +16,8 @@ import {
 import { hasPrivilege, type Actor } from '../runs/actor.ts'
 import type { AccessCheck } from './access.ts'
 import { tokenPermissionsFor } from './permissions.ts'
-import type { ScheduleRequest } from './plan.ts'
+
+export type ScheduleRequest = ScheduleDefinition & { key: string; replaces: RecurringSchedule | null }
 
 /** `steps` are those that the user may send. */
 export type TokenSetUp = { plan: TokenPlan; steps: AccountStep[]; grants: readonly Grant[]; editedRole: string | null }
