@@ -9,7 +9,7 @@ import { path, text, type OutputLookup } from '../text.ts'
 import { copyName, testPool, testVmids, unsafeSettings } from './copy.ts'
 import { explainRestoreLog } from './failure.ts'
 import { freeMemoryOn, hasMemoryFor, isStartable, type TestInput, type TestReadings } from './readings.ts'
-import { copyMark, copyVmid, stoppedMessage, type Test } from './test-context.ts'
+import { copyMark, copyVmid, stoppedMessage, storageProblem, whyStopped, type Test } from './test-context.ts'
 import { resultStep, watchStep } from './watch.ts'
 
 export function testSteps(
@@ -197,8 +197,9 @@ function startStep(test: Test): Step {
     title: say('restore-test.step-start'),
     act: pveshAct('POST', copyPath(test, '/status/start'), { node, task: taskOf('qmstart', 'vzstart') }),
     effects: [{ kind: 'starts-guest', node, guest: null, ...(kind === 'qemu' && { config: { values: plan.cpu } }) }],
-    guard: async (pve) => (await isolationProblem(test, pve)) ?? memoryProblem(pve),
-    verify: async (pve) => ((await isRunning(pve)) ? null : stoppedMessage(test)),
+    guard: async (pve) =>
+      (await isolationProblem(test, pve)) ?? (await storageProblem(test, pve)) ?? memoryProblem(pve),
+    verify: async (pve) => ((await isRunning(pve)) ? null : whyStopped(test, pve)),
     retry: retryWhileLocked,
     explainFailure: ({ words }) => (/startup for container '\d+' failed/.test(words) ? stoppedMessage(test) : null),
     undo: 'nothing-to-undo',

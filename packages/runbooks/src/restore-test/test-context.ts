@@ -21,3 +21,15 @@ export type Test = {
 /** A VM, or a container whose privileges the test has changed, may stop for reasons that are not in the backup. */
 export const stoppedMessage = ({ original, plan }: Test): TranslatableMessage =>
   say(original.kind === 'lxc' && !plan.isAltered ? 'restore-test.does-not-boot' : 'restore-test.stopped')
+
+/** A test leaves 10 % free, and a file system may reserve 5 % for root. */
+const fullFrom = 0.94
+
+/** On a storage that has filled up, a container's restore loses data without an error, and the copy does not boot. */
+export async function storageProblem({ original, plan }: Test, pve: PveReader): Promise<TranslatableMessage | null> {
+  const found = (await pve.storage.on(original.node)).find(({ storage }) => storage === plan.storage)
+  return found && (found.filled ?? 0) >= fullFrom ? say('restore-test.storage-full', { storage: found.storage }) : null
+}
+
+export const whyStopped = async (test: Test, pve: PveReader): Promise<TranslatableMessage> =>
+  (await storageProblem(test, pve)) ?? stoppedMessage(test)

@@ -4,7 +4,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { isOutputKnown, output } from '../text.ts'
 import { isStartable } from './readings.ts'
-import { copyMark, stoppedMessage, type Test } from './test-context.ts'
+import { copyMark, whyStopped, type Test } from './test-context.ts'
 
 /** `agent`, `services:NAMES`, or why nothing was seen. */
 const evidence = output('watch', 'evidence')
@@ -20,7 +20,7 @@ export const watchStep = (test: Test): Step => ({
   id: 'watch',
   act: null,
   ...(test.original.kind === 'lxc' ? watchContainer(test) : watchVm(test)),
-  abortReason: async (pve) => ((await test.findCopy(pve))?.status === 'running' ? null : stoppedMessage(test)),
+  abortReason: async (pve) => ((await test.findCopy(pve))?.status === 'running' ? null : whyStopped(test, pve)),
   waitSec: bootSec,
   optional: true,
   undo: 'nothing-to-undo',

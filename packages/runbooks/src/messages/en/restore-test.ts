@@ -41,6 +41,7 @@ export const restoreTest = {
     'Guest {{vmid}} was not removed, because it is not in the test’s pool or lacks its mark. After a failed restore, PVE leaves such an empty VM.',
   'restore-test.damaged': 'The backup is damaged: {{words}}',
   'restore-test.not-restored': 'The restore failed for a reason outside the backup: {{words}}',
+  'restore-test.storage-full': 'Storage {{storage}} has filled up during the test',
   'restore-test.needs-privileges':
     'This container cannot be restored unprivileged, and a test never creates a privileged one: {{words}}',
   'restore-test.pve-error': 'PVE reported: {{words}}',

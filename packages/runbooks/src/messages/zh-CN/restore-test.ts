@@ -42,6 +42,7 @@ export const restoreTest = translationOf<typeof english>()({
     '客户机 {{vmid}} 不在测试资源池中或没有测试标记，因此未删除。还原失败后，PVE 会留下这样的空虚拟机。',
   'restore-test.damaged': '备份已损坏：{{words}}',
   'restore-test.not-restored': '还原因备份以外的原因失败：{{words}}',
+  'restore-test.storage-full': '存储 {{storage}} 在测试期间已写满',
   'restore-test.needs-privileges': '该容器无法以无特权方式还原，而测试从不创建特权容器：{{words}}',
   'restore-test.pve-error': 'PVE 报告：{{words}}',
   'restore-test.does-not-boot': '还原的容器无法启动',
