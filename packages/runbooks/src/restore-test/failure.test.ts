@@ -15,6 +15,7 @@ test.each([
 test('a cause outside the backup wins over the errors that follow from it', () => {
   const log = ['tar: Unexpected EOF in archive', 'tar: ./usr/bin/perl: Cannot write: No space left on device']
   expect(explain(log)).toBe('restore-test.not-restored')
+  expect(explain(['vma: restore failed - blk_pwrite to  failed (-28)'])).toBe('restore-test.not-restored')
 })
 
 test('a container that needs privileges is not called damaged', () => {

@@ -4,7 +4,7 @@ import type { CopyPlan } from './readings.ts'
 
 /** Causes outside the backup. They also break the unpacking, so they are looked for first. */
 const environment =
-  /no space left|quota exceeded|out of space|not enough|read-only file system|permission denied|operation not permitted|not online|connection (?:refused|reset|timed out)|error trying to connect|no route to host|interrupted by signal|received interrupt|stale file handle|cannot allocate memory/i
+  /no space left|blk_pwrite|quota exceeded|out of space|not enough|read-only file system|permission denied|operation not permitted|not online|connection (?:refused|reset|timed out)|error trying to connect|no route to host|interrupted by signal|received interrupt|stale file handle|cannot allocate memory/i
 
 /** What the decompressors, tar, vma and the Backup Server's client print for data that is not what was written. */
 const damage =

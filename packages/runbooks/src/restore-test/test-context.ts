@@ -27,8 +27,9 @@ const fullFrom = 0.94
 
 /** On a storage that has filled up, a container's restore loses data without an error, and the copy does not boot. */
 export async function storageProblem({ original, plan }: Test, pve: PveReader): Promise<TranslatableMessage | null> {
-  const found = (await pve.storage.on(original.node)).find(({ storage }) => storage === plan.storage)
-  return found && (found.filled ?? 0) >= fullFrom ? say('restore-test.storage-full', { storage: found.storage }) : null
+  const storage = plan.storage ?? ''
+  const filled = (await pve.safety.usage(original.node))?.get(storage)?.filled ?? 0
+  return filled >= fullFrom ? say('restore-test.storage-full', { storage }) : null
 }
 
 export const whyStopped = async (test: Test, pve: PveReader): Promise<TranslatableMessage> =>
