@@ -26,7 +26,10 @@ export const stoppedMessage = ({ original, plan }: Test): TranslatableMessage =>
 const fullFrom = 0.94
 
 /** On a storage that has filled up, a container's restore loses data without an error, and the copy does not boot. */
-export async function storageProblem({ original, plan }: Test, pve: PveReader): Promise<TranslatableMessage | null> {
+export async function storageProblem(
+  { original, plan }: { original: Pick<GuestNow, 'node'>; plan: Pick<CopyPlan, 'storage'> },
+  pve: { safety: Pick<PveReader['safety'], 'usage'> },
+): Promise<TranslatableMessage | null> {
   const storage = plan.storage ?? ''
   const filled = (await pve.safety.usage(original.node))?.get(storage)?.filled ?? 0
   return filled >= fullFrom ? say('restore-test.storage-full', { storage }) : null

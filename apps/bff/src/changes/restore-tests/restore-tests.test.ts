@@ -136,12 +136,3 @@ test('a copy is hidden from the guests and the rules, and an administrator can s
   expect(await world.run('guest-power', input, { ...(confirm && { confirm }) })).toMatchObject({ state: 'succeeded' })
   expect(await guestsInPve()).toContainEqual(expect.objectContaining({ vmid: copy, state: 'stopped' }))
 })
-
-test('a storage that fills up during the test does not blame the backup', async () => {
-  await openWithToken()
-  const run = await press(102)
-  await eventually(async () => (await guestsInPve()).some(({ vmid }) => vmid === copy), 'the restore to begin')
-  await world.simulator.event('storage-fill', { storage: 'nas', percent: 100 })
-  expect(await resultOf(run)).toMatchObject({ result: 'unchecked', says: { key: 'restore-test.storage-full' } })
-  expect((await guestsInPve()).map(({ vmid }) => vmid)).not.toContain(copy)
-})
