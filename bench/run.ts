@@ -1,3 +1,4 @@
+import { backupsPageBenchmark } from './figures/backups.ts'
 import { boardTileBenchmark } from './figures/board.ts'
 import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluster-state.ts'
 import { consoleLatencyBenchmark } from './figures/console.ts'
@@ -40,6 +41,7 @@ const all = [
   guestListPageBenchmark,
   formOpenBenchmark,
   navigationBenchmark,
+  backupsPageBenchmark,
   layoutShiftBenchmark,
   guestPageCallsBenchmark,
   boardTileBenchmark,

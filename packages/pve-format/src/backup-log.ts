@@ -44,7 +44,10 @@ export function parseBackupLog(lines: Iterable<string>): BackupLog {
 const failure = (vmid: number, line: string): GuestBackupResult => ({
   vmid,
   isOk: false,
-  line: line.replace(/^(?:INFO|ERROR|TASK ERROR): /, '').slice(0, maxLineLength),
+  line: line
+    .replace(/^(?:INFO|ERROR|TASK ERROR): /, '')
+    .slice(0, maxLineLength)
+    .trim(),
 })
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number)

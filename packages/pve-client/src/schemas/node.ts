@@ -339,7 +339,13 @@ export const BackupDefaults = z.looseObject({
   'prune-backups': optionalKey(z.union([text, z.record(z.string(), text)])),
 })
 
-export const VolumeInfo = z.looseObject({ path: text, format: text, size: numeric, used: optionalKey(numeric) })
+export const VolumeInfo = z.looseObject({
+  path: text,
+  format: text,
+  size: numeric,
+  used: optionalKey(numeric),
+  notes: optionalKey(text),
+})
 
 /** The settings for creating a guest from an appliance. Only VMs have been observed. */
 export const ImportMetadata = z.looseObject({

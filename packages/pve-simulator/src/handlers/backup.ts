@@ -6,7 +6,7 @@ import { notifyAllTargets } from '../notifications/send.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { findNextRun, nextRun } from '../sim/calendar.ts'
-import { hash, seededHex } from '../sim/random.ts'
+import { hash, seededHex, shuffled } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
 import { isOnNode, volumesOn, type Storage } from '../world/storage.ts'
@@ -291,7 +291,9 @@ export const backupHandlers: Handlers = {
   },
   'GET /nodes/{node}/vzdump/extractconfig': extractConfig,
   'GET /cluster/backup': ({ world }) =>
-    world.jobs.map((job) => ({ ...jobRow(job), ...nextRunOf(job, world.seconds()) })),
+    world.jobs.map((job) =>
+      Object.fromEntries(shuffled(Object.entries({ ...jobRow(job), ...nextRunOf(job, world.seconds()) }))),
+    ),
   'POST /cluster/backup': (call) => {
     const given = call.text('id')
     // PVE generates ids that it would not accept here (pve-manager: PVE/API2/Backup.pm, create_job).

@@ -143,7 +143,7 @@ function files(call: ApiCall, storage: Storage): Row[] {
     ctime: volume.ctime,
     ...(volume.vmid === undefined ? {} : { vmid: volume.vmid }),
     ...(volume.content === 'backup' ? { subtype: /-lxc-|\/ct\//.test(volume.name) ? 'lxc' : 'qemu' } : {}),
-    ...(volume.notes === undefined ? {} : { notes: volume.notes }),
+    ...(volume.notes === undefined ? {} : { notes: volume.notes.split('\n')[0] }),
     ...(volume.protected ? { protected: 1 } : {}),
     ...(volume.encrypted === undefined ? {} : { encrypted: volume.encrypted }),
     ...(volume.verification === undefined ? {} : { verification: volume.verification }),

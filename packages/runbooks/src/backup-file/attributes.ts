@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { defineRunbook, type PermissionRule } from '../define-runbook.ts'
-import type { BackupFile, PveReader } from '../pve-reader.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { pveshAct } from '../template/calls.ts'
@@ -15,6 +15,8 @@ import {
   readBackup,
   type BackupReadings,
 } from './backup-file.ts'
+
+type Attribute = 'notes' | 'protected'
 
 const ProtectInput = BackupPlace.extend({ protected: z.boolean().default(true) })
 const NoteInput = BackupPlace.extend({ notes: z.string().trim().max(1024) })
@@ -40,46 +42,51 @@ export const backupProtect = defineRunbook<z.infer<typeof ProtectInput>, BackupR
       backupTitleParams(input, readings),
     ),
   checks: backupExistsChecks,
-  steps: (input, { file }) => [attributeStep(input, file, 'protected', input.protected ? '1' : '0')],
+  steps: (input, { file }) => [
+    attributeStep(input, 'protected', file?.protected ? '1' : '0', input.protected ? '1' : '0'),
+  ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions,
 })
 
 /** Replaces the notes of a backup. */
-export const backupNote = defineRunbook<z.infer<typeof NoteInput>, BackupReadings>({
+export const backupNote = defineRunbook<z.infer<typeof NoteInput>, BackupReadings & { notes: string | null }>({
   id: 'backup-note',
   input: NoteInput,
   subject: backupSubject,
-  read: readBackup,
+  read: async (input, pve) => ({ ...(await readBackup(input, pve)), notes: await readAttribute(input, 'notes', pve) }),
   title: (input, readings) => say('backup-file.note-title', backupTitleParams(input, readings)),
   checks: backupExistsChecks,
-  steps: (input, { file }) => [attributeStep(input, file, 'notes', input.notes)],
+  steps: (input, { notes }) => [attributeStep(input, 'notes', notes, input.notes)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   permissions,
 })
 
-function attributeStep(place: BackupPlace, file: BackupFile | null, what: 'notes' | 'protected', value: string): Step {
+/** null if the backup does not exist. */
+async function readAttribute(place: BackupPlace, what: Attribute, pve: PveReader): Promise<string | null> {
+  const file = await findBackup(pve, place)
+  if (!file) return null
+  if (what === 'protected') return file.protected ? '1' : '0'
   const { node, storage } = locate(place)
-  const valueIn = (one: BackupFile | null) => one && (what === 'notes' ? one.notes.trim() : one.protected ? '1' : '0')
-  const now = async (pve: PveReader) => valueIn(await findBackup(pve, place))
-  const former = (before: Json) => (typeof before === 'string' ? before : (valueIn(file) ?? ''))
+  return (await pve.backup.notes({ node, storage, volid: place.volid })).trim()
+}
+
+function attributeStep(place: BackupPlace, what: Attribute, from: string | null, value: string): Step {
+  const { node, storage } = locate(place)
+  const now = (pve: PveReader) => readAttribute(place, what, pve)
+  const former = (before: Json) => (typeof before === 'string' ? before : (from ?? ''))
   const act = (to: string) =>
     pveshAct('PUT', path`/nodes/${node}/storage/${storage}/content/${place.volid}`, {
       node,
       parameters: { [what]: to },
     })
-  // A Backup Server only lists the first line of the notes.
-  const has = async (pve: PveReader, wanted: string) => {
-    const isServer = pve.storage.kind(node, storage) === 'pbs'
-    return (await now(pve)) === (isServer ? wanted.split('\n')[0]?.trim() : wanted)
-  }
   const verify = async (pve: PveReader, wanted: string) =>
-    (await has(pve, wanted)) ? null : say('backup-file.differs')
+    (await now(pve)) === wanted ? null : say('backup-file.differs')
   return {
     id: 'update',
     title: say('backup-file.update-step'),
     act: act(value),
-    change: [{ what, from: valueIn(file), to: value }],
+    change: [{ what, from, to: value }],
     isAlreadyDone: async (pve) => (await now(pve)) === value,
     capture: now,
     verify: (pve) => verify(pve, value),

@@ -12,7 +12,6 @@ export type ListedGuest = { vmid: number; name: string; node: string; pool: stri
 export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damaged'> & {
   vmid: number
   takenAt: number
-  notes: string
 }
 
 type Place = { node: string; storage: string }
@@ -25,6 +24,8 @@ export type BackupReader = {
   nextRuns(schedule: string, count: number): Promise<readonly number[] | null>
   /** The backups that the user may see, newest first. */
   files(place: Place & { vmid?: number }): Promise<readonly BackupFile[]>
+  /** All lines of a backup's notes; a storage's list only has the first. */
+  notes(place: Place & { volid: string }): Promise<string>
   /** The backups that PVE itself would prune under these rules, such as `keep-last=3`. */
   toPrune(place: Place, rules: string): Promise<readonly string[]>
 }

@@ -21,7 +21,7 @@ export function BackupActions({ backup, guest }: { backup: GuestBackup; guest: G
   const from = near?.node ?? backup.node
   return (
     <div className="flex flex-wrap items-center gap-2 touch:gap-y-5">
-      <SingleFilesLink backup={backup} variant="button" />
+      <SingleFilesLink backup={backup} variant="small" />
       {offered.has('backup-restore') && (
         <ButtonLink size="small" {...paths.askRun(cluster, { runbook: 'backup-restore', given: { archive, from } })}>
           {t(guest ? 'actions:restore-beside' : 'actions:restore')}

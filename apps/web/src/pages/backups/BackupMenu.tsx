@@ -17,7 +17,7 @@ export function BackupMenu({ backup }: { backup: GuestBackup }) {
   const navigate = useNavigate()
   const offered = useOfferedRunbooks()
   const [isNoting, setNoting] = useState(false)
-  const { node, volid, isProtected, notes, takenAt } = backup
+  const { node, volid, isProtected, takenAt } = backup
   if (!offered.has('backup-protect')) return null
   const protect = t(isProtected ? 'backups:unprotect' : 'backups:protect')
   const change: MenuItem[] = [
@@ -49,17 +49,7 @@ export function BackupMenu({ backup }: { backup: GuestBackup }) {
       />
       {isNoting && (
         <Suspense fallback={null}>
-          <NotesDialog
-            notes={notes}
-            onClose={() => setNoting(false)}
-            onSave={(text) =>
-              void startOrConfirm(
-                cluster,
-                { runbook: 'backup-note', input: { node, volid, notes: text } },
-                t('backups:editNotes'),
-              )
-            }
-          />
+          <NotesDialog backup={backup} onClose={() => setNoting(false)} />
         </Suspense>
       )}
     </>

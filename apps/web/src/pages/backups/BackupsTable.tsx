@@ -5,7 +5,7 @@ import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable, EmptyState } from '../../ui/index.ts'
 import { backupColumns, type OpenCell } from './backup-columns.tsx'
-import type { BackupGroup } from './backup-rows.ts'
+import type { BackupGroup, BackupRow } from './backup-rows.ts'
 import { GroupHead } from './jobs/GroupHead.tsx'
 import { NightLegend } from './NightCells.tsx'
 import { lastNightShown, nightsUntil } from './nights.ts'
@@ -37,6 +37,18 @@ function Table({ history, groups }: { history: BackupHistory; groups: readonly B
   const newestAt = rows.reduce((newest, { events }) => Math.max(newest, events[0]?.at ?? 0), 0)
   const lastNight = useTimeDerivedValue((now) => lastNightShown(now, newestAt))
   const nights = useMemo(() => nightsUntil(lastNight), [lastNight])
+  const renderHead = (key: string) => (
+    <GroupHead
+      job={groups.find((group) => group.key === key)?.job ?? null}
+      history={history}
+      isEdited={edited === key}
+      onEdit={(isEdited) => setEdited(isEdited ? key : null)}
+    />
+  )
+  const renderDetail = (row: BackupRow) => {
+    const night = open?.row === row.key ? open.night : null
+    return night || hasDetail(row) ? <RowDetail row={row} night={night} /> : null
+  }
   if (groups.length === 0) return <EmptyState title={t('cluster:noGuests')} />
   return (
     <>
@@ -47,18 +59,8 @@ function Table({ history, groups }: { history: BackupHistory; groups: readonly B
         keyOf={({ key }) => key}
         groups={groups.map(({ key }) => key)}
         groupOf={({ group }) => group}
-        groupHead={(key) => (
-          <GroupHead
-            job={groups.find((group) => group.key === key)?.job ?? null}
-            history={history}
-            isEdited={edited === key}
-            onEdit={(isEdited) => setEdited(isEdited ? key : null)}
-          />
-        )}
-        detailOf={(row) => {
-          const night = open?.row === row.key ? open.night : null
-          return night || hasDetail(row) ? <RowDetail row={row} night={night} /> : null
-        }}
+        groupHead={renderHead}
+        detailOf={renderDetail}
       />
       <NightLegend nights={nights} rows={rows} />
     </>

@@ -1,4 +1,4 @@
-import type { KeyboardEvent, ReactNode } from 'react'
+import { type KeyboardEvent, type ReactNode, useMemo } from 'react'
 import { formatDay } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { cx, StatusIcon } from '../../ui/index.ts'
@@ -10,7 +10,7 @@ const square = 'size-3 rounded-sm forced-color-adjust-none'
 const marks: Readonly<Record<NightState, ReactNode>> = {
   kept: <span className={cx(square, 'bg-line-control group-aria-expanded/night:bg-accent')} />,
   succeeded: <span className={cx(square, 'border-2 border-line-control')} />,
-  pruned: <span className={cx(square, 'bg-line-2')} />,
+  pruned: <span className={cx(square, 'bg-line')} />,
   failed: <StatusIcon name="warn" size={15} />,
   none: <span className="h-px w-1.5 bg-ink-3 forced-color-adjust-none" />,
   unknown: <StatusIcon name="unknown" />,
@@ -91,8 +91,11 @@ export function NightCells({ row, nights, openDay, onToggle }: Props) {
 export function NightLegend({ nights, rows }: { nights: readonly Night[]; rows: readonly BackupRow[] }) {
   const { t, locale } = useLocale()
   const [from = '', to = ''] = [nights[0], nights.at(-1)].map((night) => formatDay(night?.day ?? 0, locale))
-  const isUsed = (state: NightState) => rows.some((row) => nights.some((night) => nightState(row, night) === state))
-  const states = ['kept', 'pruned', 'failed', 'none', ...(['succeeded', 'unknown'] as const).filter(isUsed)] as const
+  const states = useMemo(() => {
+    const used = new Set(rows.flatMap((row) => nights.map((night) => nightState(row, night))))
+    const rare = (['succeeded', 'unknown'] as const).filter((state) => used.has(state))
+    return ['kept', 'pruned', 'failed', 'none', ...rare] as const
+  }, [rows, nights])
   return (
     <p className="mt-3 flex flex-wrap items-center gap-x-4.5 gap-y-1 border-t border-line pt-3 text-xs text-ink-2 max-sm:mt-0 max-sm:border-t-0">
       {t('backups:legend', { from, to })}

@@ -31,6 +31,14 @@ export function RemovedGuests() {
   const source = useBackupHistory()
   const [open, setOpen] = useState<number | null>(null)
   const columns = useColumns(open, setOpen)
+  const renderBackups = (row: RemovedGuestBackups) =>
+    row.vmid === open ? (
+      <OpenBackups
+        name={nameOf(row)}
+        guest={null}
+        events={row.backups.map((backup) => ({ at: backup.takenAt, state: 'kept', backup }))}
+      />
+    ) : null
   const { removed = [], unlisted = [] } = source.history ?? {}
   return (
     <div className="pt-2.5">
@@ -44,15 +52,7 @@ export function RemovedGuests() {
               columns={columns}
               rows={removed}
               keyOf={({ vmid }) => String(vmid)}
-              detailOf={(row) =>
-                row.vmid === open ? (
-                  <OpenBackups
-                    name={nameOf(row)}
-                    guest={null}
-                    events={row.backups.map((backup) => ({ at: backup.takenAt, state: 'kept', backup }))}
-                  />
-                ) : null
-              }
+              detailOf={renderBackups}
             />
             <p className="pt-3 text-xs text-ink-2">{t('backups:removedNote')}</p>
           </>

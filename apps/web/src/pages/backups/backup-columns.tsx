@@ -32,6 +32,7 @@ export function backupColumns({ t, cluster, nights, jobs, open, onOpen }: Contex
     {
       id: 'guest',
       head: t('cluster:guest'),
+      width: '18%',
       cell: ({ guest: { id, name } }) => (
         <Link {...paths.guest(cluster, id, 'backups')} data-apart className="tap">
           <UntrustedText text={name ?? id} max={63} /> <span className="text-xs font-normal text-ink-3">{id}</span>

@@ -30,13 +30,15 @@ export const backupReader = ({ api, asked }: ReaderContext): BackupReader => ({
   files: (place) =>
     asked(async () =>
       (await api().call('storageContent', { ...place, content: 'backup' })).data
-        .flatMap(({ volid, vmid, ctime: takenAt, size: bytes = null, notes = '', verification, ...file }) => {
+        .flatMap(({ volid, vmid, ctime: takenAt, size: bytes = null, verification, ...file }) => {
           if (vmid === undefined || takenAt === undefined) return []
           const damaged = verification?.state === 'failed' && { damaged: true as const }
-          return [{ volid, vmid, takenAt, bytes, notes, protected: file.protected === 1, ...damaged }]
+          return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...damaged }]
         })
         .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
     ),
+  notes: ({ volid: volume, ...place }) =>
+    asked(async () => (await api().call('storageVolume', { ...place, volume })).data.notes ?? ''),
   toPrune: (place, rules) =>
     asked(async () =>
       (await api().call('prunePreview', { ...place, 'prune-backups': rules })).data.flatMap(({ volid, mark }) =>
@@ -50,9 +52,12 @@ const notOptions = new Set(['id', 'type', 'next-run', 'digest'])
 
 /** PVE returns property strings, such as the retention, as objects, but only accepts them as strings. */
 function toJobOptions(job: Readonly<Record<string, unknown>>): JobOptions {
-  const entries = Object.entries({ ...job, enabled: job['enabled'] ?? 1 }).filter(
-    ([key, value]: [string, unknown]) => value !== undefined && !notOptions.has(key) && !(key === 'all' && !value),
-  )
+  const entries = Object.entries({ ...job, enabled: job['enabled'] ?? 1 })
+    .filter(
+      ([key, value]: [string, unknown]) => value !== undefined && !notOptions.has(key) && !(key === 'all' && !value),
+    )
+    // PVE's order changes with every call, and the plan must not.
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
   return {
     options: Object.fromEntries(
       entries.map(([key, value]) => [

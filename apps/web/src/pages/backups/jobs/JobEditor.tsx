@@ -54,7 +54,7 @@ export function JobEditor({ job, history, onClose }: Props) {
             input={changed ?? { id: job.id, schedule: before.schedule }}
             isChanged={changed !== null}
             {...{ formId, cancel, onClose }}
-            preview={(at) => rules && <RetentionPreview {...{ job, values, history, rules, at }} />}
+            renderPreview={(at) => rules && <RetentionPreview {...{ job, values, history, rules, at }} />}
           />
         )}
       </div>
@@ -67,7 +67,7 @@ type PlanProps = {
   isChanged: boolean
   formId: string
   cancel: ReactNode
-  preview: (nextRun: number) => ReactNode
+  renderPreview: (nextRun: number) => ReactNode
   onClose: () => void
 }
 
@@ -77,7 +77,7 @@ function nextRunOf({ checks }: RunPlan): number {
   return Date.parse(String(first).replace(' UTC', 'Z').replace(' ', 'T')) / 1000 || serverNow()
 }
 
-function JobPlan({ input, isChanged, formId, cancel, preview, onClose }: PlanProps) {
+function JobPlan({ input, isChanged, formId, cancel, renderPreview, onClose }: PlanProps) {
   const t = useT()
   const cluster = useClusterId()
   const request = { runbook: 'backup-job-edit', input } as const
@@ -92,7 +92,7 @@ function JobPlan({ input, isChanged, formId, cancel, preview, onClose }: PlanPro
       {plan ? (
         <>
           <PlanSummary plan={isChanged ? plan : { ...plan, steps: [] }} />
-          {preview(nextRunOf(plan))}
+          {renderPreview(nextRunOf(plan))}
         </>
       ) : !error ? (
         <Loading rows={3} what={t('run:planReading')} />

@@ -35,7 +35,12 @@ export const copyCases: readonly HarnessCase[] = [
   { runbook: 'backup-job-run', scenario: 'healthy', input: { id: 'backup-nightly' } },
   { runbook: 'backup-job-remove', scenario: 'healthy', input: { id: 'backup-nightly' } },
   { runbook: 'backup-protect', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
-  { runbook: 'backup-note', scenario: 'healthy', input: { notes: 'before the upgrade' }, withBackup: ofGuest101 },
+  {
+    runbook: 'backup-note',
+    scenario: 'healthy',
+    input: { notes: 'before the upgrade\nof the database' },
+    withBackup: ofGuest101,
+  },
   { runbook: 'backup-delete', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
   { runbook: 'backup-prune', scenario: 'healthy', input: { node: 'ash', storage: 'nas', guests: [101], last: 5 } },
   { runbook: 'guest-backup', scenario: 'healthy', input: { vmid: 101, storage: 'nas' } },

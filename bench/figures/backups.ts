@@ -1,0 +1,75 @@
+import type { SimulatorInfo } from '@steward/testing/start-simulator'
+import { median, resultWithMaximum, type Benchmark } from '../result.ts'
+import { startSteward } from '../steward-process.ts'
+import { waitForInitialScan } from '../wait-for-initial-scan.ts'
+import { withSimulator } from '../world.ts'
+import { launchBrowser, openSignedInContext } from './web.ts'
+
+const nodes = ['alder', 'birch', 'cedar']
+const nights = Array.from({ length: 14 }, (_, night) => night * 86_400 + 3600)
+
+/** Three nodes whose guests each have 14 backups, and the tasks that made them. */
+function worldOf(count: number) {
+  const guests = Array.from({ length: count }, (_, index) => ({
+    vmid: 1000 + index,
+    name: `guest-${index}`,
+    node: nodes[index % nodes.length],
+  }))
+  const volumes = nights.flatMap((age) => {
+    const time = new Date(Date.now() - age * 1000).toISOString().slice(0, 19).replaceAll(/[-:]/g, '_').replace('T', '-')
+    return guests.map(({ vmid, name: notes }) => {
+      const name = `backup/vzdump-qemu-${vmid}-${time}.vma.zst`
+      return { name, content: 'backup', format: 'vma.zst', size: 4e9, vmid, age, notes }
+    })
+  })
+  const logOf = (node: string) =>
+    guests.flatMap((guest) => (guest.node === node ? [`INFO: Finished Backup of VM ${guest.vmid} (00:00:03)`] : []))
+  return {
+    cluster: { name: 'backups' },
+    nodes: nodes.map((name) => ({ name })),
+    storages: [{ id: 'nas', type: 'nfs', content: 'backup', shared: true, total: 1e14, volumes }],
+    guests,
+    jobs: [{ id: 'nightly', schedule: '02:30', storage: 'nas', all: true }],
+    tasks: nights
+      .toReversed()
+      .flatMap((age) =>
+        nodes.map((node) => ({ node, type: 'vzdump', age: age + 300, duration: 900, log: logOf(node) })),
+      ),
+    life: [],
+  }
+}
+
+/** The time from entering the address until a night has been opened. */
+const timeUntilUsable = (count: number) =>
+  withSimulator('single-node', async (simulator) => {
+    const ready = await simulator.ask<SimulatorInfo>('/world', { world: worldOf(count) })
+    const steward = await startSteward({ ...simulator, ...ready })
+    await waitForInitialScan(steward)
+    const browser = await launchBrowser()
+    try {
+      const page = await openSignedInContext(browser, steward.url, await steward.cookie())
+      const times: number[] = []
+      // The first visit warms the HTTP cache and is not counted.
+      for (let round = 0; round < 8; round += 1) {
+        const start = performance.now()
+        await page.goto(`${steward.url}/c/cluster/backups`)
+        await page.locator('[role=toolbar] button[title$="can be restored"]').first().click()
+        await page.locator('ul[aria-label^="Backups of"] a').first().waitFor()
+        if (round > 0) times.push(performance.now() - start)
+        // The listing that this visit has asked for must not slow down the next one.
+        await page.waitForTimeout(2000)
+      }
+      console.error(`${count} guests: ${Math.round(median(times))} ms`)
+      return median(times)
+    } finally {
+      await browser.close()
+      await steward.stop()
+    }
+  })
+
+export const backupsPageBenchmark: Benchmark = {
+  figures: ['backups.page-ratio'],
+  run: async () => [
+    resultWithMaximum('backups.page-ratio', (await timeUntilUsable(500)) / (await timeUntilUsable(15)), 2),
+  ],
+}

@@ -1,0 +1,44 @@
+import { fitsViewportWidth } from '../every-route.ts'
+import { expect, test } from '../world.ts'
+
+test.use({ withPast: true })
+
+test('last night is read, a backup is protected, a job is edited and a removed guest is restored', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, '/c/home-lab/backups')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('All 12 backups succeeded last night')
+  await expect(page.getByText('Not in the backup: /mnt/recordings (bind mount mp0)')).toBeVisible({ timeout: 60_000 })
+
+  const nights = page.getByRole('toolbar', { name: 'Nights of minecraft' })
+  const opened = page.getByRole('list', { name: 'Backups of minecraft' })
+  await nights.getByRole('button', { name: /failed$/ }).click({ timeout: 60_000 })
+  await expect(opened).toContainText('VM is locked (snapshot)')
+  await page.keyboard.press('End')
+  await page.keyboard.press('Enter')
+  await opened.getByRole('button', { name: /^More actions/ }).click()
+  await page.getByRole('menuitem', { name: 'Protect' }).click()
+  await expect(opened).toContainText('protected', { timeout: 30_000 })
+  await opened.getByRole('button', { name: /^More actions/ }).click()
+  await page.getByRole('menuitem', { name: 'Edit notes' }).click()
+  await expect(page.getByRole('textbox', { name: 'Notes' })).toHaveValue('minecraft')
+  await page.getByRole('textbox', { name: 'Notes' }).fill('before the new world')
+  await page.getByRole('button', { name: 'Save notes' }).click()
+  await expect(opened).toContainText('before the new world', { timeout: 30_000 })
+
+  const job = page.getByRole('group', { name: 'Every night' })
+  await job.getByRole('button', { name: 'Edit job' }).click()
+  await job.getByLabel('Schedule').fill('mon..fri 22')
+  await expect(job.getByText('A number alone is a minute')).toBeVisible()
+  await job.getByLabel('Schedule').fill('03:15')
+  await expect(job.getByText(/Next runs: .*03:15/)).toBeVisible()
+  expect(await fitsViewportWidth(page)).toBe(true)
+  await job.getByRole('button', { name: 'Save job' }).click()
+  await expect(job).toContainText('daily 03:15 to nas', { timeout: 30_000 })
+
+  await page.getByRole('link', { name: /^Removed guests/ }).click()
+  await page.getByRole('link', { name: 'Restore wiki' }).click()
+  await page.getByRole('button', { name: /^Restore backup of guest 114/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
+})
