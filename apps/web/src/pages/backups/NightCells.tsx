@@ -15,7 +15,7 @@ const marks: Readonly<Record<NightState, ReactNode>> = {
   none: <span className="h-px w-1.5 bg-ink-3 forced-color-adjust-none" />,
   unknown: <StatusIcon name="unknown" />,
 }
-const cellClass = 'grid h-7 w-6 place-items-center max-sm:h-touch max-sm:w-auto max-sm:flex-1'
+const cellClass = 'grid h-7 w-6 place-items-center max-sm:w-auto max-sm:flex-1'
 const isOpenable = (state: NightState) => state !== 'none' && state !== 'unknown'
 
 export function NightNumbers({ nights }: { nights: readonly Night[] }) {
@@ -46,7 +46,43 @@ function moveFocus(event: KeyboardEvent<HTMLElement>) {
 
 type Props = { row: BackupRow; nights: readonly Night[]; openDay: number | null; onToggle: (night: Night) => void }
 
-export function NightCells({ row, nights, openDay, onToggle }: Props) {
+/** A single night is too narrow for a finger. */
+export const NightCells = (props: Props) =>
+  matchMedia('(pointer: coarse), (width < 40.0625rem)').matches ? (
+    <AllNightsButton {...props} />
+  ) : (
+    <NightButtons {...props} />
+  )
+
+function AllNightsButton({ row, nights, openDay, onToggle }: Props) {
+  const t = useT()
+  const all = { day: 0, from: nights[0]?.from ?? 0, until: Infinity }
+  const cells = nights.map((night) => ({ night, state: nightState(row, night) }))
+  const strip = cells.map(({ night, state }) => (
+    <span key={night.day} className={cellClass}>
+      {marks[state]}
+    </span>
+  ))
+  const lastNight = t(`backups:night-${cells.at(-1)?.state ?? 'unknown'}`)
+  const label = `${t('backups:nightsOf', { name: guestNameOf(row) })}${t('comma')}${lastNight}`
+  return cells.some(({ state }) => isOpenable(state)) ? (
+    <button
+      type="button"
+      className="flex min-h-touch w-full items-center rounded-md aria-expanded:bg-selected"
+      aria-label={label}
+      aria-expanded={openDay === all.day}
+      onClick={() => onToggle(all)}
+    >
+      {strip}
+    </button>
+  ) : (
+    <span role="img" aria-label={label} className="flex">
+      {strip}
+    </span>
+  )
+}
+
+function NightButtons({ row, nights, openDay, onToggle }: Props) {
   const { t, locale } = useLocale()
   const cells = nights.map((night) => ({ night, state: nightState(row, night) }))
   const openable = cells.filter(({ state }) => isOpenable(state))

@@ -100,7 +100,7 @@ export const backup = {
   'job.remove-title': 'Remove backup job {{job}}',
   'job.remove-step': 'Remove the job',
   'job.remove-undo': 'Create the job again with the same options',
-  'job.remove-costs': 'Its backups stay, and it no longer prunes them',
+  'job.remove-costs': 'The job’s backups stay, and are no longer pruned',
   'job.uncovered': 'No other job backs up {{names}}',
   'job.run-title': 'Run backup job {{job}}',
   'job.run-step': 'Back up {{names}} on {{node}}',

@@ -32,7 +32,8 @@ export const copyCases: readonly HarnessCase[] = [
   },
   { runbook: 'backup-job-pause', scenario: 'healthy', input: { id: 'backup-nightly' } },
   { runbook: 'backup-job-add-guest', scenario: 'home-lab', input: { id: 'backup-5f1c2a90-3d1e', vmid: 111 } },
-  { runbook: 'backup-job-run', scenario: 'healthy', input: { id: 'backup-nightly' } },
+  // With daily retention, the backups that a job deletes would depend on the date.
+  { runbook: 'backup-job-run', scenario: 'first-installation', input: { id: 'backup-5f1c2a9e-77d3' } },
   { runbook: 'backup-job-remove', scenario: 'healthy', input: { id: 'backup-nightly' } },
   { runbook: 'backup-protect', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
   {
