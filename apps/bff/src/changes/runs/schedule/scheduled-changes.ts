@@ -12,7 +12,8 @@ import type { RootTickets } from '../execute/root-tickets.ts'
 import { recordFromPlan } from '../plan/from-plan.ts'
 import type { PreparedPlan } from '../plan/plans.ts'
 import { waitingForTime } from './next-run.ts'
-import type { NewSchedule, ScheduleEdit, Scheduler } from './scheduler.ts'
+import type { NewSchedule, Scheduler } from './scheduler.ts'
+import type { ScheduleEdit } from './start-check.ts'
 
 type Options = { key: string; window: StartWindow; follows: number | null; root?: TicketAuth | undefined }
 

@@ -8,12 +8,9 @@ import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { RunExecutor } from '../execute/run-executor.ts'
 import { afterResult, previewRunOf, skippedRun, startedRun, waitingForTime, type SkipReason } from './next-run.ts'
-import type { StartCheck, StartDecision } from './start-check.ts'
+import type { ScheduleEdit, StartCheck, StartDecision } from './start-check.ts'
 
 export type NewSchedule = Omit<Schedule, 'id' | 'run' | 'status'>
-
-/** The edits that a user can make to a schedule before it fires. */
-export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'confirmed' | 'status' | 'recurring'>>
 
 /**
  * Fires schedules. They are kept in memory, because they are checked every few seconds. `edit` and `skip` return false

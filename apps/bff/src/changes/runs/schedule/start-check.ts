@@ -12,7 +12,9 @@ import { toEngineError } from '../execute/errors.ts'
 import type { PreparedPlan, Planner } from '../plan/plans.ts'
 import { previewRunOf } from './next-run.ts'
 import { findObstacle } from './obstacles.ts'
-import type { ScheduleEdit } from './scheduler.ts'
+
+/** The edits that a user can make to a schedule before it fires. */
+export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'confirmed' | 'status' | 'recurring'>>
 
 export type StartDecision =
   | { kind: 'wait'; reason: PausedFor }
