@@ -4,7 +4,6 @@ import { block, ok, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { BackupFile, JobOptions, ListedGuest, PveReader } from '../pve-reader.ts'
 import { say, timeParameter } from '../say.ts'
-import { storageOf } from './job.ts'
 
 type Options = JobOptions['options']
 
@@ -44,10 +43,14 @@ export async function previewRetention(
   pve: PveReader,
   jobs: readonly { options: Options; guests: readonly ListedGuest[]; at: number }[],
 ): Promise<GuestRetention[][] | null> {
-  const storage = storageOf(jobs[0]?.options ?? {})
-  if (storage === null) return null
+  // A job without a storage uses a directory, or the default of each node.
+  const storage = jobs[0]?.options['storage']
+  if (storage === undefined) return null
+  const nodes = new Set(jobs.flatMap(({ guests }) => guests.map(({ node }) => node)))
   try {
-    const places = await listPlaces(pve, storage, new Set(jobs.flatMap(({ guests }) => guests.map(({ node }) => node))))
+    const places = await listPlaces(pve, storage, nodes)
+    // A storage that is off now may be on when the job runs, and is then pruned.
+    if (places.size < nodes.size) return null
     return jobs.map(({ options, guests, at }) =>
       guests.map(({ vmid, name, node }) => {
         const place = places.get(node)

@@ -38,11 +38,14 @@ type Readings = JobReadings & {
   retention: readonly GuestRetention[] | null
 }
 
-/** These options say when and for whom a job runs. vzdump gets all the others, and the guests that the plan names. */
+/**
+ * These options say when and for whom a job runs, and `stop` would kill a running backup. vzdump gets all the others,
+ * and the guests that the plan names.
+ */
 const scheduling = Object.fromEntries(
-  ['enabled', 'schedule', 'starttime', 'dow', 'repeat-missed', 'comment', 'all', 'exclude', 'pool', 'vmid', 'node'].map(
-    (key) => [key, null],
-  ),
+  'enabled schedule starttime dow repeat-missed comment all exclude pool vmid node stop'
+    .split(' ')
+    .map((key) => [key, null]),
 )
 
 const ready = ({ nodes }: Readings) => nodes.filter(({ obstacle }) => obstacle === null)

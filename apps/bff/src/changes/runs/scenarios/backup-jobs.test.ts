@@ -47,6 +47,12 @@ test.each([
   expect(failedChecksOf(await world.plan('backup-job-edit', { id, ...input }))).toEqual(checks)
 })
 
+test('the effect of a new retention is unknown while the storage is off', async () => {
+  await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/nas', args: { disable: 1 } })
+  const plan = await world.plan('backup-job-edit', { id, keep: { 'keep-last': 1 } })
+  expect(failedChecksOf(plan)).toContain('warning job.retention-unknown')
+})
+
 test('a job runs with its own options, and deletes the backup that its plan counts', async () => {
   const before = await backupsOf(101)
   const { plan, id: run } = await world.start('backup-job-run', { id })
