@@ -15,7 +15,7 @@ export const jobIdField = () =>
     given: true,
   })
 
-const vmidOf = (id: string): number => Number(id.split('-')[0])
+export const vmidOf = (id: string): number => Number(id.split('-')[0])
 export const jobSubject = ({ id }: { id: string }): RunSubject => ({ kind: 'guest', id: String(vmidOf(id)) })
 
 const day = '(mon|tue|wed|thu|fri|sat|sun)'

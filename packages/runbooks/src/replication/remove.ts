@@ -21,12 +21,27 @@ const Input = z.object({
   keep: z.boolean().default(false),
 })
 
+type Readings = JobReadings & { isTargetGone: boolean }
+
+async function readForRemoval(input: { id: string }, pve: PveReader): Promise<Readings> {
+  const [readings, nodes] = await Promise.all([readJob(input, pve), pve.cluster.nodes()])
+  return { ...readings, isTargetGone: !nodes.some(({ name }) => name === readings.job?.target) }
+}
+
+/** PVE would wait for ever for a target that has left the cluster, and never processes the job of a missing guest. */
+function removalParameters(keep: boolean, { guest, isTargetGone }: Readings): Record<string, string> {
+  if (!guest) return { force: '1' }
+  return keep || isTargetGone ? { keep: '1' } : {}
+}
+
+const keepsReplica = (keep: boolean, { guest, isTargetGone }: Readings): boolean => keep || isTargetGone || !guest
+
 /** Marks a replication job for removal. The guest's node then cleans up, and removes the job itself. */
-export const replicationRemove = defineRunbook<z.infer<typeof Input>, JobReadings>({
+export const replicationRemove = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'replication-remove',
   input: Input,
   subject: jobSubject,
-  read: readJob,
+  read: readForRemoval,
   title: ({ id }, readings) => say('replication.remove', jobTitleParams(id, readings)),
   checks({ id, keep }, readings) {
     const { guest, job, offline, isHaManaged } = readings
@@ -38,10 +53,13 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, JobReading
           ? block('only-copy', say('replication.only-copy', { node }))
           : warn(`offline-${node}`, say('replication.remove-waits', { node })),
       ),
+      ...(job && !keep && keepsReplica(keep, readings)
+        ? [warn('replica', say(guest ? 'replication.target-gone' : 'replication.guest-gone', { target: job.target }))]
+        : []),
       ...(isHaManaged && job ? [warn('ha', say('replication.remove-ha', { target: job.target }))] : []),
     ]
   },
-  confirm: ({ id, keep }, readings) => (keep ? null : jobTitleParams(id, readings).name),
+  confirm: ({ id, keep }, readings) => (keepsReplica(keep, readings) ? null : jobTitleParams(id, readings).name),
   steps({ id, keep }, readings) {
     const isMarked = async (pve: PveReader) => (await findJob(pve, id))?.isRemoving ?? true
     return [
@@ -50,7 +68,7 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, JobReading
         title: say('replication.remove', jobTitleParams(id, readings)),
         act: pveshAct('DELETE', path`/cluster/replication/${id}`, {
           node: null,
-          parameters: keep ? { keep: '1' } : {},
+          parameters: removalParameters(keep, readings),
         }),
         isAlreadyDone: isMarked,
         // A migration swaps source and target.
@@ -63,10 +81,12 @@ export const replicationRemove = defineRunbook<z.infer<typeof Input>, JobReading
       },
     ]
   },
-  impact: ({ keep }, { job }) => ({
+  impact: ({ keep }, readings) => ({
     downtime: 'none',
-    data: keep ? 'settings' : 'lost',
-    says: say(keep ? 'replication.keep-impact' : 'replication.remove-impact', { target: job?.target ?? '' }),
+    data: keepsReplica(keep, readings) ? 'settings' : 'lost',
+    says: say(keepsReplica(keep, readings) ? 'replication.keep-impact' : 'replication.remove-impact', {
+      target: readings.job?.target ?? '',
+    }),
   }),
   permissions: replicationPermissions,
 })

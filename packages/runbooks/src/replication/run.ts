@@ -12,20 +12,33 @@ import {
   jobTitleParams,
   readJob,
   replicationPermissions,
+  vmidOf,
   type JobReadings,
 } from './job.ts'
 
 const Input = z.object({ id: jobIdField() })
 
+type Readings = JobReadings & { isTransferring: boolean }
+
+/** A transfer holds the guest's migration lock, which `schedule_now` needs too. */
+async function readForRun(input: { id: string }, pve: PveReader): Promise<Readings> {
+  const readings = await readJob(input, pve)
+  const { guest, offline } = readings
+  if (!guest || offline.includes(guest.node)) return { ...readings, isTransferring: false }
+  const jobs = (await pve.storage.replicationJobs()).filter(({ id }) => vmidOf(id) === vmidOf(input.id))
+  const states = await Promise.all(jobs.map(({ id }) => pve.storage.replicationStatus({ node: guest.node, id })))
+  return { ...readings, isTransferring: states.some((state) => state?.isRunning) }
+}
+
 /** PVE's scheduler looks for due jobs once a minute, and runs them one after the other. */
 const startsWithinSec = 180
 
 /** Runs a replication job now. A long transfer is not waited for, because that would block other changes of the guest. */
-export const replicationRun = defineRunbook<z.infer<typeof Input>, JobReadings>({
+export const replicationRun = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'replication-run',
   input: Input,
   subject: jobSubject,
-  read: readJob,
+  read: readForRun,
   title: ({ id }, readings) => say('replication.run', jobTitleParams(id, readings)),
   checks(input, readings) {
     const { job, guest, offline } = readings
@@ -33,6 +46,7 @@ export const replicationRun = defineRunbook<z.infer<typeof Input>, JobReadings>(
       ...jobChecks(input.id, readings),
       ...(guest ? [] : [block('exists', say('check.guest-missing'))]),
       ...(isPveTrue(job?.settings['disable']) ? [block('paused', say('replication.paused', input))] : []),
+      ...(readings.isTransferring ? [{ ...block('running', say('replication.running')), passes: true }] : []),
       ...offline
         .filter((node) => node === guest?.node || node === job?.target)
         .map((node) => block(`offline-${node}`, say('replication.offline', { node }))),

@@ -129,7 +129,12 @@ function remove(call: ApiCall): null {
   }
   replaceJob(world, id, (one) => ({ ...one, remove_job: call.flag('keep') ? 'local' : 'full' }))
   if (call.flag('force')) drop()
-  else if (world.nodes.get(job.source)?.power === 'on') world.scheduler.after(30, drop)
+  else if (
+    world.nodes.get(job.source)?.power === 'on' &&
+    world.guests.has(job.guest) &&
+    (call.flag('keep') || world.nodes.get(job.target)?.member)
+  )
+    world.scheduler.after(30, drop)
   return null
 }
 

@@ -31,6 +31,7 @@ export const replication = {
   'replication.resume': 'Resume replication of {{name}}',
   'replication.pause-ha': 'After a node failure, HA would start the guest from an ever older replica',
   'replication.run': 'Replicate {{name}} now',
+  'replication.running': 'A transfer of this guest is already running',
   'replication.paused': 'Job {{id}} is paused. Resume the job first.',
   'replication.not-started': 'PVE has not started job {{id}} yet. Another replication job may still be running.',
   'replication.failed': 'Job {{id}} failed: {{reason}}',
@@ -38,6 +39,8 @@ export const replication = {
   'replication.remove': 'Remove replication of {{name}}',
   'replication.only-copy':
     '{{node}} is offline, so the replica may be the only copy. Keep the replica, or wait for the node.',
+  'replication.target-gone': '{{target}} has left the cluster, so PVE cannot delete the replica there',
+  'replication.guest-gone': 'The guest no longer exists, so PVE cannot delete its replica on {{target}}',
   'replication.remove-waits': 'The removal only finishes when {{node}} is online again',
   'replication.remove-ha': 'After a node failure, HA has no current replica on {{target}}',
   'replication.remove-impact': 'The replica on {{target}} is deleted. The guest’s own disks stay.',
