@@ -35,6 +35,7 @@ test('a container gets new volumes for what was saved, and no bind mount', () =>
     mp1: 'local:101/vm-101-disk-2.raw,mp=/cache,size=2G',
     mp2: '/srv/media,mp=/media,backup=1',
     net1: 'name=lan,bridge=vmbr0,ip=10.0.0.5/24',
+    tags: 'community-script',
   }
   expect(replacedSettings('lxc', config, 'fast')).toEqual({
     rootfs: 'fast:0.125',

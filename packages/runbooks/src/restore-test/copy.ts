@@ -38,8 +38,9 @@ export function replacedSettings(kind: GuestKind, config: ConfigValues, storage:
     const harmless = harmlessValue(kind, key, value)
     return harmless === null ? [] : [[key, harmless] as const]
   })
-  const common = { onboot: '0', protection: '0', ...(config['tags'] && { tags: '' }), ...Object.fromEntries(replaced) }
-  if (kind === 'qemu') return common
+  const common = { onboot: '0', protection: '0', ...Object.fromEntries(replaced) }
+  // A container keeps its tags: PVE checks the permission for them before the copy is in the pool.
+  if (kind === 'qemu') return { ...common, ...(config['tags'] && { tags: '' }) }
   // With `rootfs`, PVE takes no mount point from the backup, and so no bind mount either.
   const volumes = restoredDisks(kind, config).map(({ key, size, options: { mp } }) => {
     const first = `${storage}:${Number(((size ?? 0) / gibibyte).toFixed(15))}`

@@ -18,6 +18,8 @@ export type CopyPlan = {
   replaced: Readonly<Record<string, string>>
   deleted: readonly string[]
   irremovable: readonly string[]
+  /** A container's volumes without a size limit, for which no space can be planned. */
+  unlimited: readonly string[]
   /** The CPU settings, which decide whether the node can start the copy. */
   cpu: ConfigValues
   hasAgent: boolean
@@ -87,6 +89,7 @@ async function planCopy(
     replaced: replacedSettings(kind, config, storage ?? ''),
     deleted: settingsToDelete(config),
     irremovable: irremovableSettings(config),
+    unlimited: kind === 'lxc' ? disks.flatMap(({ key, size }) => (size ? [] : [key])) : [],
     cpu: Object.fromEntries(Object.entries(config).filter(([key]) => /^(?:cores|sockets|vcpus|kvm)$/.test(key))),
     hasAgent: isAgentEnabled(config['agent']),
     isTemplate: isSettingEnabled(config, 'template'),

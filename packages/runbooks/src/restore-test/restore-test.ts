@@ -71,6 +71,9 @@ function resourceChecks({ node }: GuestNow, copy: CopyPlan, { memoryFree }: Test
   const memory = { node, needed: formatDisplaySize(copy.memoryBytes), free: formatDisplaySize(memoryFree ?? 0) }
   const noMemory = say(memoryFree === null ? 'restore-test.memory-unknown' : 'restore-test.no-memory', memory)
   return [
+    ...(copy.unlimited.length > 0
+      ? [block('size', say('restore-test.no-size', { names: copy.unlimited.join(', ') }))]
+      : []),
     ...(copy.storage === null ? [block('space', say('restore-test.no-space', { node, size }))] : []),
     ...(!isStartable(copy) || hasMemoryFor(copy, memoryFree) ? [] : [block('memory', noMemory)]),
   ]

@@ -70,6 +70,22 @@ test('a container with a hook script is restored, but not started', async () => 
   expect((await world.read(run)).steps.map(({ id }) => id)).not.toContain('start')
 })
 
+test('a container with tags is proven', async () => {
+  await openWithToken()
+  await world.simulator.event('guest-set', { vmid: 102, config: { tags: 'community-script' } })
+  expect(await resultOf(await press(102))).toMatchObject({ result: 'proven' })
+})
+
+test('a container with a volume of unlimited size is not tested', async () => {
+  await openWithToken()
+  await world.simulator.event('guest-set', {
+    vmid: 102,
+    config: { rootfs: 'local:102/subvol-102-disk-0.subvol,size=0T' },
+  })
+  const { checks } = await world.plan('restore-test', { vmid: 102 })
+  expect(checks.find(({ id }) => id === 'size')?.says).toMatchObject({ params: { names: 'rootfs' } })
+})
+
 test('a damaged backup fails, and an administrator removes the empty VM that PVE leaves', async () => {
   await openWithToken()
   await world.simulator.event('backups-damage', { vmid: 101 })

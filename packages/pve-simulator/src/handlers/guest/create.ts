@@ -47,6 +47,8 @@ function create(call: ApiCall, type: Guest['type']): string {
   const mayAllocate =
     call.may(`/vms/${vmid}`, 'VM.Allocate') || (pool !== undefined && call.may(`/pool/${pool}`, 'VM.Allocate'))
   if (!mayAllocate) throw permissionError()
+  // The requested pool does not count here (pve-guest-common: src/PVE/GuestHelpers.pm, assert_tag_permissions).
+  if (type === 'lxc' && call.params.tags !== undefined) call.need(`/vms/${vmid}`, 'VM.Config.Options')
   const config = Object.fromEntries(Object.entries(configOf(call)).filter(([key]) => !notStored.has(key)))
   needSources(call)
   const unprivileged = call.params.unprivileged === undefined || call.flag('unprivileged')

@@ -7,6 +7,7 @@ export const restoreTest = {
   'restore-test.isolated':
     'The copy is created in the pool {{pool}}, without network, bind mounts or devices. The original is not changed.',
   'restore-test.altered': 'The copy runs unprivileged, and without raw LXC settings',
+  'restore-test.no-size': 'The copy could fill its storage, because these volumes have no size limit: {{names}}',
   'restore-test.no-space': 'No storage on {{node}} has {{size}} for the copy and 10 % to spare',
   'restore-test.no-memory': 'The copy needs {{needed}} of memory, and {{node}} has {{free}} free',
   'restore-test.memory-unknown': 'The free memory of {{node}} is unknown',

@@ -9,6 +9,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.config-unreadable': 'PVE 无法读取该备份中的配置，备份可能已损坏',
   'restore-test.isolated': '副本创建在资源池 {{pool}} 中，没有网络、绑定挂载和设备。原客户机不会被更改。',
   'restore-test.altered': '副本以无特权方式运行，且不含原始 LXC 设置',
+  'restore-test.no-size': '以下卷没有容量上限，副本可能占满存储：{{names}}',
   'restore-test.no-space': '{{node}} 上没有能容纳 {{size}} 副本且仍剩余 10% 空间的存储',
   'restore-test.no-memory': '副本需要 {{needed}} 内存，而 {{node}} 的可用内存为 {{free}}',
   'restore-test.memory-unknown': '{{node}} 的可用内存未知',
