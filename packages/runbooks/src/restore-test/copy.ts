@@ -31,7 +31,7 @@ export const restoredDisks = (kind: GuestKind, config: ConfigValues): Disk[] =>
 
 /**
  * Settings that replace those in the backup, so that the copy is never connected to anything, not even between the
- * restore and the next step (docs/dev/pve-behaviour.md, "Restore tests").
+ * restore and the next step (docs/dev/pve-behaviour.md §17.1).
  */
 export function replacedSettings(kind: GuestKind, config: ConfigValues, storage: string): Record<string, string> {
   const replaced = Object.entries(config).flatMap(([key, value]) => {
