@@ -46,7 +46,7 @@ export const replicationRun = defineRunbook<z.infer<typeof Input>, Readings>({
       ...jobChecks(input.id, readings),
       ...(guest ? [] : [block('exists', say('check.guest-missing'))]),
       ...(isPveTrue(job?.settings['disable']) ? [block('paused', say('replication.paused', input))] : []),
-      ...(readings.isTransferring ? [{ ...block('running', say('replication.running')), passes: true }] : []),
+      ...(readings.isTransferring ? [{ ...block('running', say('replication.running')), passes: true as const }] : []),
       ...offline
         .filter((node) => node === guest?.node || node === job?.target)
         .map((node) => block(`offline-${node}`, say('replication.offline', { node }))),

@@ -8,5 +8,5 @@ test('only a schedule that has failed is reported', () => {
     { ...schedule, id: 1, state: 'failed' as const },
     { ...schedule, id: 2, state: 'stopped' as const },
   ])
-  expect(subjectsOf(scheduleFailed, { schedules })).toEqual(['schedules/1'])
+  expect(subjectsOf(scheduleFailed, { schedules })).toEqual(['steward/schedules/1'])
 })

@@ -8,5 +8,5 @@ test('only a schedule that has stopped is reported', () => {
     { ...schedule, id: 1, state: 'failed' as const },
     { ...schedule, id: 2, state: 'stopped' as const },
   ])
-  expect(subjectsOf(scheduleStopped, { schedules })).toEqual(['schedules/2'])
+  expect(subjectsOf(scheduleStopped, { schedules })).toEqual(['steward/schedules/2'])
 })
