@@ -26,7 +26,10 @@ const open = (name: string): Release =>
   JSON.parse(gunzipSync(readFileSync(join(directory, `${name}.json.gz`))).toString())
 
 /** Replies that differ because the earlier ones were wrong, as listed in `lost`, each with the reason. */
-const corrected: Readonly<Record<string, string>> = {}
+const corrected: Readonly<Record<string, string>> = {
+  'GET /api/clusters/{cluster}/pve/cluster/backup .data[][]: map instead of number, string':
+    'This is PVE’s own reply. PVE sends a job’s retention as an object, but the simulator had sent a string.',
+}
 /** Each rule has its own parameters, and which problem is found first is chance. */
 const byRule = /\/findings \.rows\[\]\.params\./
 
