@@ -12,7 +12,7 @@ import type { RunExecutor } from '../runs/execute/run-executor.ts'
 import { createStableInputs } from '../stable-inputs.ts'
 import type { RestoreTestToken } from './token.ts'
 
-/** Keeps the results of restore tests, and tells the rules about failures and copies that were left behind. */
+/** Stores restore test results, and reports failed tests and leftover copies to the rules. */
 export type RestoreTestResults = {
   /** Records the result of a run that has stopped, if it is a restore test. */
   note(run: RunRecord): Promise<void>

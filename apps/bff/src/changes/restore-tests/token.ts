@@ -29,7 +29,7 @@ import { ownerOf, tokenActor, type Actor } from '../runs/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 
-/** The API token with which all restore tests of a cluster run, whoever starts them. */
+/** The API token used by all of a cluster's restore tests, regardless of which user starts them. */
 export type RestoreTestToken = {
   /** The token's id. It stays the same when the token is replaced, so that an interrupted test can finish. */
   idOf(): Promise<string>
