@@ -50,7 +50,9 @@ test('a guest keeps its backups when a join changes its VMID, and the guest with
 
 test('the rules get the newest backup of each guest under its present VMID', async () => {
   const clusterState = { storages: new Map(storages.map((row) => [row.id, row])) }
-  const context = { clusterState, backupViewerOf: () => api, renumbered } as unknown as RoundContext
+  const gathered = { backupListings: new Map() }
+  const nowSec = () => 3000
+  const context = { clusterState, backupViewerOf: () => api, renumbered, gathered, nowSec } as unknown as RoundContext
   expect(await readNewestBackups('nas', context)).toEqual([
     { vmid: 150, takenAt: 1300 },
     { vmid: 152, takenAt: 1900 },
