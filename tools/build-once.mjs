@@ -26,6 +26,8 @@ export function buildOnce(node) {
     mkdirSync(work, { recursive: true })
     for (const name of readdirSync(source))
       if (name !== 'node_modules') cpSync(join(source, name), join(work, name), { recursive: true })
+    // npm has dropped the lockfile. Without it, the build would use whichever versions are newest today.
+    cpSync(join(source, 'tools/generated/pnpm-lock.yaml'), join(work, 'pnpm-lock.yaml'))
     install(work, node)
     execFileSync(node, [join(work, 'tools/bundle.ts')], { cwd: work, stdio: ['ignore', 'ignore', 'inherit'] })
     const bundle = join(work, 'dist/steward')
@@ -65,7 +67,7 @@ function install(work, node) {
   const path = [dirname(node), process.env.PATH].join(delimiter)
   const wanted = ['steward', '@steward/tools...', '@steward/cli...', '@steward/bff...', '@steward/web...']
   const filters = [...wanted, '@steward/pve-simulator...'].flatMap((name) => ['--filter', name])
-  execFileSync('npx', ['-y', 'pnpm@12', 'install', '--no-frozen-lockfile', ...filters], {
+  execFileSync('npx', ['-y', 'pnpm@12', 'install', '--frozen-lockfile', ...filters], {
     cwd: work,
     env: { ...Object.fromEntries(kept), PATH: path, CI: 'true' },
     stdio: ['ignore', 'ignore', 'inherit'],

@@ -9,8 +9,8 @@ import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 
 /**
- * Writes docs/generated, the list of rules, the dispatcher, and the version in the deployment files. With `--check`, it
- * fails and names the files that were out of date.
+ * Writes docs/generated, the list of rules, the dispatcher, a copy of the lockfile, and the version in the deployment
+ * files. With `--check`, it fails and names the files that were out of date.
  */
 const root = join(import.meta.dirname, '..')
 
@@ -104,6 +104,9 @@ put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
 
 const channel = join(root, 'apps/bff/src/changes/channel')
 put(join(channel, 'steward-dispatch.sh'), joinDispatcher(join(channel, 'dispatcher')))
+
+// npm drops the lockfile from a package that it installs from a git URL, so `build-once.mjs` needs this copy.
+put(join(root, 'tools/generated/pnpm-lock.yaml'), readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))
 
 const folder = join(root, 'docs/generated')
 mkdirSync(folder, { recursive: true })
