@@ -3,13 +3,14 @@ import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
-import { joinDispatcher } from './generate/dispatcher.ts'
+import { joinShellSources } from './generate/shell-sources.ts'
+import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 
 /**
- * Writes docs/generated, the list of rules, the dispatcher, a copy of the lockfile, and the version in the deployment
+ * Writes docs/generated, the list of rules, the guests' update script, the dispatcher, a copy of the lockfile, and the version in the deployment
  * files. With `--check`, it fails and names the files that were out of date.
  */
 const root = join(import.meta.dirname, '..')
@@ -102,8 +103,15 @@ function ruleIndex(): string {
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
 put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
 
+const guestUpdate = join(root, 'packages/runbooks/src/guest-update/script')
+const guestScript = joinGuestScript(join(guestUpdate, 'source'))
+put(join(guestUpdate, 'generated/guest-script.ts'), guestScriptModule(guestScript))
+
 const channel = join(root, 'apps/bff/src/changes/channel')
-put(join(channel, 'steward-dispatch.sh'), joinDispatcher(join(channel, 'dispatcher')))
+put(
+  join(channel, 'steward-dispatch.sh'),
+  joinShellSources(join(channel, 'dispatcher')).replace('#> guest script\n', () => guestScript),
+)
 
 // npm drops the lockfile from a package that it installs from a git URL, so `build-once.mjs` needs this copy.
 put(join(root, 'tools/generated/pnpm-lock.yaml'), readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))

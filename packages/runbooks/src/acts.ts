@@ -99,14 +99,16 @@ export function refsInAct(act: Act | null): ActRef[] {
 
 /** The values that a shell command takes from earlier steps. */
 const laterIn = (command: ShellCommand): Output[] =>
-  command.name === 'packages-upgrade' && typeof command.digest !== 'string' ? [command.digest] : []
+  Object.values(command).filter((value): value is Output => typeof value === 'object')
 
 /** Replaces references by their values. */
 export function resolveActRefs<Some extends Act>(act: Some, valueOf: (ref: ActRef) => string | null): Some {
   if (act.kind === 'shell') {
-    const [ref] = laterIn(act.command)
-    const value = ref ? valueOf(ref) : null
-    return value === null ? act : { ...act, command: { name: 'packages-upgrade', digest: value } }
+    const known = Object.entries(act.command).flatMap(([name, given]) => {
+      const value = typeof given === 'object' ? valueOf(given) : null
+      return value === null ? [] : [[name, value] as const]
+    })
+    return { ...act, command: { ...act.command, ...Object.fromEntries(known) } }
   }
   if (act.kind !== 'pve') return act
   const filled = (text: ActText) => resolveTextRefs(text, valueOf)

@@ -27,6 +27,7 @@ export {
 } from './channel/output-parsers.ts'
 export {
   commandInput,
+  commandOutputBytes,
   commandText,
   dispatcherArguments,
   isAtomicCommand,
@@ -36,6 +37,7 @@ export {
   commandTimeoutSec,
   type ShellCommand,
 } from './channel/commands.ts'
+export * from './guest-update/script/index.ts'
 export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,

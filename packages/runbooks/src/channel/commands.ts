@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { guestReportMaxBytes } from '../guest-update/script/frame.ts'
 import { shellLine } from '../shell-words.ts'
 import { outputOrValue } from '../text.ts'
 import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './allowed-file-contents.ts'
@@ -17,6 +18,8 @@ const Address = z.union([z.ipv4(), z.ipv6()])
 const Digest = z.string().regex(/^[0-9a-f]{64}$/)
 /** A file's digest, or `none` if the file does not exist yet. */
 const DigestOrNone = z.union([Digest, z.literal('none')])
+/** Names one installation of updates in a guest. */
+const UpdateId = z.string().regex(/^[0-9a-f]{16}$/)
 const CorosyncText = z.string().refine(isSafeCorosyncText, 'holds a line that has no place in corosync.conf here')
 /** A storage id as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */
 const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
@@ -155,6 +158,21 @@ const Command = z.discriminatedUnion('name', [
   z.object({ name: z.literal('packages-upgrade'), digest: outputOrValue('digest', Digest) }),
   /** The state of the last upgrade that Steward has started, for `parseUpgradeState`. */
   z.object({ name: z.literal('packages-state') }),
+  /** Prints `yes` if root has enabled the next four commands on this node, and otherwise `no`. */
+  z.object({ name: z.literal('guest-updates-enabled') }),
+  /** Refreshes a running container's package lists and prints its updates, for `parseUpdateCount`. */
+  z.object({ name: z.literal('guest-updates-count'), vmid: Vmid }),
+  /** What works in a container, for `parseGuestHealth`. */
+  z.object({ name: z.literal('guest-updates-health'), vmid: Vmid }),
+  /** Starts to install exactly the updates with this digest, once for each ID. It continues without a connection. */
+  z.object({
+    name: z.literal('guest-updates-start'),
+    vmid: Vmid,
+    id: outputOrValue('mark', UpdateId),
+    digest: outputOrValue('digest', Digest),
+  }),
+  /** The state of that installation, for `parseInstallState`. */
+  z.object({ name: z.literal('guest-updates-state'), vmid: Vmid, id: UpdateId }),
   z.object({ name: z.literal('snippet-read'), storage: StorageId, file: SnippetName }),
   /** A cloud-init snippet, which PVE's API cannot write (pve-storage: src/PVE/API2/Storage/Status.pm, upload). */
   z.object({
@@ -272,10 +290,19 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
     case 'packages-preview':
       return ['packages', 'preview']
     case 'packages-upgrade':
-      // Nothing is sent before the digest is known, and the dispatcher would refuse this word.
-      return ['packages', 'upgrade', typeof command.digest === 'string' ? command.digest : '?']
+      return ['packages', 'upgrade', wordOf(command.digest)]
     case 'packages-state':
       return ['packages', 'state']
+    case 'guest-updates-enabled':
+      return ['guest-updates', 'enabled']
+    case 'guest-updates-count':
+      return ['guest-updates', 'count', String(command.vmid)]
+    case 'guest-updates-health':
+      return ['guest-updates', 'health', String(command.vmid)]
+    case 'guest-updates-start':
+      return ['guest-updates', 'start', String(command.vmid), wordOf(command.id), wordOf(command.digest)]
+    case 'guest-updates-state':
+      return ['guest-updates', 'state', String(command.vmid), command.id]
     case 'snippet-read':
       return ['snippet', 'read', command.storage, command.file]
     case 'snippet-write':
@@ -288,6 +315,9 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['sha256sum', '/usr/local/sbin/steward-dispatch']
   }
 }
+
+/** Nothing is sent before an earlier step's output is known, and the dispatcher would refuse the question mark. */
+const wordOf = (value: string | object) => (typeof value === 'string' ? value : '?')
 
 const clusterKeys = '/etc/pve/priv/authorized_keys'
 const localCorosync = '/etc/corosync/corosync.conf'
@@ -325,6 +355,11 @@ export function commandText(command: ShellCommand): string {
     case 'interfaces-keep':
     case 'interfaces-return':
     case 'interfaces-held':
+    case 'guest-updates-enabled':
+    case 'guest-updates-count':
+    case 'guest-updates-health':
+    case 'guest-updates-start':
+    case 'guest-updates-state':
       return `SSH_ORIGINAL_COMMAND='${words.join(' ')}' /usr/local/sbin/steward-dispatch`
     case 'apt-sources':
       return "grep -rs . /etc/apt --include='*.list' --include='*.sources'"
@@ -364,9 +399,14 @@ const slow: Partial<Record<ShellCommand['name'], number>> = {
   'ghost-remove': 240,
   'packages-preview': 300,
   'packages-upgrade': 150,
+  'guest-updates-count': 290,
 }
 /** How long to wait for the command's response, in seconds: longer than the dispatcher lets the command run. */
 export const commandTimeoutSec = (command: ShellCommand): number => slow[command.name] ?? 90
+
+/** The most output that the dispatcher passes on for the command. */
+export const commandOutputBytes = (command: ShellCommand): number =>
+  command.name.startsWith('guest-updates-') ? guestReportMaxBytes : 64 * 1024
 
 const whole = new Set<ShellCommand['name']>(['guest-unlock', 'container-unmount', 'pvecm-expected'])
 /** Whether the command is atomic, so that an error means that nothing was changed. */
@@ -395,6 +435,7 @@ const writes = new Set<ShellCommand['name']>([
   'interfaces-keep',
   'interfaces-return',
   'apt-sources-replace',
+  'guest-updates-start',
   'snippet-write',
   'snippet-remove',
 ])

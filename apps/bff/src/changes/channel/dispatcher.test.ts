@@ -25,7 +25,7 @@ const send = (command: ShellCommand) => node.send(command)
 
 /** The programs that the dispatcher's own commands call before they refuse to act. */
 const asked =
-  /^(pvesm status --storage |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |systemctl is-active steward-upgrade$)/
+  /^(pvesm status --storage |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |pct exec 108 -- \/bin\/sh -s -- |systemctl is-active steward-upgrade$)/
 
 const all: readonly ShellCommand[] = Object.values(sampleCommands).flat()
 /** The fixed prefixes of the accepted commands, as the script lists them. */
@@ -76,7 +76,9 @@ describe('the list of allowed commands', () => {
         const [, taken] = /^ {2}'([^']+)'/.exec(line) ?? []
         return taken !== undefined && (taken.endsWith(' ') ? begin.startsWith(taken) : begin === taken)
       })
-      expect(commandTimeoutSec(command), begin).toBeGreaterThan(Number(/ run (\d+) /.exec(row ?? '')?.[1] ?? 60))
+      expect(commandTimeoutSec(command), begin).toBeGreaterThan(
+        Number(/ (?:run|in_guest) (\d+) /.exec(row ?? '')?.[1] ?? 60),
+      )
     }
   })
 

@@ -7,6 +7,12 @@ export type SshSetupCommands = { install: string; remove: string; compare: strin
 
 const keyFile = '/etc/ssh/steward_authorized_keys'
 const dropIn = '/etc/ssh/sshd_config.d/steward.conf'
+/** The dispatcher runs its commands inside containers only while this file exists. */
+const guestUpdatesFlag = '/etc/ssh/steward_guest_updates'
+const guestUpdatesOption = '--guest-updates'
+
+export const enableGuestUpdatesCommand = `touch ${guestUpdatesFlag}`
+export const disableGuestUpdatesCommand = `rm -f ${guestUpdatesFlag}`
 
 /**
  * Steward's key has its own file. On PVE, /root/.ssh/authorized_keys is in the cluster file system, which is read-only
@@ -38,14 +44,16 @@ export const installScriptPath = `/api/${scriptName}`
 
 /** Builds the install script that a node downloads. Unlike pasted commands, it stops at the first error. */
 export const installScript = (publicKey: string): string => `#!/bin/sh
-# Installs Steward's SSH access on this node.
+# Installs Steward's SSH access on this node. With ${guestUpdatesOption}, Steward may also update its containers.
 set -e
+case "$*" in '' | ${guestUpdatesOption}) ;; *) echo 'Usage: sh ${scriptName} [${guestUpdatesOption}]' >&2; exit 2 ;; esac
 ${writeFiles(publicKey)}sshd -t
 systemctl reload ssh
 if ! ${showSettings} | grep -q ${keyFile}; then
   echo 'sshd ignores ${dropIn}. Add "Include /etc/ssh/sshd_config.d/*.conf" at the top of /etc/ssh/sshd_config, and run this again.' >&2
   exit 1
 fi
+[ $# -eq 0 ] || ${enableGuestUpdatesCommand}
 echo "Steward's key is installed. Now test the connection in Steward."
 `
 
@@ -53,10 +61,10 @@ echo "Steward's key is installed. Now test the connection in Steward."
  * One line that downloads the script from Steward at `address` and runs it. Nodes usually do not trust Steward's
  * certificate, so the checksum in the line is what authenticates the script.
  */
-export function buildInstallCommand(publicKey: string, address: string): string {
+export function buildInstallCommand(publicKey: string, address: string, { guestUpdates = false } = {}): string {
   const checksum = createHash('sha256').update(installScript(publicKey)).digest('hex')
   const url = shellWord(`${address}${installScriptPath}`)
-  return `(cd "$(mktemp -d)" && curl -fsSkO -m 30 ${url} && echo '${checksum} ${scriptName}' | sha256sum -c && sh ${scriptName})`
+  return `(cd "$(mktemp -d)" && curl -fsSkO -m 30 ${url} && echo '${checksum} ${scriptName}' | sha256sum -c && sh ${scriptName}${guestUpdates ? ` ${guestUpdatesOption}` : ''})`
 }
 
 export function sshSetupCommands(publicKey: string): SshSetupCommands {
@@ -67,7 +75,7 @@ export function sshSetupCommands(publicKey: string): SshSetupCommands {
       '# must name steward_authorized_keys\n',
       `${showSettings} | grep -i authorizedkeysfile\n`,
     ].join(''),
-    remove: `rm -f ${dropIn} ${keyFile} ${dispatcherPath}\n${reload}\n`,
+    remove: `rm -f ${dropIn} ${keyFile} ${guestUpdatesFlag} ${dispatcherPath}\n${reload}\n`,
     compare: 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub',
   }
 }

@@ -1,5 +1,12 @@
 import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
-import { commandInput, dispatcherArguments, commandRisk, commandTimeoutSec, type ShellCommand } from '@steward/runbooks'
+import {
+  commandInput,
+  commandOutputBytes,
+  dispatcherArguments,
+  commandRisk,
+  commandTimeoutSec,
+  type ShellCommand,
+} from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
 import { AppError } from '../../http/app-error.ts'
@@ -77,7 +84,11 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
     const channel = await find(cluster, node)
     if (!channel || !isUsable(channel)) return null
     try {
-      const options = { input: commandInput(command), timeoutMs: commandTimeoutSec(command) * 1000 }
+      const options = {
+        input: commandInput(command),
+        timeoutMs: commandTimeoutSec(command) * 1000,
+        keptBytes: commandOutputBytes(command),
+      }
       const ended = await (
         await ssh()
       ).runOverSsh(await targetOf(channel), dispatcherArguments(command).join(' '), options)

@@ -25,7 +25,7 @@ export type SshResult = {
   /** Whether the output was truncated. */
   cut: boolean
 }
-export type SshOptions = { input?: string | null; timeoutMs?: number; env?: Record<string, string> }
+export type SshOptions = { input?: string | null; timeoutMs?: number; env?: Record<string, string>; keptBytes?: number }
 
 export type SshSession = {
   /** The raw client, for testing requests that the node must refuse. */
@@ -36,9 +36,8 @@ export type SshSession = {
 
 const connectMs = 8_000
 const answerMs = 30_000
-/** The dispatcher sends 64 KiB at most. If more arrives, it is another program, and the connection is closed. */
-const keptBytes = 64 * 1024
-const mostBytes = 4 * keptBytes
+/** The dispatcher sends no more for most commands. */
+const usualKeptBytes = 64 * 1024
 
 export const fingerprintOf = (key: Buffer): string =>
   `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
@@ -146,7 +145,8 @@ function failureOf(error: Error & { level?: string }, target: SshTarget, seen: s
   return new SshFailure('unreachable', words)
 }
 
-function exec(client: Client, command: string, { input = null, timeoutMs = answerMs, env }: SshOptions) {
+function exec(client: Client, command: string, options: SshOptions) {
+  const { input = null, timeoutMs = answerMs, env, keptBytes = usualKeptBytes } = options
   return new Promise<SshResult>((resolve, reject) => {
     const timer = setTimeout(() => fail('timeout', 'no answer within the time limit'), timeoutMs)
     const hungUp = () => fail('lost', 'the connection was lost')
@@ -167,7 +167,7 @@ function exec(client: Client, command: string, { input = null, timeoutMs = answe
           done()
           return reject(new SshFailure('lost', sanitizeText(error.message, 300)))
         }
-        void collect(stream, () => fail('lost', 'it sent more than any command does')).then((end) => {
+        void collect(stream, keptBytes, () => fail('lost', 'it sent more than any command does')).then((end) => {
           done()
           if (end) resolve(end)
           else reject(new SshFailure('lost', 'the connection was lost', { sent: true }))
@@ -182,13 +182,14 @@ function exec(client: Client, command: string, { input = null, timeoutMs = answe
 }
 
 /** null if the stream ended without a result. */
-function collect(stream: ClientChannel, flooded: () => void): Promise<SshResult | null> {
+function collect(stream: ClientChannel, keptBytes: number, flooded: () => void): Promise<SshResult | null> {
   const chunks: Buffer[] = []
   let kept = 0
   let seen = 0
   const take = (chunk: Buffer) => {
     seen += chunk.length
-    if (seen > mostBytes) return flooded()
+    // The dispatcher limits its output, so this is another program.
+    if (seen > 4 * keptBytes) return flooded()
     const part = chunk.subarray(0, Math.max(0, keptBytes - kept))
     kept += part.length
     chunks.push(part)

@@ -79,6 +79,10 @@ sha256() {
   case $1 in *[!0-9a-f]*) refuse 'a SHA-256 is wanted' ;; esac
   [ ${#1} -eq 64 ] || refuse 'a SHA-256 is wanted'
 }
+update_id() {
+  case $1 in *[!0-9a-f]*) refuse 'the ID of an update is wanted' ;; esac
+  [ ${#1} -eq 16 ] || refuse 'the ID of an update is wanted'
+}
 # Of a file as it was read, or "none" where there was none.
 sha256_or_none() { [ "$1" = none ] || sha256 "$1"; }
 service() {
@@ -613,6 +617,378 @@ show_temperatures() {
     -exec grep -Hs . '{}' + 2>/dev/null | head -c "$longest"
 }
 
+# Updates inside containers. They run the script below as root in a container, so they are off until root creates this
+# file. No command here can write it.
+guest_updates_flag=$root/etc/ssh/steward_guest_updates
+guest_script() {
+  cat <<'STEWARD_GUEST'
+script_text() {
+  cat <<'STEWARD_SCRIPT'
+set -u
+# Errors of missing files and programs are expected. What matters is captured where it happens.
+exec </dev/null 2>/dev/null
+umask 022
+PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/snap/bin
+export PATH LC_ALL=C LANGUAGE=C HOME=/root
+top=
+home=$top/var/lib/steward-update
+out=
+deadline=
+
+has() { command -v "$1" >/dev/null; }
+now() { date +%s; }
+lines() { printf '%s\n' "$1"; }
+mentions() { lines "$out" | grep -Eq "$1"; }
+
+# A report has facts ("@name value") and sections. Each line of a section starts with "|", so it cannot pass as a fact.
+fact() { echo "@$*"; }
+# section NAME BYTES TEXT: a text that is too long is left out, because a part would be taken for the whole.
+section() {
+  [ ${#3} -le "$2" ] || return 0
+  fact "$1"
+  lines "$3" | sed 's/^/|/'
+}
+
+# Runs a command until the deadline at most, and keeps its output in $out.
+ask() {
+  left=$((deadline - $(now)))
+  [ "$left" -gt 0 ] || left=1
+  if has timeout; then out=$(timeout "$left" "$@" 2>&1); else out=$("$@" 2>&1); fi
+  status=$?
+  case $status in 124 | 143) out="$out
+$1 did not finish in time" ;; esac
+  return "$status"
+}
+
+is_locked() {
+  mentions 'Could not get lock|Unable to (acquire|lock)|unable to lock|already locked|management is locked|Failed to (obtain|acquire).* lock'
+}
+# patiently UNTIL COMMAND...: repeats it while another process holds a lock.
+patiently() {
+  limit=$1
+  shift
+  until "$@"; do
+    is_locked && [ "$(now)" -lt "$limit" ] || return 1
+    sleep 3
+  done
+}
+
+release=$(cat "$top/etc/os-release" || cat "$top/usr/lib/os-release")
+field() { lines "$release" | sed -n "s/^$1=//p" | tr -d "\"'"; }
+system=$(field ID)
+
+is_appliance() {
+  case $system in haos | hassos | talos | openwrt | flatcar | vyos | truenas* | unraid* | ipfire) return 0 ;; esac
+  has midclt || has opnsense-version || [ -e "$top/etc/pfSense-rc" ] || [ -d "$top/opt/vyatta" ]
+}
+# Some systems also package the tools of others, so the family comes first.
+find_manager() {
+  case " $system $(field ID_LIKE) " in
+    *' debian '* | *' ubuntu '*) set -- apt ;;
+    *suse*) set -- zypper ;;
+    *' fedora '* | *' rhel '*) set -- dnf ;;
+    *' alpine '*) set -- apk ;;
+    *' arch '*) set -- pacman ;;
+    *) set -- apt dnf zypper apk pacman ;;
+  esac
+  for manager; do
+    case $manager in apt) has apt-get && has dpkg ;; *) has "$manager" ;; esac && return
+  done
+  return 1
+}
+is_container() {
+  [ -e "$top/run/systemd/container" ] || [ -d "$top/dev/.lxc" ] ||
+    tr '\0' '\n' <"$top/proc/1/environ" | grep -q '^container='
+}
+
+report_reboot() {
+  if [ -e "$top/run/reboot-required" ] || [ -e "$top/run/reboot-needed" ]; then fact reboot yes
+  elif [ "$manager" = dnf ]; then
+    if ask dnf -C needs-restarting -r; then fact reboot no; elif mentions 'Reboot is required'; then fact reboot yes; fi
+  elif is_container; then fact reboot no
+  fi
+  # A container runs the node's kernel.
+  is_container && return
+  fact kernel "$(uname -r)"
+  section kernels 4000 "$(for one in "$top"/lib/modules/*/kernel; do [ ! -d "$one" ] || basename "${one%/*}"; done)"
+}
+
+export DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 NEEDRESTART_MODE=l
+export APT_LISTCHANGES_FRONTEND=none APT_LISTBUGS_FRONTEND=none
+apt_upgrade='-q -o APT::Get::AutomaticRemove=false dist-upgrade'
+# Without the error mode, which old versions lack, an unreachable repository is only a warning.
+apt_refresh() { ask apt-get -q -o APT::Update::Error-Mode=any update && ! mentions '^W: (Failed to fetch|Some index)'; }
+apt_ready() {
+  ask apt-get -q check || return
+  out=$(dpkg-query -W -f '${db:Status-Abbrev} ${Package} is not fully installed. Run: dpkg --configure -a\n' |
+    sed -n 's/^.[HUF]. //p')
+  [ -z "$out" ]
+}
+apt_plan() {
+  ask apt-get -s -o Debug::NoLocking=1 $apt_upgrade || return
+  plan=$(lines "$out" | sed -n 's/^\(Inst [^)]*)\).*/\1/p; s/^\(Remv [^ ]*\).*/\1/p' | sort -u)
+}
+apt_details() { section held 30000 "$(lines "$out" | sed -n '/kept back:$/,/^[0-9]/p; /to phasing:$/,/^[0-9]/p')"; }
+apt_install() {
+  apt-get -y -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold $apt_upgrade
+}
+
+dnf_with() { "$@" --setopt=exit_on_lock=1 --setopt=clean_requirements_on_remove=0 '--setopt=*.skip_if_unavailable=0'; }
+dnf_refresh() { dnf_with ask dnf --assumeno makecache --refresh; }
+dnf_ready() { :; }
+dnf_plan() {
+  dnf_with ask dnf -C --assumeno upgrade || mentions '^Operation aborted' || return
+  plan=$(lines "$out" | sed -n '/^Transaction Summary/q; /^ *Package  *Arch/,$p' | grep -E '^ |:$' | tr -s ' ')
+  [ -n "$plan" ] || mentions '^Nothing to do'
+}
+dnf_details() {
+  section installed 100000 "$(rpm -qa --qf '%{NAME} %{EVR}\n')"
+  # Some distributions publish no advisories, and then nothing is known about security fixes.
+  ask dnf -q -C updateinfo list --all && mentions '[0-9]' || return 0
+  ask dnf -q -C check-update --security
+  case $? in 0 | 100) section security 40000 "$(lines "$out" | cut -d ' ' -f 1)" ;; esac
+}
+dnf_install() { dnf_with dnf -y upgrade --setopt=metadata_expire=-1 '--setopt=*.metadata_expire=-1'; }
+
+case $system in *tumbleweed* | *slowroll*) zypper_upgrade=dist-upgrade ;; *) zypper_upgrade=update ;; esac
+# 100 to 103 are successes with a hint, such as "reboot needed".
+zypper_with() { "$@"; case $? in 0 | 10[0-3]) ;; *) return 1 ;; esac; }
+zypper_changes() {
+  lines "$out" | sed 's/></>\n</g' |
+    sed -n '/^<to-[a-z-]*>/p; /^<solvable .*type="package"/{s/ \(summary\|repository\|type\|arch-old\)="[^"]*"//g; p;}'
+}
+zypper_refresh() { ask zypper -n refresh; }
+zypper_ready() { :; }
+zypper_plan() {
+  zypper_with ask zypper -n -x --no-refresh $zypper_upgrade --dry-run || return
+  plan=$(zypper_changes)
+}
+zypper_details() {
+  ask zypper -n -x --no-refresh list-updates --all &&
+    section held 30000 "$(lines "$out" | sed -n 's/.*<update [^>]*name="\([^"]*\)".*/\1/p')"
+  ask zypper -n -x --no-refresh search -t patch && mentions '<solvable ' &&
+    zypper_with ask zypper -n -x --no-refresh patch --dry-run --with-interactive --category security &&
+    section security 100000 "$(zypper_changes)"
+}
+zypper_install() { zypper_with zypper -n --no-refresh $zypper_upgrade; }
+
+# apk fetches lists that are a few hours old again, unless it is told otherwise.
+apk_upgrade='upgrade --no-progress --cache-max-age 525600'
+apk_refresh() { ask apk update && ! mentions '^(WARNING|ERROR): .*(https?|ftp)://'; }
+apk_ready() { :; }
+apk_plan() {
+  ask apk $apk_upgrade --simulate || return
+  plan=$(lines "$out" | sed -n 's/^( *[0-9]*\/[0-9]*) //p' | sort)
+}
+apk_details() { ask apk version -l '<' && section held 100000 "$(lines "$out" | tr -s ' ')"; }
+apk_install() { apk $apk_upgrade; }
+
+# New lists without an upgrade would break the next "pacman -S", so they stay in a copy until the installation.
+pacman_own=$(pacman-conf DBPath)
+pacman_copy=$home/pacman
+pacman_refresh() {
+  mkdir -p "$pacman_copy" && ln -sfn "$pacman_own/local" "$pacman_copy/local" &&
+    ask pacman -Sy --dbpath "$pacman_copy" --logfile /dev/null
+}
+pacman_ready() {
+  out="unable to lock database: $pacman_own/db.lck exists"
+  [ ! -e "$pacman_own/db.lck" ]
+}
+pacman_plan() {
+  ask pacman -Su --dbpath "$pacman_copy" --print --print-format 'package %n %v %R' || return
+  plan=$(lines "$out" | sed -n 's/^package //p' | sort)
+}
+pacman_details() {
+  section held 30000 "$(lines "$out" | sed -n 's/^warning: \([^ ]*\): ignoring package upgrade.*/\1/p')"
+  section installed 100000 "$(pacman -Q)"
+}
+pacman_install() { cp -pR "$pacman_copy/sync" "$pacman_own/" && pacman -Su --noconfirm --noprogressbar; }
+
+digest() { lines "$plan" | sha256sum | cut -c 1-64; }
+failed() {
+  if is_locked; then fact failed locked; else fact failed "$1"; fi
+  section words 4000 "$(lines "$out" | tail -n 12 | tail -c 3000)"
+}
+count() {
+  deadline=$(($(now) + 230))
+  wait_until=$(($(now) + 30))
+  section system 4000 "$(lines "$release" | grep -E '^(ID|NAME|VERSION_ID)=')"
+  # SELinux lets the guest agent's commands do very little.
+  ! grep -q qemu_ga_t "$top/proc/self/attr/current" || fact confined yes
+  if is_appliance; then fact unsupported appliance
+  elif [ -e "$top/run/ostree-booted" ] || [ ! -w "$top/usr" ]; then fact unsupported read-only
+  elif ! find_manager; then fact unsupported no-package-manager
+  elif ! patiently "$wait_until" "${manager}_ready"; then failed interrupted
+  elif ! patiently "$wait_until" "${manager}_refresh"; then failed refresh
+  elif ! patiently "$wait_until" "${manager}_plan"; then failed unreadable
+  else
+    fact manager "$manager"
+    fact digest "$(digest)"
+    section plan 350000 "$plan"
+    "${manager}_details"
+    report_reboot
+  fi
+}
+
+report_systemd() {
+  ask systemctl is-system-running
+  case $out in initializing | starting) fact booting yes ;; esac
+  ask systemctl list-units --type=service --state=running,reloading,failed --plain --no-legend --full || return
+  units=$(lines "$out" | sed -n 's/^[ *]*\([^ ]*\.service\) .*/\1/p')
+  out=
+  [ -z "$units" ] ||
+    ask systemctl show -p Id,Type,ActiveState,Transient,TriggeredBy,BusName,UnitFileState -- $units || return
+  section systemd 150000 "$out"
+}
+report_docker() {
+  out=
+  # Asking a daemon that was stopped would start it through its socket.
+  if grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+    ask docker ps -q --no-trunc || return
+    ids=$(lines "$out" | grep -Ex '[0-9a-f]{64}')
+    out=
+    # A container may end between the two questions, which is an error of its own line only.
+    [ -z "$ids" ] ||
+      ask docker inspect -f '{{.Name}} {{.State.Status}} {{.HostConfig.AutoRemove}} {{with index .State "Health"}}{{.Status}}{{end}}' $ids ||
+      mentions '[Nn]o such' || return
+  fi
+  section docker 60000 "$out"
+}
+health() {
+  deadline=$(($(now) + 40))
+  if [ -d "$top/run/systemd/system" ]; then report_systemd
+  elif has rc-status; then
+    [ ! -e "$top/run/openrc/rc.starting" ] || fact booting yes
+    # It also fails if a service has crashed.
+    ask rc-status --nocolor --servicelist || mentions crashed && section openrc 60000 "$(lines "$out" | tr -s ' ')"
+  fi
+  if [ -r "$top/proc/net/tcp" ]; then
+    section random-ports 100 "$(cat "$top/proc/sys/net/ipv4/ip_local_port_range")"
+    section ports 60000 "$(cat "$top/proc/net/tcp" "$top/proc/net/tcp6" |
+      sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u)"
+  fi
+  ! has docker || report_docker
+}
+
+age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }
+
+start() {
+  mkdir -p "$home" || return
+  # Only one caller can create the directory, so an ID is never installed twice.
+  mkdir -m 700 "$run" || { [ -d "$run" ]; return; }
+  script_text >"$run/script" || { rm -rf "$run"; return 1; }
+  for old in "$home"/????????????????; do [ "$(age "$old")" -lt 2592000 ] || rm -rf "$old"; done
+  set -- /bin/sh "$run/script" install "$id" "$wanted"
+  # As a child of the guest agent, it would be killed when the agent's package is updated.
+  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="steward-update-$id" -p KillMode=process "$@"; then :
+  elif has setsid; then setsid "$@" >/dev/null &
+  else nohup "$@" >/dev/null &
+  fi
+}
+
+# Sets $result. Fails if it met another process's lock, and may be repeated then.
+try_install() {
+  deadline=$(($(now) + 300))
+  if ! "${manager}_ready" || ! "${manager}_plan"; then
+    is_locked && return 1
+    lines "$out"
+    result=failed
+  elif [ "$(digest)" != "$wanted" ]; then
+    echo 'The waiting updates are no longer the ones that were counted.'
+    result=${tried:-changed}
+  elif "${manager}_install" 2>&1; then result=succeeded
+  else
+    # From here on, something may have been installed.
+    tried=failed
+    result=failed
+    out=$(tail -n 3 "$run/log")
+    ! is_locked
+  fi
+}
+install_now() {
+  mkdir "$run/claimed" || return
+  echo $$ >"$run/pid"
+  exec >>"$run/log"
+  cd /
+  result=failed
+  tried=
+  wait_until=$(($(now) + 600))
+  if find_manager && ! try_install; then
+    echo 'Waiting for another process that holds the lock of the package manager.'
+    lines "$out"
+    patiently "$wait_until" try_install || result=locked
+  fi
+  deadline=$(($(now) + 120))
+  {
+    fact state "$result"
+    fact manager "$manager"
+    ! "${manager}_plan" || section plan 350000 "$plan"
+    report_reboot
+  } >"$run/result.new"
+  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
+  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
+  sync -f "$run"
+  mv "$run/result.new" "$run/result"
+}
+
+is_running() {
+  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "install $id"
+  else [ "$(age "$run")" -lt 120 ]; fi
+}
+state() {
+  # The process is looked for first, because it may end between the two checks.
+  if [ ! -d "$run" ]; then fact state none
+  elif is_running && [ ! -e "$run/result" ]; then fact state running
+  elif [ -e "$run/result" ]; then head -c 400000 "$run/result"
+  else fact state cut-off
+  fi
+  section log 17000 "$(tail -c 16000 "$run/log")"
+}
+
+is_hex() { case $1 in *[!0-9a-f]*) false ;; *) [ ${#1} -eq "$2" ] ;; esac; }
+verb=${1-}
+id=${2-}
+wanted=${3-}
+run=$home/$id
+case $verb:$# in
+  count:1 | health:1) ;;
+  state:2) is_hex "$id" 16 ;;
+  start:3 | install:3) is_hex "$id" 16 && is_hex "$wanted" 64 ;;
+  *) false ;;
+esac || { echo 'Usage: count | health | start ID DIGEST | state ID'; exit 2; }
+case $verb in
+  install) install_now; exit 0 ;;
+  start)
+    deadline=$(($(now) + 30))
+    start || { echo "The update could not be started, because $home cannot be written. Is the disk full?"; exit 1; }
+    verb=state
+    ;;
+esac
+fact steward "$verb"
+"$verb"
+fact end
+STEWARD_SCRIPT
+}
+eval "$(script_text)"; exit
+STEWARD_GUEST
+}
+# in_guest SECONDS VMID VERB...: the container may be hostile. It chooses neither the exit status, nor how much is
+# read, nor for how long.
+in_guest() {
+  [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled'
+  seconds=$1
+  guest=$2
+  shift 2
+  note info "runs: $asked"
+  status=$({ {
+    guest_script 3>&- 4>&- | clean timeout -k 5 "$seconds" pct exec "$guest" -- /bin/sh -s -- "$@" 2>&1 3>&- 4>&-
+    echo "$?" >&3
+  } | clean timeout "$((seconds + 10))" head -c 524288 >&4; } 3>&1)
+  note info "ended with $status: $asked"
+  case $status in 0 | 124 | 137) exit "$status" ;; *) exit 1 ;; esac
+}
+show_guest_updates() { if [ -f "$guest_updates_flag" ]; then echo yes; else echo no; fi; }
+
 # Only the units above give this file words; sshd starts it without any.
 if [ "${1-}" = return-network ]; then
   asked='interfaces return'
@@ -676,6 +1052,11 @@ case $asked in
   'packages preview') preview_packages ;;
   'packages upgrade '*) words 3 && sha256 "$3" && upgrade_packages "$3" ;;
   'packages state') show_upgrade ;;
+  'guest-updates enabled') show_guest_updates ;;
+  'guest-updates count '*) words 3 && vmid "$3" && in_guest 260 "$3" count ;;
+  'guest-updates health '*) words 3 && vmid "$3" && in_guest 60 "$3" health ;;
+  'guest-updates start '*) words 5 && vmid "$3" && update_id "$4" && sha256 "$5" && in_guest 60 "$3" start "$4" "$5" ;;
+  'guest-updates state '*) words 4 && vmid "$3" && update_id "$4" && in_guest 60 "$3" state "$4" ;;
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;

@@ -40,6 +40,10 @@ sha256() {
   case $1 in *[!0-9a-f]*) refuse 'a SHA-256 is wanted' ;; esac
   [ ${#1} -eq 64 ] || refuse 'a SHA-256 is wanted'
 }
+update_id() {
+  case $1 in *[!0-9a-f]*) refuse 'the ID of an update is wanted' ;; esac
+  [ ${#1} -eq 16 ] || refuse 'the ID of an update is wanted'
+}
 # Of a file as it was read, or "none" where there was none.
 sha256_or_none() { [ "$1" = none ] || sha256 "$1"; }
 service() {

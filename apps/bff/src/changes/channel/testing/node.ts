@@ -164,6 +164,7 @@ export function fakeNode(): FakeNode {
   node.write('/etc/pve/corosync.conf', sampleCorosyncConf)
   node.write('/etc/corosync/corosync.conf', sampleCorosyncConf)
   node.write('/etc/pve/.members', renderMembersFile({ attic: true, barn: false, cellar: true }))
+  node.write('/etc/ssh/steward_guest_updates', '')
   node.write('/etc/network/interfaces', sampleInterfacesFile)
   node.write('/etc/apt/sources.list.d/pve.sources', 'URIs: http://download.proxmox.com/debian/pve\n')
   node.write('/etc/apt/auth.conf.d/secret.conf', 'password never-shown\n')
@@ -244,6 +245,11 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
   'packages-preview': [{ name: 'packages-preview' }],
   'packages-upgrade': [{ name: 'packages-upgrade', digest }],
   'packages-state': [{ name: 'packages-state' }],
+  'guest-updates-enabled': [{ name: 'guest-updates-enabled' }],
+  'guest-updates-count': [{ name: 'guest-updates-count', vmid: 108 }],
+  'guest-updates-health': [{ name: 'guest-updates-health', vmid: 108 }],
+  'guest-updates-start': [{ name: 'guest-updates-start', vmid: 108, id: '0123456789abcdef', digest }],
+  'guest-updates-state': [{ name: 'guest-updates-state', vmid: 108, id: '0123456789abcdef' }],
   'snippet-read': [{ name: 'snippet-read', storage: 'local', file: 'steward-agent.yaml' }],
   'snippet-write': [
     {

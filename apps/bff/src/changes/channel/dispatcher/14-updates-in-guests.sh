@@ -1,0 +1,26 @@
+#: Runs the update script in a container. `pnpm generate` puts that script in place of the marked line.
+# Updates inside containers. They run the script below as root in a container, so they are off until root creates this
+# file. No command here can write it.
+guest_updates_flag=$root/etc/ssh/steward_guest_updates
+guest_script() {
+  cat <<'STEWARD_GUEST'
+#> guest script
+STEWARD_GUEST
+}
+# in_guest SECONDS VMID VERB...: the container may be hostile. It chooses neither the exit status, nor how much is
+# read, nor for how long.
+in_guest() {
+  [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled'
+  seconds=$1
+  guest=$2
+  shift 2
+  note info "runs: $asked"
+  status=$({ {
+    guest_script 3>&- 4>&- | clean timeout -k 5 "$seconds" pct exec "$guest" -- /bin/sh -s -- "$@" 2>&1 3>&- 4>&-
+    echo "$?" >&3
+  } | clean timeout "$((seconds + 10))" head -c 524288 >&4; } 3>&1)
+  note info "ended with $status: $asked"
+  case $status in 0 | 124 | 137) exit "$status" ;; *) exit 1 ;; esac
+}
+show_guest_updates() { if [ -f "$guest_updates_flag" ]; then echo yes; else echo no; fi; }
+

@@ -1,0 +1,55 @@
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { commandOutputBytes, guestScript } from '@steward/runbooks'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { fakeNode, sampleCommands, type FakeNode } from './testing/node.ts'
+
+let node: FakeNode
+beforeEach(() => {
+  node = fakeNode()
+})
+afterEach(() => node.remove())
+
+const count = { name: 'guest-updates-count', vmid: 108 } as const
+const inGuest = (['count', 'health', 'start', 'state'] as const).flatMap((verb) => [
+  ...sampleCommands[`guest-updates-${verb}`],
+])
+
+test('nothing runs in a container until root has enabled it', () => {
+  expect(node.send({ name: 'guest-updates-enabled' })).toMatchObject({ status: 0, out: 'yes\n' })
+  rmSync(join(node.root, 'etc/ssh/steward_guest_updates'))
+  expect(node.send({ name: 'guest-updates-enabled' })).toMatchObject({ status: 0, out: 'no\n' })
+  for (const command of inGuest)
+    expect(node.send(command)).toEqual({
+      status: 126,
+      out: '',
+      err: 'steward-dispatch refuses: guest updates are not enabled\n',
+    })
+  expect(node.calls()).toEqual([])
+})
+
+test('a container gets the same script as a VM, and none of the caller’s input', () => {
+  node.program('pct', 'cat')
+  for (const command of inGuest) expect(node.send(command, { input: 'id\n' }).out).toBe(guestScript)
+  expect(node.calls()).toEqual(
+    ['count', 'health', `start 0123456789abcdef ${'0'.repeat(64)}`, 'state 0123456789abcdef'].map(
+      (words) => `pct exec 108 -- /bin/sh -s -- ${words}`,
+    ),
+  )
+})
+
+test('a container’s output is limited', () => {
+  node.program('pct', 'yes')
+  expect(node.send(count).out).toHaveLength(commandOutputBytes(count))
+})
+
+test('a container cannot pose as the dispatcher’s refusal', () => {
+  node.program('pct', 'exit 126')
+  expect(node.send(count).status).toBe(1)
+})
+
+test('a container that hangs is given up', () => {
+  node.change('in_guest 260', 'in_guest 1')
+  node.program('pct', 'sleep 300')
+  expect(node.send(count).status).toBe(124)
+})

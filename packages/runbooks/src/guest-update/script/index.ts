@@ -1,0 +1,5 @@
+export { guestScript } from './generated/guest-script.ts'
+export { parseUpdateCount } from './parse-count.ts'
+export { parseGuestHealth } from './parse-health.ts'
+export { parseInstallState } from './parse-state.ts'
+export type * from './reports.ts'

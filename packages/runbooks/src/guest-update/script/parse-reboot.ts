@@ -1,0 +1,21 @@
+import type { Frame } from './frame.ts'
+
+/** The kind of a kernel, such as "cloud-amd64" or "generic": its name without the parts that hold its version. */
+const flavourOf = (kernel: string) =>
+  kernel
+    .split('-')
+    .filter((part) => !/^(?:\d|arch\d|zen\d)/.test(part))
+    .join('-')
+
+/** A container's report has no kernels, because it runs that of its node. */
+export function parseNeedsReboot(frame: Frame): boolean | null {
+  const said = frame.fact('reboot')
+  if (said !== undefined) return said === 'yes'
+  const running = frame.fact('kernel')
+  const installed = (frame.section('kernels') ?? []).filter(Boolean)
+  if (running === undefined || installed.length === 0) return null
+  // Alpine and Arch replace the running kernel's files; the others install the new one beside it.
+  const alike = installed.filter((kernel) => flavourOf(kernel) === flavourOf(running))
+  if (alike.length === 0) return null
+  return !alike.includes(running) || alike.some((kernel) => kernel.localeCompare(running, 'en', { numeric: true }) > 0)
+}

@@ -1,0 +1,76 @@
+#: The verbs `start` and `state`, and the detached installation between them.
+age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }
+
+start() {
+  mkdir -p "$home" || return
+  # Only one caller can create the directory, so an ID is never installed twice.
+  mkdir -m 700 "$run" || { [ -d "$run" ]; return; }
+  script_text >"$run/script" || { rm -rf "$run"; return 1; }
+  for old in "$home"/????????????????; do [ "$(age "$old")" -lt 2592000 ] || rm -rf "$old"; done
+  set -- /bin/sh "$run/script" install "$id" "$wanted"
+  # As a child of the guest agent, it would be killed when the agent's package is updated.
+  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="steward-update-$id" -p KillMode=process "$@"; then :
+  elif has setsid; then setsid "$@" >/dev/null &
+  else nohup "$@" >/dev/null &
+  fi
+}
+
+# Sets $result. Fails if it met another process's lock, and may be repeated then.
+try_install() {
+  deadline=$(($(now) + 300))
+  if ! "${manager}_ready" || ! "${manager}_plan"; then
+    is_locked && return 1
+    lines "$out"
+    result=failed
+  elif [ "$(digest)" != "$wanted" ]; then
+    echo 'The waiting updates are no longer the ones that were counted.'
+    result=${tried:-changed}
+  elif "${manager}_install" 2>&1; then result=succeeded
+  else
+    # From here on, something may have been installed.
+    tried=failed
+    result=failed
+    out=$(tail -n 3 "$run/log")
+    ! is_locked
+  fi
+}
+install_now() {
+  mkdir "$run/claimed" || return
+  echo $$ >"$run/pid"
+  exec >>"$run/log"
+  cd /
+  result=failed
+  tried=
+  wait_until=$(($(now) + 600))
+  if find_manager && ! try_install; then
+    echo 'Waiting for another process that holds the lock of the package manager.'
+    lines "$out"
+    patiently "$wait_until" try_install || result=locked
+  fi
+  deadline=$(($(now) + 120))
+  {
+    fact state "$result"
+    fact manager "$manager"
+    ! "${manager}_plan" || section plan 350000 "$plan"
+    report_reboot
+  } >"$run/result.new"
+  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
+  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
+  sync -f "$run"
+  mv "$run/result.new" "$run/result"
+}
+
+is_running() {
+  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "install $id"
+  else [ "$(age "$run")" -lt 120 ]; fi
+}
+state() {
+  # The process is looked for first, because it may end between the two checks.
+  if [ ! -d "$run" ]; then fact state none
+  elif is_running && [ ! -e "$run/result" ]; then fact state running
+  elif [ -e "$run/result" ]; then head -c 400000 "$run/result"
+  else fact state cut-off
+  fi
+  section log 17000 "$(tail -c 16000 "$run/log")"
+}
+
